@@ -227,7 +227,7 @@ class ConnectionTest {
     try (var _ = FakeNode.onSocket(socket, swarm)) {
       assertTrue(new Cli(directory).run("status").out().startsWith("{\"swarm\""));
       var text = new Cli(directory).env("SWARMCTL_OUTPUT", "text").run("status");
-      assertTrue(text.out().startsWith("TERM:"), text.out());
+      assertTrue(text.out().contains("\nTERM:"), text.out());
     }
     Files.writeString(config, "socket = x\nsever = y\n");
     var wrong = new Cli(directory).run("status");
