@@ -81,6 +81,7 @@
       junit.jupiter.execution.timeout.default = 10 m
       junit.jupiter.execution.timeout.threaddump.enabled = true
     </test.limits>
+    <test.seconds>1800</test.seconds>
     <!-- The tag of integration tests that are left out. -->
     <long.tests>long</long.tests>
   </properties>
@@ -473,7 +474,7 @@
         <configuration>
           <argLine>${jvm.flags} -Xmx2g</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
           </systemPropertyVariables>
@@ -488,7 +489,7 @@
         <configuration>
           <argLine>${jvm.flags} -Xmx2g</argLine>
           <trimStackTrace>false</trimStackTrace>
-          <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
           <properties>
             <configurationParameters>${test.limits}</configurationParameters>
           </properties>
@@ -496,4 +497,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For scripts/soak, where one test may take hours. -->
+    <profile>
+      <id>soak</id>
+      <properties>
+        <test.limits>junit.jupiter.execution.timeout.mode = disabled</test.limits>
+        <test.seconds>43200</test.seconds>
+      </properties>
+    </profile>
+  </profiles>
 </project>
