@@ -1,6 +1,7 @@
 package io.swarmdns.server;
 
 import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.transfer.in.PrimaryWatch;
 import io.swarmdns.server.backup.Backups;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.frontend.AddressText;
@@ -11,6 +12,7 @@ import io.swarmdns.server.observe.MetricSource;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.server.observe.NodeState;
+import io.swarmdns.server.observe.PrimaryMetrics;
 import io.swarmdns.server.observe.RelayMetrics;
 import io.swarmdns.server.observe.SecondaryMetrics;
 import io.swarmdns.server.observe.SigningMetrics;
@@ -121,6 +123,11 @@ public final class Node implements AutoCloseable {
     sources.add(
         new SecondaryMetrics(
             () -> mode.tasks().flatMap(tasks -> tasks.servers().secondarySummary())));
+    sources.add(
+        new PrimaryMetrics(() ->
+            mode.tasks()
+                .flatMap(tasks -> tasks.servers().primaryWatch())
+                .map(PrimaryWatch::counts)));
     sources.add(
         new SigningMetrics(
             () ->

@@ -29,6 +29,7 @@ import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.server.frontend.Client;
 import io.swarmdns.server.observe.SecondarySummary;
 import io.swarmdns.server.relay.GuestQueries;
+import io.swarmdns.server.request.DetourService;
 import io.swarmdns.server.request.ForwardDesk;
 import io.swarmdns.server.request.OtherDesks;
 import io.swarmdns.server.request.RequestDesk;
@@ -39,6 +40,8 @@ import io.swarmdns.server.swarm.SwarmNode;
 import io.swarmdns.server.swarm.SwarmParts;
 import io.swarmdns.zone.store.ServedZones;
 import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,6 +79,10 @@ final class OtherServers {
   List<BindableService> services() {
     return List.of(
         new RequestService(this::settings, this::desk),
+        new DetourService(
+            this::settings,
+            new PrimaryLine(
+                TransferLimits.USUAL, sockets, InstantSource.system(), new SecureRandom())),
         new PrimaryNews(zone -> primaries.ifPresent(watch -> watch.changedAtPrimary(zone))));
   }
 
@@ -226,6 +233,11 @@ final class OtherServers {
   /// Until the first signature ends in the zones that this node keeps signed; empty without any.
   OptionalLong signaturesValidSeconds() {
     return signing.map(SigningWatch::secondsValid).orElse(OptionalLong.empty());
+  }
+
+  /// What asks primaries; empty until the node has its parts.
+  Optional<PrimaryWatch> primaryWatch() {
+    return primaries;
   }
 
   /// How far secondaries are; empty until it is known.

@@ -25,8 +25,11 @@ final class SecondaryShowCommand extends SwarmCommand {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var reply = session.swarm().ask(admin -> admin.getZoneAtSecondaries(request));
     session.say("the swarm has serial " + Serials.number(reply.getSerial()));
-    ZoneTable.show(
-        session, reply, each -> each.getSerial() - reply.getSerial() < 0 ? "behind" : "current");
+    ZoneTable.show(session, reply, each -> state(each.getSerial() - reply.getSerial()));
     return ExitCode.DONE;
+  }
+
+  private static String state(int lead) {
+    return lead < 0 ? "behind" : lead > 0 ? "ahead" : "current";
   }
 }

@@ -36,6 +36,24 @@ public record PrimaryWait(Session session) {
     return tell(now);
   }
 
+  /// The same where the serial may go back: secondaries that have a higher one do not follow.
+  ExitCode awaitAnySerial(PrimaryStatus asked) throws InterruptedException {
+    var code = await(asked);
+    var request = ZoneRequest.newBuilder().setOrigin(asked.getOrigin()).build();
+    var zone = session.swarm().ask(admin -> admin.getZoneAtSecondaries(request));
+    for (var secondary : zone.getSecondariesList()) {
+      if (secondary.hasSerial() && secondary.getSerial() - zone.getSerial() > 0) {
+        session.warn(
+            "the secondary "
+                + secondary.getAddress()
+                + " is ahead, at serial "
+                + Serials.number(secondary.getSerial())
+                + ", and keeps what it has: raise the serial at the primary above that, or force a transfer at the secondary");
+      }
+    }
+    return code;
+  }
+
   private ExitCode tell(PrimaryStatus now) {
     var contact = now.getContact();
     if (!contact.getFailure().isEmpty()) {

@@ -52,7 +52,7 @@ final class ZoneFollowCommand extends SwarmCommand {
     if (primaries.areGiven()) {
       var given = primaries.request(zone.origin()).build();
       return new PrimaryWait(session)
-          .await(session.swarm().ask(admin -> admin.followPrimaries(given)));
+          .awaitAnySerial(session.swarm().ask(admin -> admin.followPrimaries(given)));
     }
     var request = FollowRequest.newBuilder().setOrigin(zone.origin()).setNode(node).build();
     session.swarm().ask(admin -> admin.followZone(request));

@@ -25,6 +25,7 @@ final class ZoneTransferCommand extends SwarmCommand {
   @Override
   protected ExitCode run(Session session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).setWhole(true).build();
-    return new PrimaryWait(session).await(session.swarm().ask(admin -> admin.refreshZone(request)));
+    return new PrimaryWait(session)
+        .awaitAnySerial(session.swarm().ask(admin -> admin.refreshZone(request)));
   }
 }

@@ -42,7 +42,7 @@ public final class Outlet<T> {
   }
 
   /// Does something once the client has gone, now if it has.
-  void whenGone(Runnable task) {
+  public void whenGone(Runnable task) {
     synchronized (this) {
       if (!gone) {
         onGone.add(task);

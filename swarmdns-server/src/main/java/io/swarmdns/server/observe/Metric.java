@@ -133,6 +133,11 @@ public enum Metric {
       Kind.GAUGE,
       "swarmdns_secondary_zones_behind",
       "Changed zones that a secondary is not known to have, counted for each secondary."),
+  ZONE_REFRESHES(
+      Kind.COUNTER,
+      "swarmdns_zone_refreshes",
+      "How often primaries were asked for a zone.",
+      "outcome"),
   NOTIFIES(Kind.COUNTER, "swarmdns_notifies", "NOTIFYs sent to secondaries.", "outcome"),
   SIGNATURES_VALID(
       Kind.GAUGE,

@@ -59,6 +59,7 @@ record PowerDns(Path directory) implements ServerKind {
         zone-metadata-cache-ttl=0
         dnssec-key-cache-ttl=0
         version-string=anonymous
+        security-poll-suffix=
         """
             .formatted(directory, port));
     run(List.of(SQLITE.path(), directory.resolve("pdns.sqlite3").toString(), ".read " + SCHEMA));

@@ -428,4 +428,19 @@ class PrimariesTest {
       assertEquals(at(primary.address()), here());
     }
   }
+
+  @Test
+  void theNextPrimaryIsAskedWhereOneLags() throws Exception {
+    write(5, List.of());
+    try (var lagging = nsd(FreePort.choose())) {
+      write(6, List.of("new A 192.0.2.6"));
+      try (var ahead = nsd(FreePort.choose())) {
+        var request =
+            from(lagging.address()).addAddresses("127.0.0.1:" + ahead.address().getPort());
+        answered(node.admin().followPrimaries(request.setMustBeNew(true).build()));
+        refresh();
+        assertEquals(at(ahead.address()), here());
+      }
+    }
+  }
 }

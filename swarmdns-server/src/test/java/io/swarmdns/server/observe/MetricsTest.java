@@ -85,6 +85,7 @@ class MetricsTest {
               new SwarmMetrics(() -> Optional.of(swarm), () -> Optional.of(new EditCounts())),
               new BackupMetrics(() -> Optional.of(backups)),
               new RequestCounts(),
+              new PrimaryMetrics(() -> Optional.of(Map.of())),
               new SecondaryMetrics(() -> Optional.of(new SecondarySummary(1, 17, 100, 3))),
               new SigningMetrics(() -> OptionalLong.of(700_000), () -> Optional.of(false)),
               new QueryLog()));

@@ -197,12 +197,14 @@ record PastedPeer(Kind kind, String pasted) implements ServerKind {
         """
         launch=gsqlite3
         gsqlite3-database=%1$s/pdns.db
+        gsqlite3-dnssec=yes
         socket-dir=%1$s
         local-address=127.0.0.1
         local-port=%2$d
         primary=yes
         secondary=yes
         xfr-cycle-interval=1
+        security-poll-suffix=
         """
             .formatted(directory, port));
     var commands = new StringBuilder();

@@ -21,9 +21,9 @@ public record ForwardedUpdate(PrimaryLine line) {
     var primary =
         new Primary(
             ServerAddress.parse(source.getAddresses(0)), Optional.empty(), PrimaryTrust.of(source));
-    try (var socket = line.connect(primary)) {
+    try (var socket = line.sendFromHere(primary, message)) {
       socket.setSoTimeout(Math.toIntExact(line.limits().answer().toMillis()));
-      StreamedMessage.send(socket, message);
+
       byte[] answer = StreamedMessage.receive(socket);
       boolean isAnswer =
           answer.length >= RecordReader.HEADER_BYTES

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.transfer.in;
 
+import io.grpc.Channel;
 import io.swarmdns.authority.key.SharedKey;
 import io.swarmdns.authority.secondary.ServerAddress;
 import java.util.Optional;
@@ -8,7 +9,23 @@ import java.util.Optional;
 ///
 /// @param key signs what it is asked; empty: unsigned
 /// @param trust who it must prove to be, by TLS; empty: without TLS
-record Primary(ServerAddress address, Optional<SharedKey> key, Optional<PrimaryTrust> trust) {
+/// @param detour the node that connects to it; empty: this one
+record Primary(
+    ServerAddress address,
+    Optional<SharedKey> key,
+    Optional<PrimaryTrust> trust,
+    Optional<Channel> detour) {
+  Primary(ServerAddress address, Optional<SharedKey> key, Optional<PrimaryTrust> trust) {
+    this(address, key, trust, Optional.empty());
+  }
+
+  Primary through(Channel node) {
+    return new Primary(address, key, trust, Optional.of(node));
+  }
+
+  boolean takesDatagrams() {
+    return trust.isEmpty() && detour.isEmpty();
+  }
 
   /// `192.0.2.1`, with the port only where it is an unusual one.
   @Override

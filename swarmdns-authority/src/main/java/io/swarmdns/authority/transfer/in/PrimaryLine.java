@@ -1,11 +1,15 @@
 package io.swarmdns.authority.transfer.in;
 
+import io.swarmdns.authority.secondary.ServerAddress;
 import io.swarmdns.authority.secondary.Sockets;
+import io.swarmdns.authority.secondary.StreamedMessage;
+import io.swarmdns.proto.DetourQuestion;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// How this node asks primaries.
@@ -20,17 +24,40 @@ public record PrimaryLine(
     return clock.millis() / 1_000;
   }
 
+  PrimaryLine within(TransferLimits others) {
+    return new PrimaryLine(others, sockets, clock, random);
+  }
+
   int newId() {
     return random.nextInt(1 << 16);
   }
 
-  /// A connection, by TLS if the primary must prove who it is.
-  Socket connect(Primary primary) throws IOException {
+  /// Sends the question of a leader that cannot reach the primary itself.
+  public AnswerStream send(DetourQuestion question) throws IOException {
+    var trust =
+        Optional.of(question.getTrust()).filter(_ -> question.hasTrust()).map(PrimaryTrust::of);
+    return send(
+        new Primary(ServerAddress.parse(question.getAddress()), Optional.empty(), trust),
+        question.getMessage().toByteArray());
+  }
+
+  /// Connects, by TLS if the primary must prove who it is, and asks.
+  AnswerStream send(Primary primary, byte[] query) throws IOException {
+    if (primary.detour().isPresent()) {
+      return new DetourAnswer(primary.detour().get(), primary, query);
+    }
+    return new SocketAnswer(sendFromHere(primary, query));
+  }
+
+  /// The same on a connection of this node's own.
+  Socket sendFromHere(Primary primary, byte[] query) throws IOException {
     var socket = sockets.connect(primary.address(), connectMax());
     try {
-      return primary.trust().isPresent()
-          ? primary.trust().get().secure(socket, limits.answer())
-          : socket;
+      if (primary.trust().isPresent()) {
+        socket = primary.trust().get().secure(socket, limits.answer());
+      }
+      StreamedMessage.send(socket, query);
+      return socket;
     } catch (IOException e) {
       socket.close();
       throw e;

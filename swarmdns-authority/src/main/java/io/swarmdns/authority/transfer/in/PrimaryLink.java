@@ -2,15 +2,13 @@ package io.swarmdns.authority.transfer.in;
 
 import io.swarmdns.authority.key.SignedConversation;
 import io.swarmdns.authority.key.SignedConversation.BadSignature;
-import io.swarmdns.authority.secondary.StreamedMessage;
 import io.swarmdns.zone.name.Rcode;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +25,7 @@ final class PrimaryLink implements AutoCloseable {
   private final PrimaryLine line;
   private final TransferLimits limits;
   private final long beganNanos = System.nanoTime();
-  private final Socket socket;
+  private final AnswerStream stream;
   private final Optional<SignedConversation> conversation;
   private final int id;
   private final Question question;
@@ -41,20 +39,14 @@ final class PrimaryLink implements AutoCloseable {
     limits = line.limits();
     id = line.newId();
     conversation = primary.key().map(SignedConversation::new);
+    byte[] plain = question.message(id);
+    byte[] query =
+        conversation.map(signing -> signing.sign(plain, line.nowSeconds())).orElse(plain);
     try {
-      socket = line.connect(primary);
+      stream = line.send(primary, query);
     } catch (SocketTimeoutException e) {
       throw new NoAnswer(primary + " does not answer");
     } catch (IOException e) {
-      throw failed(e);
-    }
-    try {
-      byte[] plain = question.message(id);
-      byte[] query =
-          conversation.map(signing -> signing.sign(plain, line.nowSeconds())).orElse(plain);
-      StreamedMessage.send(socket, query);
-    } catch (IOException e) {
-      close();
       throw failed(e);
     }
   }
@@ -112,7 +104,7 @@ final class PrimaryLink implements AutoCloseable {
 
   private byte[] read() throws IOException {
     long messageNanos = System.nanoTime();
-    var in = new DataInputStream(new Bounded(socket.getInputStream(), messageNanos));
+    var in = new DataInputStream(new Bounded(messageNanos));
     byte[] message = new byte[in.readUnsignedShort()];
     in.readFully(message);
     return message;
@@ -120,11 +112,11 @@ final class PrimaryLink implements AutoCloseable {
 
   /// Reads as long as there is time for the message, and for all of them.
   private final class Bounded extends InputStream {
-    private final InputStream in;
+
     private final long messageNanos;
 
-    Bounded(InputStream in, long messageNanos) {
-      this.in = in;
+    Bounded(long messageNanos) {
+
       this.messageNanos = messageNanos;
     }
 
@@ -138,9 +130,8 @@ final class PrimaryLink implements AutoCloseable {
     public int read(byte[] to, int from, int length) throws IOException {
       var left = left(limits.answer(), messageNanos);
       var leftInAll = left(limits.transfer(), beganNanos);
-      socket.setSoTimeout(
-          Math.toIntExact(Math.max(1, Math.min(left.toMillis(), leftInAll.toMillis()))));
-      return in.read(to, from, length);
+      long waitMillis = Math.max(1, Math.min(left.toMillis(), leftInAll.toMillis()));
+      return stream.read(to, from, length, Math.toIntExact(waitMillis));
     }
 
     private static Duration left(Duration max, long sinceNanos) throws SocketTimeoutException {
@@ -154,10 +145,11 @@ final class PrimaryLink implements AutoCloseable {
 
   private TransferFailed failed(IOException e) {
     var why = why(e);
+    // Filters refuse a connection, close it, or let it wait.
     boolean isSilent =
         e instanceof SocketTimeoutException
-            || e instanceof ConnectException
-            || e instanceof NoRouteToHostException;
+            || e instanceof SocketException
+            || e instanceof EOFException;
     return isSilent && bytes == 0 ? new NoAnswer(why) : new TransferFailed(why);
   }
 
@@ -191,10 +183,6 @@ final class PrimaryLink implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // Nothing depends on it any more.
-    }
+    stream.close();
   }
 }

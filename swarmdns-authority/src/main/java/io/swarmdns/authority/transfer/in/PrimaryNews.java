@@ -11,8 +11,10 @@ import io.swarmdns.proto.PrimaryNewsGrpc;
 import io.swarmdns.proto.TakenNews;
 import io.swarmdns.zone.name.DomainName;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +48,12 @@ public final class PrimaryNews extends PrimaryNewsGrpc.PrimaryNewsImplBase {
 
   /// Tells another node. What gets lost is asked for when the SOA says so. Blocks.
   static void send(Channel node, Collection<DomainName> zones) {
+    zones.stream().gather(Gatherers.windowFixed(ZONES_MAX)).forEach(some -> sendAtOnce(node, some));
+  }
+
+  private static void sendAtOnce(Channel node, List<DomainName> zones) {
     var message = ChangedZones.newBuilder();
-    zones.stream().limit(ZONES_MAX).forEach(zone -> message.addOrigins(zone.toString()));
+    zones.forEach(zone -> message.addOrigins(zone.toString()));
     try {
       var _ =
           PrimaryNewsGrpc.newBlockingStub(node)

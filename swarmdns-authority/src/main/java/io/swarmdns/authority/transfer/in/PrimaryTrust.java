@@ -1,5 +1,6 @@
 package io.swarmdns.authority.transfer.in;
 
+import com.google.protobuf.ByteString;
 import io.swarmdns.proto.PrimarySource;
 import java.io.IOException;
 import java.net.Socket;
@@ -29,10 +30,15 @@ record PrimaryTrust(String name, byte[] pin) {
 
   /// Empty for primaries that are asked without TLS.
   static Optional<PrimaryTrust> of(PrimarySource source) {
-    return source.hasTrust()
-        ? Optional.of(
-            new PrimaryTrust(source.getTrust().getName(), source.getTrust().getPin().toByteArray()))
-        : Optional.empty();
+    return source.hasTrust() ? Optional.of(of(source.getTrust())) : Optional.empty();
+  }
+
+  static PrimaryTrust of(PrimarySource.Trust trust) {
+    return new PrimaryTrust(trust.getName(), trust.getPin().toByteArray());
+  }
+
+  PrimarySource.Trust message() {
+    return PrimarySource.Trust.newBuilder().setName(name).setPin(ByteString.copyFrom(pin)).build();
   }
 
   /// Has the other end prove who it is.

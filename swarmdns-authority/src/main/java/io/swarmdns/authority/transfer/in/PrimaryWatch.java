@@ -15,6 +15,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -24,8 +25,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -39,9 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps zones that come from primaries as these have them. For each placement group its leader
-/// asks, and no other node: when the SOA says so, when a primary tells of a change, when somebody
-/// wants it, and when it has just begun to lead. What came of it is in the swarm's settings, so
-/// that the next leader goes on. Thread-safe.
+/// asks, if need be through another node: when the SOA says so, when a primary tells of a change,
+/// when somebody wants it, and when it has just begun to lead. What came of it is in the swarm's
+/// settings, so that the next leader goes on. Thread-safe.
 public final class PrimaryWatch {
   private static final Logger LOG = LoggerFactory.getLogger(PrimaryWatch.class);
 
@@ -106,7 +109,26 @@ public final class PrimaryWatch {
     book = new ContactBook("node " + around.node(), settings);
     silent = new SilentPrimaries(line.clock());
     turns = new AskingTurns(silent::isQuick);
-    refresh = new SourceRefresh(line, silent, zoneTurns);
+    var ways = new Detours(this::otherAskers, around.workers(), line);
+    refresh = new SourceRefresh(line, ways, silent, zoneTurns);
+  }
+
+  /// Witnesses and backup nodes are not trusted with what a zone is to be.
+  private Map<String, Channel> otherAskers() {
+    var others = new TreeMap<String, Channel>();
+    swarm()
+        .nodes()
+        .forEach((name, node) -> {
+          if (node.getRole() == Role.PRIMARY && !name.equals(around.node())) {
+            around.nodes().apply(name).ifPresent(channel -> others.put(name, channel));
+          }
+        });
+    return others;
+  }
+
+  /// How often this node has asked primaries, by outcome.
+  public Map<Fetched, Long> counts() {
+    return Map.copyOf(refresh.counts());
   }
 
   /// Begins, and ends with the timer. Until a zone has a primary no thread is woken.

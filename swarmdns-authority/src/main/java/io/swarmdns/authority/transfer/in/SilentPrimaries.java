@@ -23,6 +23,9 @@ final class SilentPrimaries {
 
   private final Set<ServerAddress> returned = ConcurrentHashMap.newKeySet();
 
+  /// Until when those are left alone that have missed a single question.
+  private final Map<ServerAddress, Long> passedOver = new ConcurrentHashMap<>();
+
   SilentPrimaries(InstantSource clock) {
     this.clock = clock;
   }
@@ -30,6 +33,15 @@ final class SilentPrimaries {
   void silent(ServerAddress primary, String why) {
     answering.remove(primary);
     silent.put(primary, new Silence(why, clock.millis() + REMEMBERED_MILLIS));
+  }
+
+  /// One question was lost. It is still asked where no other primary answers.
+  void passOver(ServerAddress primary) {
+    passedOver.put(primary, clock.millis() + REMEMBERED_MILLIS);
+  }
+
+  boolean isPassedOver(ServerAddress primary) {
+    return clock.millis() < passedOver.getOrDefault(primary, 0L);
   }
 
   void heard(ServerAddress primary) {
@@ -41,6 +53,7 @@ final class SilentPrimaries {
 
   /// Has it asked all the same: there is reason to believe that it answers.
   void doubt(ServerAddress primary) {
+    passedOver.remove(primary);
     silent.computeIfPresent(primary, (_, silence) -> new Silence(silence.why(), 0));
   }
 

@@ -40,9 +40,18 @@ record SoaCheck(PrimaryLine line) {
     }
   }
 
+  /// The same with one short attempt, where another primary has answered already.
+  Answer askOnce(Primary primary, DomainName origin) throws TransferFailed {
+    var question = new Question.Soa(origin);
+    return primary.takesDatagrams()
+        ? byUdp(primary, question, WAITS.getFirst())
+            .orElseThrow(() -> new NoAnswer(primary + " does not answer"))
+        : new SoaCheck(line.within(TransferLimits.SMALL)).byTcp(primary, question);
+  }
+
   private Answer ask(Primary primary, Question question) throws TransferFailed {
     TransferFailed byUdp = null;
-    for (var wait : primary.trust().isPresent() ? List.<Duration>of() : WAITS) {
+    for (var wait : primary.takesDatagrams() ? WAITS : List.<Duration>of()) {
       try {
         var answer = byUdp(primary, question, wait);
         if (answer.isPresent()) {

@@ -10,23 +10,32 @@ import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Asks a zone's primaries as the swarm's settings name them, and says how the zone stands then.
 /// Blocks.
+///
+/// @param counts how often each outcome has come
 record SourceRefresh(
-    PrimaryLine line, SilentPrimaries silent, ZoneTurns turns, Semaphore transfers) {
+    PrimaryLine line,
+    Detours ways,
+    SilentPrimaries silent,
+    ZoneTurns turns,
+    Semaphore transfers,
+    Map<Fetched, Long> counts) {
   private static final Logger LOG = LoggerFactory.getLogger(SourceRefresh.class);
 
   /// Zones that are on their way at the same time.
   private static final int TRANSFERS_MAX = 32;
 
-  SourceRefresh(PrimaryLine line, SilentPrimaries silent, ZoneTurns turns) {
-    this(line, silent, turns, new Semaphore(TRANSFERS_MAX));
+  SourceRefresh(PrimaryLine line, Detours ways, SilentPrimaries silent, ZoneTurns turns) {
+    this(line, ways, silent, turns, new Semaphore(TRANSFERS_MAX), new ConcurrentHashMap<>());
   }
 
   /// @param before how the zone stood
@@ -42,6 +51,10 @@ record SourceRefresh(
     var own = own(origin, source, before, swarm, door);
     var outcome = outcome(origin, source, before, swarm, door, own, received);
     log(origin, before, outcome);
+    counts.merge(
+        outcome instanceof Outcome.Current current ? current.fetched() : Fetched.FAILED,
+        1L,
+        Long::sum);
     return contact(source, before, own.isPresent(), outcome);
   }
 
@@ -86,7 +99,7 @@ record SourceRefresh(
             own,
             received);
     var transfer = new Transfer(door.group().store().hasher(), line);
-    return new ZoneRefresh(new SoaCheck(line), transfer, silent, transfers).run(order);
+    return new ZoneRefresh(ways, transfer, silent, transfers).run(order);
   }
 
   private static OptionalInt taken(PrimaryContact contact) {
@@ -104,12 +117,12 @@ record SourceRefresh(
     var after = before.toBuilder().setAnswered(source.getAsked());
     long now = line.clock().millis();
     return switch (outcome) {
-      case Outcome.Current(var by, int serial, boolean isNew, var warning) ->
+      case Outcome.Current(var by, int serial, var fetched, var warning) ->
           (hasOwnSerials ? after.setSerial(serial) : after.clearSerial())
               .setConfirmedMillis(now)
               .setPrimary(by.toString())
               .setTaken(source.getAsked())
-              .setWarning(isNew ? warning : before.getWarning())
+              .setWarning(fetched == Fetched.NOTHING_NEW ? before.getWarning() : warning)
               .clearFailure()
               .clearFailedMillis()
               .build();
@@ -123,12 +136,18 @@ record SourceRefresh(
 
   private static void log(DomainName origin, PrimaryContact before, Outcome outcome) {
     switch (outcome) {
-      case Outcome.Current(var by, int _, boolean isNew, var warning) -> {
-        if (isNew || !before.getFailure().isEmpty()) {
+      case Outcome.Current(var by, int serial, var fetched, var warning) -> {
+        if (fetched != Fetched.NOTHING_NEW || !before.getFailure().isEmpty()) {
           LOG.info(
-              "{} is what its primary {} has{}",
+              "{} is what its primary {} has, serial {}{}{}",
               origin,
               by,
+              Integer.toUnsignedString(serial),
+              switch (fetched) {
+                case DIFFERENCES -> ", by IXFR";
+                case WHOLE_ZONE -> ", by AXFR";
+                case NOTHING_NEW, FAILED -> "";
+              },
               warning.isEmpty() ? "" : ": " + warning);
         }
       }

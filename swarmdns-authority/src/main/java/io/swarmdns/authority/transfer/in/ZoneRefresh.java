@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param silent are not asked
 /// @param transfers permits to fetch a zone
-record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Semaphore transfers) {
+record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Semaphore transfers) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneRefresh.class);
 
   /// What came of it.
@@ -32,7 +32,7 @@ record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Se
     ///
     /// @param warning what is odd about it; empty: nothing is known
     /// @param serial that the primary has for it
-    record Current(Primary by, int serial, boolean isNew, String warning) implements Outcome {}
+    record Current(Primary by, int serial, Fetched fetched, String warning) implements Outcome {}
 
     /// No primary could be asked, or none had anything that could be taken.
     record Failed(String why) implements Outcome {}
@@ -64,8 +64,41 @@ record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Se
   }
 
   Outcome run(Order order) throws InterruptedException {
+    var first = firstAnswer(order, order.primaries());
+    if (first instanceof Outcome.Current current && current.fetched() == Fetched.NOTHING_NEW) {
+      var ahead = aheadOf(current, order);
+      if (!ahead.isEmpty() && firstAnswer(order, ahead) instanceof Outcome.Current newer) {
+        return newer;
+      }
+    }
+    return first;
+  }
+
+  /// A primary that has nothing new may lag behind those that come after it.
+  private List<Primary> aheadOf(Outcome.Current current, Order order) {
+    return order.primaries().stream()
+        .dropWhile(primary -> !primary.address().equals(current.by().address()))
+        .skip(1)
+        .filter(primary -> !silent.isPassedOver(primary.address()))
+        .filter(primary -> isAhead(primary, order.origin(), current.serial()))
+        .toList();
+  }
+
+  private boolean isAhead(Primary primary, DomainName origin, int serial) {
+    try {
+      int there = new SoaCheck(transfer.line()).askOnce(ways.usual(primary), origin).serial();
+      return SerialArithmetic.isAbove(there, serial);
+    } catch (NoAnswer _) {
+      silent.passOver(primary.address());
+      return false;
+    } catch (TransferFailed _) {
+      return false;
+    }
+  }
+
+  private Outcome firstAnswer(Order order, List<Primary> primaries) throws InterruptedException {
     var failures = new ArrayList<String>();
-    for (var primary : order.primaries()) {
+    for (var primary : primaries) {
       var silence = silent.silence(primary.address());
       if (silence.isPresent()) {
         failures.add(silence.get());
@@ -85,19 +118,20 @@ record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Se
 
   private Outcome ask(Order order, Primary primary, Optional<ZoneVersion> here)
       throws TransferFailed, InterruptedException {
-    var there = version(order, primary);
+    var reached = version(order, primary);
+    var there = reached.answer();
     var taken = order.taken(here);
     if (taken.isPresent()) {
       refuseOlder(order, primary, there.serial(), taken.getAsInt());
       boolean isRenewed =
           order.own().isEmpty() && SoaSigning.of(here.orElseThrow()).isRenewedBy(there.signing());
       if (there.serial() == taken.getAsInt() && !isRenewed) {
-        return new Outcome.Current(primary, there.serial(), false, "");
+        return new Outcome.Current(primary, there.serial(), Fetched.NOTHING_NEW, "");
       }
     }
     transfers.acquire();
     try {
-      return fetch(order, primary, here, there.serial());
+      return fetch(order, reached.primary(), here, there.serial());
     } finally {
       transfers.release();
     }
@@ -118,9 +152,10 @@ record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Se
     return replace(order, primary, here, whole);
   }
 
-  private SoaCheck.Answer version(Order order, Primary primary) throws TransferFailed {
+  private Detours.Reached version(Order order, Primary primary)
+      throws TransferFailed, InterruptedException {
     try {
-      var answer = check.ask(primary, order.origin());
+      var answer = ways.ask(primary, order.origin());
       silent.heard(primary.address());
       return answer;
     } catch (NoAnswer e) {
@@ -176,7 +211,8 @@ record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Se
                 : order.door().change(by, "IXFR", here, theirs);
         yield outcome.isEmpty()
             ? Optional.empty()
-            : Optional.of(made(primary, serial, outcome.get(), ""));
+            : Optional.of(
+                made(outcome.get(), new Outcome.Current(primary, serial, Fetched.DIFFERENCES, "")));
       }
     };
   }
@@ -196,13 +232,14 @@ record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Se
         refuseOlder(order, primary, serial, taken.getAsInt());
       }
       if (here.isPresent() && isSame(order, here.get(), next)) {
-        return new Outcome.Current(primary, serial, false, "");
+        return new Outcome.Current(primary, serial, Fetched.NOTHING_NEW, "");
       }
       var outcome =
           here.isPresent() && order.own().isPresent()
               ? order.own().get().replace(order.door(), author(primary), here.get(), next)
               : order.door().replace(author(primary), "AXFR", here, next);
-      return made(primary, serial, outcome, whole.warning());
+      return made(
+          outcome, new Outcome.Current(primary, serial, Fetched.WHOLE_ZONE, whole.warning()));
     } finally {
       next.release();
     }
@@ -223,10 +260,10 @@ record ZoneRefresh(SoaCheck check, Transfer transfer, SilentPrimaries silent, Se
     return "primary " + primary;
   }
 
-  private static Outcome made(Primary primary, int serial, EditOutcome outcome, String warning)
+  private static Outcome made(EditOutcome outcome, Outcome.Current ifCommitted)
       throws TransferFailed {
     return switch (outcome) {
-      case EditOutcome.Committed _ -> new Outcome.Current(primary, serial, true, warning);
+      case EditOutcome.Committed _ -> ifCommitted;
       case EditOutcome.NotMade(var refused) ->
           throw new TransferFailed("the swarm does not take the zone: " + Refusals.text(refused));
       case EditOutcome.NotLeader _ -> throw new TransferFailed("nobody leads the swarm now");

@@ -1,0 +1,25 @@
+package io.swarmdns.server.observe;
+
+import io.swarmdns.authority.transfer.in.Fetched;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Shows what comes of asking primaries; nothing on a node that has no log.
+public record PrimaryMetrics(Supplier<Optional<Map<Fetched, Long>>> counts)
+    implements MetricSource {
+  @Override
+  public void collect(Samples samples) {
+    counts
+        .get()
+        .ifPresent(now -> {
+          for (var outcome : Fetched.values()) {
+            samples.add(
+                Metric.ZONE_REFRESHES,
+                now.getOrDefault(outcome, 0L),
+                outcome.name().toLowerCase(Locale.ROOT));
+          }
+        });
+  }
+}
