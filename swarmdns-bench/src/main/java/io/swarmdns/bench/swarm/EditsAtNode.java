@@ -4,6 +4,7 @@ import io.swarmdns.proto.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// Writers that hand their edits to one node, each edit a request of its own, over as many
 /// connections as the node's limit of calls needs.
@@ -28,8 +29,10 @@ public final class EditsAtNode implements AutoCloseable {
 
   private static ClosedLoop.Writer writer(
       NodeAdmin admin, String origin, String prefix, Wait wait) {
+    // Other addresses than earlier writers have set: an edit that changes nothing is cheap.
+    int first = ThreadLocalRandom.current().nextInt();
     return number -> {
-      var request = RecordEdits.address(origin, prefix + number % NAMES, number, wait);
+      var request = RecordEdits.address(origin, prefix + number % NAMES, first + number, wait);
       return switch (Attempt.at(admin, request, PATIENCE_MILLIS)) {
         case Outcome.Done(long committed, long live) -> wait == Wait.LIVE ? live : committed;
         case Outcome.Declined(var refused) -> throw new IOException("refused: " + refused);

@@ -81,7 +81,7 @@ public final class NodeAdmin implements AutoCloseable {
   }
 
   /// For a call that must be over soon.
-  private AdminBlockingV2Stub soon() {
+  public AdminBlockingV2Stub soon() {
     return stub().withDeadlineAfter(CALL_SECONDS_MAX, TimeUnit.SECONDS);
   }
 
@@ -115,16 +115,26 @@ public final class NodeAdmin implements AutoCloseable {
     }
   }
 
-  /// Lets whoever is in this network do so with every zone. A swarm that has just begun takes a
-  /// moment until it can.
+  /// Lets whoever is in this network do so with every zone.
   public void grant(Verb verb, String network) throws IOException, InterruptedException {
     var grant = Grant.newBuilder().addVerbs(verb).addNetworks(network).build();
-    Await.until("grants are taken", Duration.ofSeconds(CALL_SECONDS_MAX), () -> isGranted(grant));
+    once(admin -> admin.addGrant(grant));
   }
 
-  private boolean isGranted(Grant grant) throws IOException {
+  /// One call of the service.
+  @FunctionalInterface
+  public interface Call {
+    Object make(AdminBlockingV2Stub admin) throws StatusException;
+  }
+
+  /// Makes a call that a swarm takes only once all nodes are known to understand it.
+  public void once(Call call) throws IOException, InterruptedException {
+    Await.until("the call is taken", Duration.ofSeconds(CALL_SECONDS_MAX), () -> isTaken(call));
+  }
+
+  private boolean isTaken(Call call) throws IOException {
     try {
-      var _ = soon().addGrant(grant);
+      var _ = call.make(soon());
       return true;
     } catch (StatusException e) {
       if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {

@@ -1,0 +1,124 @@
+package io.swarmdns.bench;
+
+import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.proto.FollowCatalogRequest;
+import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.SwarmStatus;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.Nsd;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ServerKind;
+import io.swarmdns.testkit.peer.ZoneFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/// Three nodes follow a catalog that NSD has, and fetch all of its zones from there.
+@Command(
+    name = "catalog",
+    description = "Three nodes fetch the zones that a catalog lists.",
+    mixinStandardHelpOptions = true,
+    footer = "%nExample:%n  scripts/bench catalog --members 10000")
+final class CatalogBench implements Callable<Integer> {
+  private static final String CATALOG = "catalog.test.";
+  private static final String APEX =
+      "$TTL 3600\n@ SOA ns.test. host.test. 1 14400 3600 1209600 300\n@ NS ns.test.\n";
+  private static final Duration PATIENCE = Duration.ofMinutes(30);
+
+  @ParentCommand
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  Bench bench;
+
+  @Mixin SwarmBed bed = new SwarmBed();
+
+  @Option(names = "--members", description = "zones in the catalog; default: ${DEFAULT-VALUE}")
+  int members = 100_000;
+
+  @Option(names = "--heap", description = "of each node; default: ${DEFAULT-VALUE}")
+  String heap = "2g";
+
+  /// NSD with the catalog, and one text for all of its members.
+  private record Primary(int members) implements ServerKind {
+    @Override
+    public String name() {
+      return "nsd";
+    }
+
+    @Override
+    public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+      var command = new Nsd().prepare(directory, port, zones);
+      Files.writeString(
+          directory.resolve("member"), APEX + "@ A 192.0.2.1\n@ MX 10 @\nwww CNAME @\n");
+      var open = "  provide-xfr: 127.0.0.0/8 NOKEY\n";
+      Files.writeString(
+          directory.resolve("nsd.conf"),
+          open + lines(members, "zone:\n  name: z%d.test.\n  zonefile: member\n" + open),
+          StandardOpenOption.APPEND);
+      return command;
+    }
+  }
+
+  private static String lines(int count, String format) {
+    return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining());
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    Quiet.warnUnless();
+    Path home = bench.freshDirectory("catalog");
+    var text = APEX + "version TXT 2\n" + lines(members, "m%1$d.zones PTR z%1$d.test.\n");
+    var catalog = new ZoneFile(CATALOG, Files.writeString(home.resolve("catalog"), text));
+    int port = FreePort.choose();
+    try (var _ = RunningServer.start(new Primary(members), home, port, List.of(catalog));
+        var swarm =
+            SwarmProcesses.found(bed.program(bench, "-Xmx" + heap), bed.homes(bench, home, 3))) {
+      measure(swarm, "127.0.0.1:" + port);
+    }
+    return 0;
+  }
+
+  private void measure(SwarmProcesses swarm, String primary) throws Exception {
+    var first = swarm.node(0).admin();
+    long term = first.status().getTerm();
+    var source =
+        FollowPrimariesRequest.newBuilder()
+            .setOrigin(CATALOG)
+            .addAddresses(primary)
+            .setMustBeNew(true);
+    first.once(
+        admin -> admin.followCatalog(FollowCatalogRequest.newBuilder().setSource(source).build()));
+    long begun = System.nanoTime();
+    long cpuMicros = swarm.cpuMicros();
+    Await.until("all nodes have all zones", PATIENCE, () -> haveAll(swarm));
+    System.out.printf(
+        Locale.ROOT,
+        "RESULT catalog case=%d seconds=%.0f cpu_s=%.0f mb=%d leader_changes=%d%n",
+        members,
+        (System.nanoTime() - begun) / 1e9,
+        (swarm.cpuMicros() - cpuMicros) / 1e6,
+        ProcessMemory.kibibytes(swarm.node(0).pid(), "status", "VmRSS") >> 10,
+        first.status().getTerm() - term);
+  }
+
+  private boolean haveAll(SwarmProcesses swarm) throws InterruptedException {
+    Thread.sleep(Duration.ofSeconds(5));
+    var zones =
+        swarm.nodes().stream()
+            .map(node -> SwarmProcesses.status(node).map(SwarmStatus::getZones).orElse(0L))
+            .toList();
+    System.out.println("zones at the nodes: " + zones);
+    return zones.stream().allMatch(count -> count > members);
+  }
+}

@@ -1,0 +1,144 @@
+package io.swarmdns.bench;
+
+import io.grpc.StatusException;
+import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.ClosedLoop;
+import io.swarmdns.bench.swarm.EditsAtNode;
+import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.proto.RollKeysRequest;
+import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.Wait;
+import io.swarmdns.proto.ZoneInfo;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParentCommand;
+
+/// What it costs a node in service to keep a zone signed: edits beside those of an unsigned zone,
+/// and queries while all signatures are made anew.
+@Command(
+    name = "signed",
+    description = "Edits of a signed zone, and queries while its signatures are renewed.",
+    mixinStandardHelpOptions = true,
+    footer = "%nExample:%n  scripts/bench signed")
+final class SignedBench implements Callable<Integer> {
+  private static final String UNSIGNED = "unsigned.test.";
+  private static final String SIGNED = "signed.test.";
+  private static final int EDITED_RECORDS = 100_000;
+  private static final int ROUNDS = 3;
+  private static final double SECONDS = 4;
+  private static final double LOAD_SHARE = 0.6;
+
+  /// A zone that nobody has edited for so long has all of its signatures.
+  private static final Duration REST = Duration.ofSeconds(2);
+
+  @ParentCommand
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  Bench bench;
+
+  @Mixin SwarmBed bed = new SwarmBed();
+
+  @Override
+  public Integer call() throws Exception {
+    Quiet.warnUnless();
+    Path home = bench.freshDirectory("signed");
+    Path text = home.resolve("text");
+    CommitBench.writeLarge(text, EDITED_RECORDS);
+    try (var swarm = bed.found(bench, home, 1)) {
+      var node = swarm.node(0);
+      node.admin().importZone(UNSIGNED, text);
+      sign(node, SIGNED, text);
+      for (int writers : List.of(64, 1)) {
+        edits(node, writers);
+      }
+      refresh(node, BenchZone.HOSTER);
+    }
+    return 0;
+  }
+
+  private static void sign(NodeProcess node, String origin, Path text) throws Exception {
+    node.admin().importZone(origin, text);
+    node.admin()
+        .once(admin -> admin.signZone(SignZoneRequest.newBuilder().setOrigin(origin).build()));
+    Await.until(
+        origin + " is signed", SwarmProcesses.PATIENCE, () -> info(node, origin).getIsSigned());
+  }
+
+  private static ZoneInfo info(NodeProcess node, String origin) throws IOException {
+    try {
+      return node.admin().zone(origin);
+    } catch (StatusException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private static void edits(NodeProcess node, int writers)
+      throws IOException, InterruptedException {
+    var signed = new Samples();
+    var unsigned = new Samples();
+    for (int round = 0; round < ROUNDS; round++) {
+      signed.add(editsPerSecond(node, SIGNED, writers));
+      unsigned.add(editsPerSecond(node, UNSIGNED, writers));
+    }
+    System.out.printf(
+        Locale.ROOT,
+        "RESULT signed case=edits writers=%d signed_eps=%.0f unsigned_eps=%.0f ratio=%.2f%n",
+        writers,
+        signed.median(),
+        unsigned.median(),
+        signed.median() / unsigned.median());
+  }
+
+  private static double editsPerSecond(NodeProcess node, String origin, int writers)
+      throws IOException, InterruptedException {
+    try (var edits = new EditsAtNode(node, origin, writers, Wait.COMMITTED)) {
+      return ClosedLoop.run(edits.writers(), SECONDS).perSecond();
+    }
+  }
+
+  /// The node has one core, the load generator the other.
+  private void refresh(NodeProcess node, BenchZone zone) throws Exception {
+    sign(node, zone.origin(), zone.file(bench.home().data(), Signing.UNSIGNED));
+    Path queries = Mix.SIGNED_NSEC.file(zone, bench.home().data());
+    var generator = bench.home().loadGenerator();
+    var server = node.home().dns();
+    generator.run(server, queries, SECONDS, 0); // compiles the code
+    node.pin("0");
+    double rate = generator.rateAt(LOAD_SHARE, server, queries, node.pid());
+    var before = generator.run(server, queries, ROUNDS * SECONDS, rate);
+    long begun = System.nanoTime();
+    var during = generator.during(server, queries, rate, () -> signByNewKey(node, zone.origin()));
+    double seconds = (System.nanoTime() - begun) / 1e9;
+    var after = generator.run(server, queries, ROUNDS * SECONDS, rate);
+    System.out.printf(
+        Locale.ROOT,
+        "RESULT signed case=refresh records=%d seconds=%.0f qps=%.0f before_p99_us=%.0f p99_us=%.0f after_p99_us=%.0f p99_change=%.2f lost=%d wrong=%d%n",
+        zone.records(),
+        seconds,
+        rate,
+        before.p99(),
+        during.p99(),
+        after.p99(),
+        2 * during.p99() / (before.p99() + after.p99()),
+        during.lost(),
+        during.wrong());
+  }
+
+  private static void signByNewKey(NodeProcess node, String origin)
+      throws IOException, InterruptedException {
+    node.admin()
+        .once(admin ->
+            admin.rollKeys(RollKeysRequest.newBuilder().setOrigin(origin).setAtOnce(true).build()));
+    int serial;
+    do {
+      serial = info(node, origin).getSerial();
+      Thread.sleep(REST);
+    } while (info(node, origin).getSerial() != serial);
+  }
+}
