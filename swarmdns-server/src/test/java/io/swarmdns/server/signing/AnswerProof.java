@@ -74,7 +74,6 @@ final class AnswerProof implements AutoCloseable {
       if (query.name().subdomain(zone.origin())
           && !isOfParent
           && query.name().getLabel(0)[0] != HASH_CHARACTERS
-          && kind.takes(query.name())
           && !OTHER_TYPES.contains(query.type())) {
         questions.add(Record.newRecord(query.name(), query.type(), DClass.IN));
       }

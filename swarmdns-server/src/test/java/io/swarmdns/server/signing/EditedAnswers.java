@@ -55,7 +55,11 @@ final class EditedAnswers {
         var ours = one.ask(queries);
         var theirs = other.ask(queries);
         for (int i = 0; i < QUERIES; i++) {
-          if (!Answer.of(ours.get(i)).equals(Answer.of(theirs.get(i)))) {
+          // Which optional addresses fit into a datagram depends on the order within RRsets.
+          var whole = List.of(queries.get(i).withTcp());
+          if (!Answer.of(ours.get(i)).equals(Answer.of(theirs.get(i)))
+              && !Answer.of(one.ask(whole).getFirst())
+                  .equals(Answer.of(other.ask(whole).getFirst()))) {
             differences.add(queries.get(i) + "\n" + ours.get(i) + "\n" + theirs.get(i));
           }
         }

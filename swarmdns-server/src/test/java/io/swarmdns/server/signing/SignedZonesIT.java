@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ServerKind;
 import io.swarmdns.testkit.peer.ZoneFile;
 import io.swarmdns.testkit.zone.Labels;
 import io.swarmdns.testkit.zone.Signing;
@@ -49,7 +51,7 @@ final class SignedZonesIT {
   /// Zones that a server has at a time.
   private static final int TOGETHER = 250;
 
-  private static final int FAULTS_SHOWN = 5;
+  private static final int FAULTS_SHOWN = 20;
 
   @TempDir private Path directory;
   private final KeyStock keys = new KeyStock();
@@ -70,13 +72,13 @@ final class SignedZonesIT {
       var home = Files.createDirectory(directory.resolve("" + done));
       var zones = zones(SEED + done, Math.min(TOGETHER, ZONES - done), home);
       answers(zones, home);
-      assertTrue(
-          faults.isEmpty(),
-          () ->
-              faults.size()
-                  + " faults\n"
-                  + String.join("\n", faults.stream().limit(FAULTS_SHOWN).toList()));
     }
+    assertTrue(
+        faults.isEmpty(),
+        () ->
+            faults.size()
+                + " faults\n"
+                + String.join("\n", faults.stream().limit(FAULTS_SHOWN).toList()));
     System.out.println(ZONES + " zones, looked at by " + looks);
   }
 
@@ -160,29 +162,65 @@ final class SignedZonesIT {
   }
 
   private void answers(List<Proven> zones, Path home) throws Exception {
-    var files = zones.stream().map(Proven::file).toList();
-    var trusted = zones.stream().flatMap(zone -> entryPoints(zone.zone())).toList();
-    try (var server =
-        RunningServer.start(new OurServer(), home.resolve("ours"), FreePort.choose(), files)) {
+    try (var server = start(new OurServer(), zones, home)) {
       assertEquals(zones.size(), server.served().size(), server::name);
       for (var kind : ValidatingResolver.Kind.values()) {
         if (kind.program().find().isPresent()) {
-          var resolver = new ValidatingResolver(kind, server.address().getPort(), trusted);
-          try (var running =
-                  RunningServer.start(
-                      resolver, home.resolve(resolver.name()), FreePort.choose(), files);
-              var proof = new AnswerProof(server.address(), running.address())) {
-            for (var zone : zones) {
-              proof.ask(kind, zone.zone(), QUESTIONS, new SplittableRandom(zone.zone().seed()));
-            }
-            faults.addAll(proof.faults());
-            looks.merge(kind.program().name(), proof.secure(), Integer::sum);
-            assertTrue(
-                proof.secure() > 10 * zones.size() && proof.referrals() > 0, proof::toString);
-          }
+          var proof = prove(kind, server, zones, home);
+          looks.merge(kind.program().name(), proof.secure(), Integer::sum);
+          assertTrue(proof.secure() > 10 * zones.size() && proof.referrals() > 0, proof::toString);
+          faults.addAll(ourOwn(proof.faults(), kind, zones, home));
         }
       }
     }
+  }
+
+  /// Unbound fails at some uses of `*`, such as in an empty name (RFC 4592 §2.2.2). That is no
+  /// fault of ours where it fails alike when BIND serves the zone. BIND's resolver has no such
+  /// excuse.
+  private List<String> ourOwn(
+      List<String> found, ValidatingResolver.Kind kind, List<Proven> zones, Path home)
+      throws Exception {
+    if (found.isEmpty() || kind != ValidatingResolver.Kind.UNBOUND) {
+      return found;
+    }
+    try (var bind = start(new Bind(), zones, home)) {
+      var doubted =
+          zones.stream()
+              .filter(
+                  zone -> found.stream().anyMatch(fault -> fault.contains(zone.file().origin())))
+              .toList();
+      var alike =
+          prove(kind, bind, doubted, home).faults().stream().map(SignedZonesIT::verdict).toList();
+      var own = found.stream().filter(fault -> !alike.contains(verdict(fault))).toList();
+      looks.merge("refused by unbound from BIND, too", found.size() - own.size(), Integer::sum);
+      return own;
+    }
+  }
+
+  private static String verdict(String fault) {
+    return fault.lines().findFirst().orElseThrow();
+  }
+
+  private static AnswerProof prove(
+      ValidatingResolver.Kind kind, RunningServer server, List<Proven> zones, Path home)
+      throws Exception {
+    var trusted = zones.stream().flatMap(zone -> entryPoints(zone.zone())).toList();
+    var resolver = new ValidatingResolver(kind, server.address().getPort(), trusted);
+    try (var running = start(resolver, zones, home);
+        var proof = new AnswerProof(server.address(), running.address())) {
+      for (var zone : zones) {
+        proof.ask(kind, zone.zone(), QUESTIONS, new SplittableRandom(zone.zone().seed()));
+      }
+      return proof;
+    }
+  }
+
+  private static RunningServer start(ServerKind kind, List<Proven> zones, Path home)
+      throws Exception {
+    var files = zones.stream().map(Proven::file).toList();
+    return RunningServer.start(
+        kind, Files.createTempDirectory(home, "s"), FreePort.choose(), files);
   }
 
   private static Stream<DNSKEYRecord> entryPoints(TestZone zone) {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.xbill.DNS.DNSKEYRecord;
-import org.xbill.DNS.Name;
 
 /// A resolver that trusts the keys of some zones, and asks one server on this machine about
 /// everything: it has no way to any other.
@@ -32,11 +31,6 @@ record ValidatingResolver(Kind kind, int server, List<DNSKEYRecord> trusted) imp
 
     Program program() {
       return program;
-    }
-
-    /// Unbound does not see that an empty name `*` stands for others, too (RFC 4592 §2.2.2).
-    boolean takes(Name name) {
-      return this == BIND || !name.toString().contains(".*.");
     }
   }
 

@@ -51,7 +51,7 @@ public record TestQuery(
   }
 
   /// The same query over TCP.
-  TestQuery withTcp() {
+  public TestQuery withTcp() {
     return new TestQuery(name, type, dclass, flags, edns, true);
   }
 
