@@ -51,7 +51,7 @@ public final class Settings {
   /// Characters of a name at most.
   static final int NAME_LENGTH_MAX = 255;
 
-  static final Settings EMPTY =
+  public static final Settings EMPTY =
       new Settings(TreePMap.empty(keyOrder()), HashTreePMap.empty(), new SettingsView.Made());
 
   /// The name of a setting of which there is one.

@@ -10,6 +10,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,10 +40,12 @@ public final class SnapshotStreams {
           Kind.FOLLOWED_CATALOG,
           Kind.CATALOG_TEMPLATE,
           Kind.OFFERED_CATALOG,
-          Kind.SIGNED_ZONE,
-          Kind.SIGNING_POLICY,
-          Kind.KEY_SEAL,
           Kind.BACKUP_RECIPIENT);
+
+  /// These outlive it as they were last, whichever moment is restored: parents lead to the newest
+  /// keys.
+  private static final Set<Kind> OF_SIGNING =
+      EnumSet.of(Kind.SIGNED_ZONE, Kind.SIGNING_POLICY, Kind.KEY_SEAL);
 
   /// All that is left of the swarm's policy: the rest is about how many nodes there were.
   private static final Setting GUARDED =
@@ -112,11 +115,13 @@ public final class SnapshotStreams {
   /// zones, histories included.
   ///
   /// @param groups group 0 first: it has the settings
+  /// @param newest the last settings that the swarm had
   /// @param index the one that the result covers
   /// @return the zones that could not be given another serial: they are signed elsewhere
   /// @throws IOException when one of them is damaged
   public static List<DomainName> merge(
-      List<Source> groups, Renewal renewal, long index, OutputStream to) throws IOException {
+      List<Source> groups, Settings newest, Renewal renewal, long index, OutputStream to)
+      throws IOException {
     var out = new SnapshotFrames.Writer(to);
     var header =
         SnapshotHeader.newBuilder()
@@ -130,11 +135,8 @@ public final class SnapshotStreams {
     }
     out.write(SnapshotPart.newBuilder().setHeader(header).build());
     var settings = groups.getFirst().group().settings();
-    for (var setting : settings.all()) {
-      if (OUTLIVE_THE_SWARM.contains(setting.getKey().getKind())) {
-        var next = renewal.settings().apply(setting);
-        out.write(SnapshotPart.newBuilder().setSetting(next).build());
-      }
+    for (var setting : outliving(settings, newest)) {
+      out.write(SnapshotPart.newBuilder().setSetting(renewal.settings().apply(setting)).build());
     }
     if (settings.isGuarded()) {
       out.write(SnapshotPart.newBuilder().setSetting(GUARDED).build());
@@ -143,7 +145,11 @@ public final class SnapshotStreams {
       var former = Settings.former(renewal.successions());
       out.write(SnapshotPart.newBuilder().setSetting(former).build());
     }
-    var raised = new RaisedZones(out, renewal, zone -> settings.signedZone(zone).isPresent());
+    var raised =
+        new RaisedZones(
+            out,
+            renewal,
+            zone -> settings.signedZone(zone).or(() -> newest.signedZone(zone)).isPresent());
     long wanted = 0;
     for (var source : groups) {
       source.group().write(source.wanted(), raised);
@@ -159,5 +165,21 @@ public final class SnapshotStreams {
             .build());
     out.flush();
     return raised.signed();
+  }
+
+  private static List<Setting> outliving(Settings restored, Settings newest) {
+    var all = new ArrayList<Setting>();
+    OUTLIVE_THE_SWARM.forEach(kind -> all.addAll(restored.all(kind)));
+    OF_SIGNING.forEach(kind -> all.addAll(newest.all(kind)));
+    for (var signed : restored.all(Kind.SIGNED_ZONE)) {
+      if (newest
+          .get(Kind.SIGNED_ZONE, signed.getKey().getName())
+          .isEmpty()) { // its signing has ended
+        var ended = signed.toBuilder();
+        ended.getSignedZoneBuilder().setEnding(true).setStripping(true);
+        all.add(ended.build());
+      }
+    }
+    return all;
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.server.backup;
 
 import io.swarmdns.authority.state.Renewal;
 import io.swarmdns.authority.state.RestoredGroup;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SnapshotStreams;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.Heirs;
@@ -12,6 +13,7 @@ import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.ratis.RatisPlanting;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
 import io.swarmdns.server.backup.JournalSurvey.Limit;
@@ -35,6 +37,8 @@ import java.util.function.UnaryOperator;
 /// of its placement groups, together, with serials above those that were published.
 public final class Restoration implements LogSnapshot {
   private static final String AUTHOR = "swarmdnsd restore";
+  private static final String OLD_KEYS =
+      "signed zones may have older keys than their parents know; compare swarmctl dnssec ds: ";
 
   private final List<OpenedGroup> groups = new ArrayList<>();
 
@@ -48,6 +52,7 @@ public final class Restoration implements LogSnapshot {
   private List<Succession> successions = List.of();
   private UnaryOperator<Setting> settings = UnaryOperator.identity();
   private List<DomainName> signed = List.of();
+  private Settings newest = Settings.EMPTY;
 
   /// A placement group of the swarm that was.
   ///
@@ -106,6 +111,7 @@ public final class Restoration implements LogSnapshot {
         throw new IOException("no backup can be read: " + String.join("; ", from.refused()));
       }
       restoration.shareZones();
+      restoration.newest = restoration.newestSettings(points.getOrDefault(0, List.of()));
       return restoration;
     } catch (IOException | RuntimeException e) {
       restoration.close();
@@ -122,6 +128,33 @@ public final class Restoration implements LogSnapshot {
         throw e; // the zone may be in this one
       }
       damaged.add(points.getFirst().getGroup());
+    }
+  }
+
+  /// The keys of signed zones are taken from these, also where an earlier moment is restored.
+  ///
+  /// @param points of group 0, the newest first
+  private Settings newestSettings(List<BackupPoint> points) {
+    var restored = groups.getFirst();
+    boolean hasLater =
+        restored.number() == 0
+            && (restored.isLimited() || restored.reached() < points.getFirst().getIndex());
+    if (!hasLater || from.only().isPresent()) {
+      return restored.state().settings();
+    }
+    var problems = new ArrayList<String>();
+    var noZones =
+        new OpenedGroup.Source(
+            from.vault(), from.signer(), from.keys(), Optional.of(DomainName.ROOT), problems);
+    try (var last = OpenedGroup.open(noZones, points, Limit.NONE, new RaisedSerials(nowMillis))) {
+      var settings = last.state().settings();
+      if (last.lacks(0) && !settings.all(Kind.SIGNED_ZONE).isEmpty()) {
+        from.refused().add(OLD_KEYS + String.join("; ", problems));
+      }
+      return settings;
+    } catch (IOException e) {
+      from.refused().add(OLD_KEYS + e.getMessage());
+      return restored.state().settings();
     }
   }
 
@@ -246,7 +279,7 @@ public final class Restoration implements LogSnapshot {
     }
     var renewal =
         new Renewal(serials, nowMillis, AUTHOR, "came out of a backup", successions, settings);
-    signed = SnapshotStreams.merge(sources, renewal, RatisPlanting.INDEX, out);
+    signed = SnapshotStreams.merge(sources, newest, renewal, RatisPlanting.INDEX, out);
   }
 
   @Override
