@@ -57,7 +57,7 @@ final class RefusalText {
           case NOT_ALLOWED -> "refused: this identity may not edit it";
           case NO_LEADER -> "refused: there is no leader at present, nobody accepts edits";
           case DISK_FULL -> "refused: a disk of the swarm is nearly full; free space on its nodes";
-          case OVERLOADED -> "refused: too many edits at once; try again later";
+          case OVERLOADED -> "refused for the moment; try again later";
           case TOO_LARGE -> "refused: too large for one edit; split it";
           case NO_SUCH_SERIAL ->
               "refused: there is no such serial in its history; see swarmctl zone history";

@@ -2,6 +2,7 @@ package io.swarmdns.authority.door;
 
 import io.swarmdns.authority.state.DeletedZone;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.canonical.ZoneDiff;
@@ -28,31 +29,21 @@ public final class ImportBase implements AutoCloseable {
   private final IntBinaryOperator serialAfter;
   private final NameHash hasher;
   private final boolean isSignedHere;
+  private final GroupState state;
 
-  private ImportBase(
-      DomainName origin,
-      Optional<Lease<ZoneVersion>> lease,
-      Optional<DeletedZone> deleted,
-      IntBinaryOperator serialAfter,
-      NameHash hasher,
-      boolean isSignedHere) {
-    this.isSignedHere = isSignedHere;
-    this.serialAfter = serialAfter;
-    this.hasher = hasher;
+  private ImportBase(DomainName origin, ZoneStore store, GroupState state) {
     this.origin = origin;
-    this.lease = lease;
-    this.deleted = deleted;
+    this.state = state;
+    lease = store.lease(origin);
+    deleted = state.deletedZone(origin);
+    serialAfter = store::serialAfter;
+    hasher = store.hasher();
+    isSignedHere = state.isSignedHere(origin);
   }
 
   /// What there is of a zone now.
   public static ImportBase of(DomainName origin, ZoneStore store, GroupState state) {
-    return new ImportBase(
-        origin,
-        store.lease(origin),
-        state.deletedZone(origin),
-        store::serialAfter,
-        store.hasher(),
-        state.isSignedHere(origin));
+    return new ImportBase(origin, store, state);
   }
 
   public Optional<ZoneVersion> version() {
@@ -125,7 +116,10 @@ public final class ImportBase implements AutoCloseable {
   }
 
   private boolean serialIs(int serial) {
-    return !isNew() && serial() == serial;
+    return !isNew()
+        && (serial() == serial
+            || Resigning.serialNow(state, origin, serial)
+                == Resigning.serialNow(state, origin, serial()));
   }
 
   private Optional<Refused> refused(Refused.Kind kind, String problem) {

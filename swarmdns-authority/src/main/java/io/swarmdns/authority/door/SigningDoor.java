@@ -1,23 +1,28 @@
 package io.swarmdns.authority.door;
 
+import static io.swarmdns.authority.state.Resigning.AUTHOR;
+
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Precondition;
+import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.sign.WholeSigner;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /// Signs zones of a placement group, and takes away what has signed them. Blocks.
 public record SigningDoor(GroupParts group, RandomGenerator random) {
-  /// As it stands in the history.
-  private static final String AUTHOR = "signer";
 
   /// Has signatures made that are due.
   ///
@@ -36,17 +41,46 @@ public record SigningDoor(GroupParts group, RandomGenerator random) {
                     .build()));
   }
 
-  /// Makes a zone what it is with its signatures.
+  /// Signs a zone as a whole, which takes no other edits meanwhile: a busy one would never be done.
   ///
+  /// @param zone held meanwhile
+  /// @param workers sign
+  public EditOutcome signWhole(ZoneVersion zone, SigningPlan plan, Executor workers)
+      throws InterruptedException, IOException {
+    group.state().beingSigned().add(zone.origin());
+    try {
+      awaitEarlierEdits();
+      try (var newest = group.store().lease(zone.origin()).orElse(null)) {
+        var base = newest == null ? zone : newest.get();
+        int serial = group.store().nextSerial(base.serial());
+        var signed = WholeSigner.sign(base, serial, plan, group.store().hasher(), workers);
+        try {
+          return replace(base, signed);
+        } finally {
+          signed.release();
+        }
+      }
+    } finally {
+      group.state().beingSigned().remove(zone.origin());
+    }
+  }
+
+  /// An entry of the log that changes nothing is applied after those before it.
+  private void awaitEarlierEdits() throws InterruptedException {
+    var nothing =
+        SettingsChange.newBuilder().setRequestId(EditRequest.newId(random)).setAuthor(AUTHOR);
+    var _ = Outcomes.of(group.leader().change(nothing.build()));
+  }
+
   /// @param base what was signed, and must still be there
   /// @param signed held meanwhile
-  public EditOutcome replace(ZoneVersion base, ZoneVersion signed, String comment)
+  private EditOutcome replace(ZoneVersion base, ZoneVersion signed)
       throws InterruptedException, IOException {
     var origin = base.origin().toString();
     var zone = ZoneEdit.newBuilder().setOrigin(origin).setReplace(ZoneText.getDefaultInstance());
     var unmoved = Precondition.newBuilder().setOrigin(origin).setSerialIs(base.serial());
     var edit =
-        edit(changeset(comment, zone).addPreconditions(unmoved))
+        edit(changeset(Resigning.WHOLE, zone).addPreconditions(unmoved))
             .setSigning(SubmitRequest.Signing.newBuilder().setAnew(true));
     try (var stream = ZoneStream.of(signed, group.state().uploadDirectory())) {
       return stream.submit(edit, group.leader());

@@ -84,7 +84,8 @@ public final class ZoneImport {
       if (!hasMoved(order, outcome)) {
         return outcome;
       }
-      if (order.header().hasExpectedSerial()) {
+      // A signed zone may only have other signatures: the next attempt sees that.
+      if (order.header().hasExpectedSerial() && !state.isSignedHere(order.origin())) {
         return notMade(
             Refused.Kind.SERIAL, order, "the zone was changed while the text was read", "");
       }

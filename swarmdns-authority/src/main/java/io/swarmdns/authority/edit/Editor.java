@@ -345,9 +345,8 @@ public final class Editor {
   }
 
   /// Whether the task is decided by what is committed: history knows nothing of what is proposed.
-  private static boolean needsRest(Task task) {
-    return task instanceof Task.Edit(var request, var _)
-        && request.zones().stream().anyMatch(ZoneEditRequest.RollBack.class::isInstance);
+  private boolean needsRest(Task task) {
+    return task instanceof Task.Edit(var request, var _) && translator.readsHistory(request);
   }
 
   private void add(Task.Edit edit, Batch batch, ChangesetBatch.Builder changesets) {
@@ -370,7 +369,7 @@ public final class Editor {
         refuse(edit, new EditOutcome.NotMade(refused));
       }
       case RequestTranslator.Changes(var changes) -> {
-        switch (own.propose(changes, request.preconditions())) {
+        switch (own.propose(changes, translator.preconditions(request))) {
           case null -> {
             stalled = true;
             finish(edit, notLeader());

@@ -2,6 +2,7 @@ package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.Refused;
@@ -9,6 +10,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.EditOperation;
+import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -90,6 +92,33 @@ record RequestTranslator(GroupState state) {
     return new Changes(changes);
   }
 
+  /// Whether a zone's history decides what the request comes to.
+  boolean readsHistory(EditRequest request) {
+    return request.zones().stream().anyMatch(ZoneEditRequest.RollBack.class::isInstance)
+        || request.preconditions().stream().anyMatch(each -> outlastsSigning(request, each));
+  }
+
+  /// What has to hold for the request.
+  List<Precondition> preconditions(EditRequest request) {
+    return request.preconditions().stream()
+        .map(each ->
+            each instanceof Precondition.SerialIs(var origin, int serial)
+                    && outlastsSigning(request, each)
+                ? new Precondition.SerialIs(origin, Resigning.serialNow(state, origin, serial))
+                : each)
+        .toList();
+  }
+
+  /// Differences and whole zones bring the next serial along: who has made them makes them anew.
+  private boolean outlastsSigning(EditRequest request, Precondition precondition) {
+    return precondition instanceof Precondition.SerialIs(var origin, int _)
+        && state.isSignedHere(origin)
+        && request.zones().stream()
+            .noneMatch(zone ->
+                zone instanceof ZoneEditRequest.Difference
+                    || zone instanceof ZoneEditRequest.Whole);
+  }
+
   private static boolean isOfPrimary(EditSource source) {
     return source instanceof EditSource.Primary;
   }
@@ -116,9 +145,21 @@ record RequestTranslator(GroupState state) {
     var other =
         source instanceof EditSource.Signer
             ? Optional.<Denied>empty()
-            : ofFile(source, zone).or(() -> ofPrimary(source, zone));
+            : ofFile(source, zone)
+                .or(() -> ofPrimary(source, zone))
+                .or(() -> beingSigned(zone.origin()));
     return other.or(
         () -> elsewhere(zone, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY));
+  }
+
+  private Optional<Denied> beingSigned(DomainName origin) {
+    return state.beingSigned().contains(origin)
+        ? Optional.of(
+            denied(
+                Refused.Kind.OVERLOADED,
+                origin,
+                "the zone is being signed as a whole, and takes changes again when that is done"))
+        : Optional.empty();
   }
 
   private Optional<Denied> ofFile(EditSource source, ZoneEditRequest zone) {

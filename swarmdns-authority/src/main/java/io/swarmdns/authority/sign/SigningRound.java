@@ -6,6 +6,7 @@ import io.swarmdns.authority.door.SettingsDoor;
 import io.swarmdns.authority.door.SigningDoor;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.secondary.ServerAddress;
+import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.transfer.in.DelegationCheck;
 import io.swarmdns.authority.transfer.in.TransferFailed;
@@ -17,9 +18,7 @@ import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.sign.KeyData;
-import io.swarmdns.zone.sign.SignatureEnds;
 import io.swarmdns.zone.sign.SigningPlan;
-import io.swarmdns.zone.sign.WholeSigner;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.RRsetChange;
@@ -50,7 +49,6 @@ import org.slf4j.LoggerFactory;
 /// @param signals tells parents of first keys
 /// @param workers sign whole zones
 /// @param troubles with parents, as they were told last: each is told once
-/// @param ends of the first signature of each zone that was looked at, in seconds since 1970
 record SigningRound(
     Supplier<Settings> swarm,
     SettingsDoor settings,
@@ -62,11 +60,8 @@ record SigningRound(
     SignalledKeys signals,
     Executor workers,
     Map<DomainName, String> troubles,
-    Map<DomainName, Long> ends) {
+    Renewals renewals) {
   private static final Logger LOG = LoggerFactory.getLogger(SigningRound.class);
-
-  /// Names whose signatures are renewed by one edit: as long as that takes, others wait.
-  private static final int NAMES_MAX = 200;
 
   /// Of records that are taken away by one edit: an entry of the log has room for it.
   private static final int STRIPPED_BYTES = 128 << 10;
@@ -74,8 +69,7 @@ record SigningRound(
   /// That an RRset takes beside its data, about.
   private static final int CHANGE_BYTES = 64;
 
-  /// Records of a zone that is signed by one edit, others by an image: that is faster, and begins
-  /// anew whenever the zone is edited meanwhile.
+  /// Records of a zone that is signed by one edit, others by an image: that is faster.
   private static final int RECORDS_SMALL = 2_000;
 
   static final Duration NEVER = Duration.ofDays(365);
@@ -95,7 +89,7 @@ record SigningRound(
   Duration run(DomainName origin, GroupParts group) throws InterruptedException {
     var setting = swarm.get().signedZone(origin);
     if (setting.isEmpty()) {
-      ends.remove(origin);
+      renewals.forget(origin);
       return NEVER;
     }
     var lease = group.store().lease(origin);
@@ -105,13 +99,13 @@ record SigningRound(
     var door = new SigningDoor(group, keys.random());
     try (var held = lease.get()) {
       if (setting.get().getStripping()) {
-        ends.remove(origin);
+        renewals.forget(origin);
         signals.look(held.get(), setting.get(), swarm.get().signingPolicy(setting.get()));
         return strip(held.get(), setting.get(), door);
       }
       if (DeviceKeys.trouble(setting.get(), keys.vault().device()).isPresent()) {
         if (held.get().isSigned()) {
-          ends.computeIfAbsent(origin, _ -> SignatureEnds.of(held.get()).firstEndSeconds());
+          renewals.noteEnd(held.get());
         }
         return RETRY; // what there is goes on being served
       }
@@ -125,11 +119,16 @@ record SigningRound(
     if (!plan.isOf(zone)) {
       return begin(zone, plan, door);
     }
-    var due = DueSignatures.in(zone, plan, NAMES_MAX);
-    ends.put(zone.origin(), Math.min(due.firstEndSeconds(), OfflineKeys.untilSeconds(setting)));
-    if (!due.names().isEmpty() || !plan.hasKeys(zone)) {
-      return after(
-          door.sign(zone.origin(), "signatures renewed", due.names(), /* isAnew= */ false), zone);
+    var names = renewals.next(zone.origin());
+    if (!names.isEmpty()) {
+      return renew(zone, names, door);
+    }
+    var due = DueSignatures.in(zone, plan, Renewals.LISTED_MAX);
+    long end = Math.min(due.firstEndSeconds(), OfflineKeys.untilSeconds(setting));
+    renewals.found(zone.origin(), end, due.names());
+    names = renewals.next(zone.origin());
+    if (!names.isEmpty() || !plan.hasKeys(zone)) {
+      return renew(zone, names, door);
     }
     digests.look(zone);
     var policy = swarm.get().signingPolicy(setting);
@@ -167,6 +166,11 @@ record SigningRound(
         .orElseThrow();
   }
 
+  private Duration renew(ZoneVersion zone, List<DomainName> names, SigningDoor door)
+      throws InterruptedException {
+    return after(door.sign(zone.origin(), "signatures renewed", names, /* isAnew= */ false), zone);
+  }
+
   private Duration untilNextStep(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {
     var step = NextStep.of(zone, policy, zoneTtlSeconds);
     if (step.isEmpty()) {
@@ -191,19 +195,15 @@ record SigningRound(
 
   private Duration begin(ZoneVersion zone, SigningPlan plan, SigningDoor door)
       throws InterruptedException {
-    var comment = "signed";
+
     if (zone.recordCount() <= RECORDS_SMALL) {
-      return after(door.sign(zone.origin(), comment, List.of(), /* isAnew= */ true), zone);
+      return after(door.sign(zone.origin(), Resigning.WHOLE, List.of(), /* isAnew= */ true), zone);
     }
-    int serial = door.group().store().nextSerial(zone.serial());
-    var signed = WholeSigner.sign(zone, serial, plan, door.group().store().hasher(), workers);
     try {
-      return after(door.replace(zone, signed, comment), zone);
+      return after(door.signWhole(zone, plan, workers), zone);
     } catch (IOException e) {
       LOG.warn("{} is not signed at this moment: {}", zone.origin(), e.getMessage());
       return RETRY;
-    } finally {
-      signed.release();
     }
   }
 

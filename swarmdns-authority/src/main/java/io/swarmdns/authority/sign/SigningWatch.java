@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -48,8 +47,7 @@ public final class SigningWatch {
   private final LateDigests digests;
   private final AtomicBoolean hasBegun = new AtomicBoolean();
 
-  /// Of the first signature of each zone in the groups that this node leads, in seconds since 1970.
-  private final Map<DomainName, Long> ends = new ConcurrentHashMap<>();
+  private final Renewals renewals = new Renewals();
 
   // Guarded by this.
   private final DueZones due = new DueZones();
@@ -96,7 +94,7 @@ public final class SigningWatch {
             new SignalledKeys(this::swarm, places, this::heldGroup, keys.random()),
             around.workers(),
             new ConcurrentHashMap<>(),
-            ends);
+            renewals);
   }
 
   private Settings swarm() {
@@ -198,7 +196,7 @@ public final class SigningWatch {
     numbers.stream().filter(number -> ledGroup(number).isPresent()).forEach(leading::add);
     if (!leading.equals(led)) {
       led = leading;
-      ends.clear();
+      renewals.clear();
       allZones().forEach(zone -> at(zone, 0));
     }
   }
@@ -206,7 +204,7 @@ public final class SigningWatch {
   /// Until the first signature ends in the zones that this node keeps signed; empty without any.
   public OptionalLong secondsValid() {
     long now = round.keys().clock().millis() / 1_000;
-    return ends.values().stream().mapToLong(end -> end - now).min();
+    return renewals.firstEndSeconds().stream().map(end -> end - now).findFirst();
   }
 
   private void run(DomainName zone, GroupParts group) {

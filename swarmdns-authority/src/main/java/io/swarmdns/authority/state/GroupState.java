@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -56,6 +57,7 @@ public final class GroupState implements LogStateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(GroupState.class);
 
   private final ZoneStore store;
+  private final Set<DomainName> beingSigned = ConcurrentHashMap.newKeySet();
   private final OwnEntries own;
   private final List<AppliedListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -329,6 +331,11 @@ public final class GroupState implements LogStateMachine {
   /// is known of such a zone.
   public Optional<List<HistoryRecord>> history(DomainName origin) {
     return zones.history(origin);
+  }
+
+  /// The zones that this node signs as a whole at this moment. Only its own editor has to know.
+  public Set<DomainName> beingSigned() {
+    return beingSigned;
   }
 
   /// The newest step in a zone's history; empty when there is no such zone.

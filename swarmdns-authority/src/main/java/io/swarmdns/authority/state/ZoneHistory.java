@@ -3,6 +3,7 @@ package io.swarmdns.authority.state;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
+import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -52,12 +53,26 @@ public final class ZoneHistory {
     return bytes;
   }
 
-  /// The steps, the newest first.
+  /// The steps as they are now, the newest first. Each is read when it is wanted: most callers want
+  /// the first few, and edits wait for the lock that is held here.
   public List<HistoryRecord> newestFirst() {
-    var steps = new ArrayList<HistoryRecord>(earlier.size() + 1);
-    newest().ifPresent(steps::add);
-    earlier.descendingIterator().forEachRemaining(step -> steps.add(read(step)));
-    return steps;
+    var before = List.copyOf(earlier).reversed();
+    var steps = new HistoryRecord[newest == null ? 0 : before.size() + 1];
+    newest().ifPresent(last -> steps[0] = last);
+    return new AbstractList<>() {
+      @Override
+      public HistoryRecord get(int index) {
+        if (steps[index] == null) {
+          steps[index] = read(before.get(index - 1));
+        }
+        return steps[index];
+      }
+
+      @Override
+      public int size() {
+        return steps.length;
+      }
+    };
   }
 
   /// The steps as they are now, the oldest first. Another thread can go through them later.

@@ -150,6 +150,7 @@ public final class ZoneMessages {
           case SERIAL -> Refused.Kind.SERIAL;
           case MALFORMED -> Refused.Kind.MALFORMED;
           case INVALID -> Refused.Kind.INVALID;
+          case BUSY -> Refused.Kind.OVERLOADED;
           case PREDECESSOR, SUCCESSOR -> Refused.Kind.STALE;
         };
     return refused(kind, Optional.of(refusal.origin()), refusal.errors()).toBuilder()

@@ -84,7 +84,7 @@ final class YearCluster {
                   random),
               Runnable::run,
               new ConcurrentHashMap<>(),
-              new ConcurrentHashMap<>());
+              new Renewals());
         };
     leader = leaders.get();
   }

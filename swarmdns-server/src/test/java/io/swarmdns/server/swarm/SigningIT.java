@@ -1,6 +1,7 @@
 package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,18 +11,24 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /// A zone that the swarm signs is what BIND's tool for that takes for signed, at any moment: while
 /// it is edited, while its keys are replaced, and while leaders die. The swarm has the parent zone,
@@ -217,6 +224,61 @@ class SigningIT {
     run(directory, "dnssec-signzone", "-S", "-K", "out", "-o", ZONE, "-f", "again", "text");
   }
 
+  /// It is too large for one edit, and for one renewal.
+  @Test
+  void aZoneThatIsEditedAllTheTimeIsSignedAndGetsAnotherKey() throws Exception {
+    var node = nodes.getFirst();
+    var daemons = swarm.orElseThrow();
+    var hosts =
+        IntStream.range(0, 3_000)
+            .mapToObj(i -> "h" + i + " A 192.0.2.1\n")
+            .collect(Collectors.joining());
+    node.ctl(
+            "zone",
+            "import",
+            ZONE,
+            Files.writeString(directory.resolve("text"), TEXT + hosts).toString())
+        .mustSucceed();
+    daemons.until(
+        "grants are taken",
+        () -> node.ctl("grant", "update", ZONE, "--from", "127.0.0.0/8").code() == 0);
+    node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
+    var client = new SimpleResolver(node.dns());
+    client.setTCP(true);
+    node.ctl("zone", "sign", ZONE).mustSucceed();
+    daemons.until(
+        "it is signed",
+        () -> {
+          var update = new Update(Name.fromString(ZONE));
+          update.replace(Name.fromString("busy." + ZONE), Type.TXT, 1, "edit" + edits++);
+          return client.send(update).getRcode() == Rcode.NOERROR && !keys(node).isEmpty();
+        });
+    assertFalse(node.logTail().contains("not signed at this moment"), node::logTail);
+    var last = "h999." + ZONE;
+    var before = node.ask(last, Type.RRSIG);
+    var read = serial(node);
+    node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
+    daemons.until("the last name is signed anew", () -> !node.ask(last, Type.RRSIG).equals(before));
+    verify(node);
+
+    // New signatures make no edit stale; other edits do.
+    node.ctl("record", "set", ZONE, "a", "A", "192.0.2.1", "--if-serial", read).mustSucceed();
+    assertNotEquals(
+        0, node.ctl("record", "set", ZONE, "b", "A", "192.0.2.1", "--if-serial", read).code());
+    var exported = serial(node);
+    node.ctl("dnssec", "policy", "default", "--denial", "nsec3").mustSucceed();
+    daemons.until(
+        "it has another chain", () -> !node.ask(ZONE, Type.NSEC3PARAM).orElseThrow().isEmpty());
+    var text = directory.resolve("text").toString();
+    assertNotEquals(0, node.ctl("zone", "import", ZONE, text, "--if-serial", read).code());
+    node.ctl("zone", "import", ZONE, text, "--if-serial", exported).mustSucceed();
+    verify(node);
+  }
+
+  private static String serial(Daemon node) throws IOException {
+    return node.ask(ZONE, Type.SOA).orElseThrow().getFirst().split(" ", -1)[2];
+  }
+
   private boolean isVouchedFor(Daemon node) throws IOException {
     var owner = "_dsboot." + ZONE + "_signal.ns.example.net.";
     var copies = node.ask(owner, Type.CDS).orElse(List.of());
@@ -324,6 +386,11 @@ class SigningIT {
         each -> each.ctl("dnssec", "ds", ZONE).text().contains(" IN DS "));
     node.ctl("dnssec", "ds", ZONE, "--published").mustSucceed();
     until("the parent has it", _ -> !status().contains("wanted"));
+    node.ctl("backup", "now", "--wait", "60s").mustSucceed();
+    var moment = Instant.now();
+    node.ctl("dnssec", "roll", ZONE).mustSucceed();
+    node.ctl("record", "set", ZONE, "mistake", "A", "192.0.2.1").mustSucceed();
+    until("the next key is there", each -> keys(each).contains("\n"));
     var before = keys(node);
     node.ctl("backup", "now", "--wait", "60s").mustSucceed();
     node.ctl("backup", "restore", "--key", key + "", "-y", "--zone", ZONE, "--as", "copy.test")
@@ -333,13 +400,14 @@ class SigningIT {
 
     node.kill();
     var risen = daemons.add("risen");
-    risen.restore(node.vault().toString(), key).mustSucceed();
+    risen.restore(node.vault().toString(), key, "--until", moment.toString()).mustSucceed();
     risen.start();
     nodes = List.of(risen);
     daemons.until("it takes edits", risen::isReady);
     risen.ctl("record", "set", ZONE, "later", "A", "192.0.2.1").mustSucceed();
     until("its edits are signed", each -> each.answers("later." + ZONE, "192.0.2.1"));
-    assertEquals(before, keys(risen));
+    assertEquals(before, keys(risen), "the newest keys");
+    assertFalse(risen.answers("mistake." + ZONE, "192.0.2.1"), "with earlier data");
     risen.ctl("dnssec", "export", ZONE, directory.resolve("out").toString()).mustSucceed();
   }
 

@@ -27,8 +27,7 @@ public final class Signature {
       RRsetData rrset,
       ZoneKey key,
       SignatureTimes times) {
-    int end = times.end(owner.hashCode()); // a name's are renewed by one edit
-    return make(zone, owner, type, rrset, key, times.begin(), end);
+    return make(zone, owner, type, rrset, key, times.begin(), times.end(zone, owner));
   }
 
   /// Signs an RRset at a zone's apex for another time than this one.

@@ -1,5 +1,6 @@
 package io.swarmdns.zone.sign;
 
+import io.swarmdns.zone.name.DomainName;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -15,6 +16,9 @@ public record SignatureTimes(int now, int renewal, int end, int spread) {
 
   /// What a signature holds for beside what it has to: the time in which it is renewed.
   private static final Duration RENEWAL = Duration.ofDays(7);
+
+  /// Between two moments at which signatures of a zone end.
+  private static final int ROUND_SECONDS = 12 * 3_600;
 
   /// Nobody signs while nobody leads, and the zone is answered for until its EXPIRE has passed: so
   /// long a signature has to hold at any moment, and no less than is usual.
@@ -34,9 +38,12 @@ public record SignatureTimes(int now, int renewal, int end, int spread) {
     return now - BEGIN_SECONDS_AGO;
   }
 
-  /// @param number another for each name
-  int end(int number) {
-    return end - Math.floorMod(number, spread);
+  /// A name's signatures end together, and a zone's at few moments: each renewal is an edit, with a
+  /// serial, a step in the history and a transfer to every secondary. Other zones have other
+  /// moments.
+  int end(DomainName zone, DomainName owner) {
+    long latest = Integer.toUnsignedLong(end) - Math.floorMod(owner.hashCode(), spread);
+    return (int) (latest - Math.floorMod(latest - zone.hashCode(), ROUND_SECONDS));
   }
 
   /// Whether a signature that ends then need not be renewed yet.

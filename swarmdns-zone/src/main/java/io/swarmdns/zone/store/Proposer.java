@@ -213,9 +213,15 @@ final class Proposer {
     }
     Optional<ZoneSigner.Signing> signing;
     try {
-      signing = signer.get().of(base).filter(ours -> ours.hasBegun(base));
+      signing = signer.get().of(base);
     } catch (IllegalStateException e) {
       return cannotSign(base, e);
+    }
+    if (signing.isPresent() && !signing.get().hasBegun(base)) {
+      if (base.isSigned()) { // it has just come with its keys, and has another signer's chain
+        return Refusal.of(Kind.BUSY, base.origin(), "the zone is about to be signed as a whole");
+      }
+      signing = Optional.empty();
     }
     var draft = draft(base);
     resolve.accept(draft);

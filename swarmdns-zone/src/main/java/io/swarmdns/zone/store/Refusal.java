@@ -25,6 +25,8 @@ public record Refusal(Kind kind, DomainName origin, List<String> errors, int rco
     MALFORMED,
     /// The zone that would result may not be served.
     INVALID,
+    /// The zone takes edits again in a moment.
+    BUSY,
     /// The zone is not what the finished result was made from.
     PREDECESSOR,
     /// The finished result does not lead to the content that it says.
