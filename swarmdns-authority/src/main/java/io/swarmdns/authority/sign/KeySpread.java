@@ -85,7 +85,8 @@ record KeySpread(NameServerKeys servers) {
     return anew(setting, before, nowMillis);
   }
 
-  private static SignedZone anew(SignedZone setting, long before, long nowMillis) {
+  /// The same with the stages beginning now that have begun before some time.
+  static SignedZone anew(SignedZone setting, long before, long nowMillis) {
     var next = setting.toBuilder();
     for (var key : next.getKeysBuilderList()) {
       long ofZone = key.getZone().getSinceMillis();

@@ -117,7 +117,9 @@ record SigningRound(
   private Duration look(ZoneVersion zone, SignedZone setting, SigningPlan plan, SigningDoor door)
       throws InterruptedException {
     if (!plan.isOf(zone)) {
-      return begin(zone, plan, door);
+      return zone.isSigned() || countFromNow(zone.origin(), setting)
+          ? begin(zone, plan, door)
+          : RETRY;
     }
     var names = renewals.next(zone.origin());
     if (!names.isEmpty()) {
@@ -164,6 +166,16 @@ record SigningRound(
             untilNextStep(next, policy, due.ttlSeconds()))
         .min(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /// The parent waits until no cache has the zone without signatures, which may be long after
+  /// somebody has asked for them: while nobody led, or the keys could not be used.
+  ///
+  /// @return whether the settings say so
+  private boolean countFromNow(DomainName origin, SignedZone setting) throws InterruptedException {
+    long now = keys.clock().millis();
+    var next = KeySpread.anew(setting, now - RETRY.toMillis(), now);
+    return next.equals(setting) || change(origin, setting, Optional.of(next));
   }
 
   private Duration renew(ZoneVersion zone, List<DomainName> names, SigningDoor door)

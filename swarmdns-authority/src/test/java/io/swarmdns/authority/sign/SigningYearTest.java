@@ -25,6 +25,14 @@ class SigningYearTest {
     assertEquals(List.of(), run.failures(), "scripts/soak rollovers --tell SEED says what happens");
   }
 
+  /// With this seed nobody leads for days after somebody has asked for signatures.
+  @Test
+  void theFirstDsWaitsFromWhenTheZoneIsSigned() throws InterruptedException {
+    var run = new YearRun();
+    run.all(902, 902);
+    assertEquals(List.of(), run.failures());
+  }
+
   @Test
   void theSameSeedIsTheSameYear() throws InterruptedException {
     assertEquals(told(1), told(1));

@@ -53,10 +53,18 @@ final class KilledSignerIT {
       replaceLeader(swarm);
       patiently(swarm, "all have the signed zone", () -> signed() == nodes.size());
 
+      for (var node : nodes) { // one that is behind answers with what the others have
+        patiently(
+            swarm,
+            "it has the zone itself",
+            () -> node.isReady() && node.ctl("zone", "history", ZONE).text().contains("signed"));
+      }
       var history = alive().ctl("zone", "history", ZONE).mustSucceed();
       assertEquals(1, history.lines().filter(line -> line.contains("signed")).count(), history);
-      for (var node : nodes) {
-        verify(node);
+      var zone = transfer(first);
+      VERIFIER.run(directory, List.of("-z", "-o", ZONE, zone.toString())).mustSucceed();
+      for (var node : nodes.subList(1, nodes.size())) {
+        assertEquals(-1, Files.mismatch(zone, transfer(node)), node::name);
       }
     }
   }
@@ -139,8 +147,8 @@ final class KilledSignerIT {
     return false;
   }
 
-  private void verify(Daemon node) throws Exception {
-    var zone = directory.resolve("zone").toFile();
+  private Path transfer(Daemon node) throws Exception {
+    var zone = directory.resolve(node.name()).toFile();
     var server = node.dns();
     var command =
         List.of(
@@ -149,10 +157,12 @@ final class KilledSignerIT {
             "-p",
             "" + server.getPort(),
             "+onesoa",
+            "+noall",
+            "+answer",
             ZONE,
             "AXFR");
     assertEquals(0, new ProcessBuilder(command).redirectOutput(zone).start().waitFor());
     assertTrue(zone.length() > 100L * DELEGATIONS, "a whole zone");
-    VERIFIER.run(directory, List.of("-z", "-o", ZONE, zone.toString())).mustSucceed();
+    return zone.toPath();
   }
 }

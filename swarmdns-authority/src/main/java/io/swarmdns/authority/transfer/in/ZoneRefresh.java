@@ -84,10 +84,10 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
         .toList();
   }
 
-  private boolean isAhead(Primary primary, DomainName origin, int serial) {
+  private boolean isAhead(Primary primary, DomainName origin, int taken) {
     try {
       int there = new SoaCheck(transfer.line()).askOnce(ways.usual(primary), origin).serial();
-      return SerialArithmetic.isAbove(there, serial);
+      return SerialArithmetic.isAbove(there, taken);
     } catch (NoAnswer _) {
       silent.passOver(primary.address());
       return false;
