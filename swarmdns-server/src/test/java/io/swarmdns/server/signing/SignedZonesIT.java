@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
 import io.swarmdns.testkit.peer.ZoneFile;
@@ -42,7 +42,7 @@ final class SignedZonesIT {
   private static final long SEED = Long.getLong("signing.seed", 1);
 
   /// Of edits: one where others wait for the test.
-  private static final int BATCHES = ZONES < 100 ? 1 : 3;
+  private static final int BATCHES = System.getProperty("signing.zones") == null ? 1 : 3;
 
   private static final int EDITS = 15;
   private static final int QUESTIONS = 60;
@@ -61,7 +61,11 @@ final class SignedZonesIT {
   /// How many zones each program has taken, and how many answers each resolver.
   private final Map<String, Integer> looks = new ConcurrentHashMap<>();
 
-  private record Proven(ZoneFile file, TestZone zone) {}
+  private record Proven(ZoneFile file, TestZone zone) {
+    Proven withoutHidden() {
+      return new Proven(new ZoneFile(file.origin(), Path.of(file.file() + ".plain")), zone);
+    }
+  }
 
   @Test
   void othersTakeZonesThatAreSignedHere() throws Exception {
@@ -176,7 +180,7 @@ final class SignedZonesIT {
   }
 
   /// Unbound fails at some uses of `*`, such as in an empty name (RFC 4592 §2.2.2). That is no
-  /// fault of ours where it fails alike when BIND serves the zone. BIND's resolver has no such
+  /// fault of ours where it fails alike when NSD serves the zone. BIND's resolver has no such
   /// excuse.
   private List<String> ourOwn(
       List<String> found, ValidatingResolver.Kind kind, List<Proven> zones, Path home)
@@ -184,16 +188,16 @@ final class SignedZonesIT {
     if (found.isEmpty() || kind != ValidatingResolver.Kind.UNBOUND) {
       return found;
     }
-    try (var bind = start(new Bind(), zones, home)) {
-      var doubted =
-          zones.stream()
-              .filter(
-                  zone -> found.stream().anyMatch(fault -> fault.contains(zone.file().origin())))
-              .toList();
+    var doubted =
+        zones.stream()
+            .filter(zone -> found.stream().anyMatch(fault -> fault.contains(zone.file().origin())))
+            .map(Proven::withoutHidden)
+            .toList();
+    try (var nsd = start(new Nsd(), doubted, home)) {
       var alike =
-          prove(kind, bind, doubted, home).faults().stream().map(SignedZonesIT::verdict).toList();
+          prove(kind, nsd, doubted, home).faults().stream().map(SignedZonesIT::verdict).toList();
       var own = found.stream().filter(fault -> !alike.contains(verdict(fault))).toList();
-      looks.merge("refused by unbound from BIND, too", found.size() - own.size(), Integer::sum);
+      looks.merge("refused by unbound from NSD, too", found.size() - own.size(), Integer::sum);
       return own;
     }
   }

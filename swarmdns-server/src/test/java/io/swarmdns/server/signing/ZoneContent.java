@@ -43,10 +43,7 @@ record ZoneContent(DomainName origin, List<RRsetEdit> rrsets) {
   /// Without what lies below a DNAME: some refuse zones with that (RFC 6672 §2.4).
   ZoneContent withoutHidden() {
     var above =
-        rrsets.stream()
-            .filter(each -> each.type() == RrType.DNAME)
-            .map(each -> "." + each.owner())
-            .toList();
+        rrsets.stream().filter(each -> each.type() == RrType.DNAME).map(RRsetEdit::owner).toList();
     var proofs = new HashSet<DomainName>();
     chain().forEach(each -> proofs.add(each.owner()));
     return new ZoneContent(
@@ -54,7 +51,7 @@ record ZoneContent(DomainName origin, List<RRsetEdit> rrsets) {
         rrsets.stream()
             .filter(each ->
                 proofs.contains(each.owner())
-                    || above.stream().noneMatch(each.owner().toString()::endsWith))
+                    || each.owner().upwards().skip(1).noneMatch(above::contains))
             .toList());
   }
 

@@ -30,8 +30,9 @@ final class Additional {
 
   /// Addresses of the targets of an answer (MX, SRV, NS, …): a courtesy, as many as fit.
   ///
+  /// @param owner the node that has the RRset
   /// @param rrsetAt where in the message its records begin
-  void ofAnswer(ZoneVersion zone, long rrset, int rrsetAt, boolean dnssec) {
+  void ofAnswer(ZoneVersion zone, long owner, long rrset, int rrsetAt, boolean dnssec) {
     if (!MessageWriter.isWithinReach(rrsetAt)) {
       return;
     }
@@ -40,6 +41,9 @@ final class Additional {
     for (int left = RRset.targetCount(rrset); left > 0; left--) {
       int nameAt = rrsetAt + Memory.getShort(target);
       long node = targetNode(zone, Memory.getInt(target + 2), nameAt);
+      if (node == 0 && out.skipLabels(nameAt, 0) == out.skipLabels(rrsetAt, 0)) {
+        node = owner; // a wildcard that is its own target is not found under the name in the answer
+      }
       boolean glue = RRset.type(rrset) == RrType.NS;
       if (node != 0
           && (glue || !OwnerNode.has(node, OwnerNode.OCCLUDED))

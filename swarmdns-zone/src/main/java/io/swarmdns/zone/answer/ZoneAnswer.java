@@ -59,6 +59,7 @@ final class ZoneAnswer {
   private int apexLabel;
   private long lastRRset;
   private int lastRRsetAt;
+  private long lastNode;
 
   private int rcode;
   private boolean authoritative;
@@ -333,7 +334,7 @@ final class ZoneAnswer {
     }
     authorityCount = out.recordCount() - answerCount;
     if (lastRRset != 0 && RRset.targetCount(lastRRset) > 0) {
-      additional.ofAnswer(zone, lastRRset, lastRRsetAt, dnssec);
+      additional.ofAnswer(zone, lastNode, lastRRset, lastRRsetAt, dnssec);
     }
     additionalCount = out.recordCount() - answerCount - authorityCount;
     return true;
@@ -388,6 +389,7 @@ final class ZoneAnswer {
   /// Writes an RRset of the node, owned by the name looked up.
   private boolean rrset(long node, long rrset) {
     ownerIsName();
+    lastNode = node;
     lastRRset = rrset;
     lastRRsetAt = out.position();
     return out.records(rrset, OwnerNode.nameLength(node) + zone.originLength())
