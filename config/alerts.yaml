@@ -1,5 +1,6 @@
 # Alerts for Prometheus: name this file under rule_files. Thresholds are those of a swarm with the
-# usual settings. swarmctl status says the same of a node, in sentences.
+# usual settings, scraped at least once a minute, as a job of its own. swarmctl status says the same in
+# sentences, at any node.
 groups:
   - name: swarmdns
     rules:
@@ -8,58 +9,89 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} is down, or cannot be reached"
-          description: "Other nodes answer as long as resolvers ask them. Start it; the end of its log says why it has stopped. If it will not come back: swarmctl node remove NODE, and let another one join."
+          summary: "{{ $labels.instance }} is down, hangs, or cannot be reached by Prometheus"
+          description: "Ask swarmctl status at another node. If this one is silent there, too, restart it; the end of its log says why it stopped. If it is alive there, mend the way to its metrics. If it was removed, take it out of Prometheus' targets."
       - alert: SwarmdnsNodeSilent
-        expr: >-
-          max by (job) (count by (job, instance) (swarmdns_swarm_lag_entries)
-          - on (job, instance) swarmdns_swarm_members_alive) > 0
+        expr: avg by (job, node) (swarmdns_swarm_node_up) <= 0.5
         for: 3m
         labels: {severity: warning}
         annotations:
-          summary: "The other nodes do not hear {{ $value }} of the cluster's"
-          description: "swarmctl status names them. Start them, mend the network between them, or remove for good what will not come back: swarmctl node remove NODE."
+          summary: "The other nodes do not hear {{ $labels.node }}"
+          description: "Start it. If it runs, check its clock, and that it and the others reach each other on swarm.port and the ports after it (7530 and up). Only if it is gone for good: swarmctl node remove {{ $labels.node }}."
+      - alert: SwarmdnsTooFewVoters
+        expr: >-
+          max by (job) (swarmdns_swarm_voters) < max by (job) (swarmdns_swarm_voters_wanted)
+          and max by (job) (max_over_time(swarmdns_swarm_voters[7d])) >= max by (job) (swarmdns_swarm_voters_wanted)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Fewer nodes vote than before, {{ $value }}: one failure can stop all changes"
+          description: "Take a drained node back (swarmctl node undrain), or let a primary or a witness join (swarmctl token create). If the cluster is meant to be so small, this ends after a week."
+      - alert: SwarmdnsRestartsOften
+        expr: changes(process_start_time_seconds[15m]) > 4 and on (job, instance) swarmdns_build_info
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} starts again and again"
+          description: "Its log says why it ends. Exit code 3 is a full heap: raise -Xmx in SWARMDNS_JAVA_OPTS."
       - alert: SwarmdnsNotReady
         expr: swarmdns_state{state="READY"} == 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has not been READY for 5 minutes"
-          description: "Its /ready and its log say why."
+          description: "http://{{ $labels.instance }}/ready has its state and warnings. DRAINING: swarmctl node undrain, when the work is done. INITIALIZE: it still loads zones, or does not get the leader's changes: check its disk, and its log port (7532 and up)."
       - alert: SwarmdnsNoLeader
-        expr: swarmdns_swarm_leader_known == 0
+        expr: swarmdns_swarm_leader_known == 0 or swarmdns_swarm_groups_without_leader > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} knows no leader: no edits can be made from there"
-          description: "Queries are answered. A majority of the nodes that vote must run and reach each other."
+          summary: "{{ $labels.instance }} knows no leader, for all zones or for some: no edits can be made from there"
+          description: "Queries are answered. If other nodes know a leader (swarmctl status there), this one is cut off or has a full disk. Otherwise start the silent nodes, or mend the network: a majority of those that vote must reach each other."
       - alert: SwarmdnsLeaderSilent
-        expr: swarmdns_swarm_leader_silent_seconds > 300
+        expr: swarmdns_swarm_leader_silent_seconds > 300 unless on (job, instance) process_uptime_seconds < 300
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} answers with zones that may be old"
-          description: "It has heard no leader for 5 minutes. Zones are answered until their SOA EXPIRE has passed."
+          description: "It has not been level with a leader for 5 minutes, and answers until their SOA EXPIRE has passed. Compare swarmctl status there and at another node: start silent nodes, or mend its network or disk."
       - alert: SwarmdnsZonesExpired
-        expr: swarmdns_swarm_zones_expired > 0
+        expr: swarmdns_zone_expiry_seconds < 0 or on (job, instance) swarmdns_swarm_zones_expired > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} answers SERVFAIL for {{ $value }} zones"
-          description: "Nobody has confirmed them for as long as their SOA EXPIRE says. swarmctl status tells whether the node hears a leader."
-      - alert: SwarmdnsLeaderChangesOften
-        expr: max by (job) (changes(swarmdns_swarm_term[15m])) > 4
+          summary: "{{ $labels.instance }} answers SERVFAIL for zones that have expired"
+          description: "{{ if eq $labels.without `primary` }}Their primary has not confirmed them for their SOA EXPIRE; swarmctl status says why. Mend it and say swarmctl zone refresh ZONE, or answer without it at once: swarmctl zone release ZONE.{{ else }}It has heard no leader for their SOA EXPIRE. Start silent nodes, or mend its network; swarmctl status there names them.{{ end }}"
+      - alert: SwarmdnsZonesExpireSoon
+        expr: swarmdns_zone_expiry_seconds >= 0 < 86400
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "A zone expires at {{ $labels.instance }} in {{ $value | humanizeDuration }}, for want of its {{ $labels.without }}"
+          description: "Then it is answered with SERVFAIL. swarmctl status there says what is missing: bring that back.{{ if eq $labels.without `primary` }} Or keep the zone without it: swarmctl zone release ZONE.{{ end }}"
+      - alert: SwarmdnsPrimaryFails
+        expr: max by (job) (swarmdns_zones_unconfirmed) > 0
+        for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Another node leads every few minutes"
+          summary: "Zones that cannot be had from their primaries: {{ $value }}"
+          description: "They stay as they are until they expire. swarmctl status names the first, with the reason. Mend that, then swarmctl zone refresh ZONE."
+      - alert: SwarmdnsLeaderChangesOften
+        expr: >-
+          max by (job) (changes(swarmdns_swarm_term[15m]))
+          - sum by (job) (changes(process_start_time_seconds[15m])) > 4
+        labels: {severity: warning}
+        annotations:
+          summary: "Leaders were elected more than four times in 15 minutes, restarts not counted"
           description: "Changes wait each time. The logs of the nodes say when; look for a network that comes and goes, and for machines without processor time or memory."
       - alert: SwarmdnsNodeBehind
-        expr: max by (job, node) (swarmdns_swarm_lag_entries) > 1000
+        expr: >-
+          min by (job, node) (swarmdns_swarm_lag_entries and on (job, instance) swarmdns_swarm_leader == 1) > 1000
+          unless min by (job, node) (swarmdns_swarm_node_up) == 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Node {{ $labels.node }} has lacked changes of zones for 5 minutes"
-          description: "It is down, busy, or badly connected: its log says which."
+          summary: "Node {{ $labels.node }} has lacked many changes of zones for 5 minutes"
+          description: "If its LAG in swarmctl status falls, wait. Otherwise check its disk, and that the leader reaches its log port (7532 and up)."
       - alert: SwarmdnsZonesDiffer
         expr: swarmdns_swarm_diverged_nodes > 0
         labels: {severity: critical}
@@ -71,49 +103,129 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The log of {{ $labels.instance }} was repaired, has no room, or has stopped"
-          description: "swarmctl status says which."
+          summary: "The log of {{ $labels.instance }} has no room, has stopped, or was repaired"
+          description: "swarmctl status says which. No room: free space where its data is, but delete nothing in the data directory; it goes on by itself. Otherwise check its disk; a restart ends the alert for a repaired log."
       - alert: SwarmdnsDiskFills
-        expr: predict_linear(swarmdns_swarm_disk_free_bytes[6h], 86400) < 0
+        expr: >-
+          predict_linear(swarmdns_swarm_disk_free_bytes[6h], 86400) < 0
+          and predict_linear(swarmdns_swarm_disk_free_bytes[30m], 86400) < 0
         for: 1h
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is full within a day"
           description: "Then the node takes no changes. Free space where its data is, or give it a larger disk."
+      - alert: SwarmdnsDiskLow
+        expr: swarmdns_swarm_disk_free_bytes < 2^30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left"
+          description: "Backups stop first, then changes. Free space on the file system of its data directory, but delete nothing in that; or keep backups for less long (backup.keep-daily and the like)."
+      - alert: SwarmdnsHeapFull
+        expr: >-
+          min_over_time(sum by (job, instance) (jvm_memory_used_bytes{area="heap"})[5m:15s])
+          > 0.85 * sum by (job, instance) (jvm_memory_max_bytes{area="heap"} > 0)
+          and on (job, instance) swarmdns_build_info
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The Java heap of {{ $labels.instance }} is nearly full"
+          description: "The node ends when it is. Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart it."
+      - alert: SwarmdnsMemoryGrows
+        expr: >-
+          process_resident_memory_bytes - swarmdns_off_heap_bytes
+          - on (job, instance) sum by (job, instance) (jvm_memory_max_bytes{area="heap"} > 0) > 2^30
+          and on (job, instance) deriv(process_resident_memory_bytes[6h]) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} takes {{ $value | humanize1024 }}B beside its zones and its heap, and grows"
+          description: "Restart it before the machine is short of memory, and report it with its metrics."
+      - alert: SwarmdnsClocksApart
+        expr: abs(quantile by (job, instance) (0.5, swarmdns_swarm_clock_offset_seconds)) > 120
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from the other nodes' by minutes"
+          description: "Check timedatectl there; of two nodes, at both. From five minutes on signed transfers fail, from ten on nodes refuse each other."
       - alert: SwarmdnsCertificateExpires
         expr: swarmdns_swarm_certificate_expiry_seconds < 5 * 86400
+        for: 5m
         labels: {severity: critical}
         annotations:
           summary: "The certificate of {{ $labels.instance }} should have been renewed"
-          description: "The node must reach a primary."
+          description: "Check its clock, and that it reaches a primary; its log says what fails. Once the certificate has ended, the node must join again with a token."
+      - alert: SwarmdnsTlsCertificateExpires
+        expr: swarmdns_certificate_expiry_seconds{certificate="tls"} < 5 * 86400
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate for DNS over TLS at {{ $labels.instance }} ends within five days, or has ended"
+          description: "Renew the files that tls.certificate and tls.private-key name; the node reads them by itself, and its log says so. Without such files, restart it."
+      - alert: SwarmdnsClusterCertificateExpires
+        expr: min by (job, certificate) (swarmdns_certificate_expiry_seconds{certificate=~"issuer|administrator"}) < 30 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of an {{ $labels.certificate }} ends within 30 days, or has ended"
+          description: "{{ if eq $labels.certificate `issuer` }}Then no node trusts another. Fetch the root key, and say swarmctl issuer replace.{{ else }}swarmctl status says whose. Make another with swarmctl admin create, and revoke the old one.{{ end }}"
       - alert: SwarmdnsZoneRefused
         expr: swarmdns_zones_failed > 0
         labels: {severity: warning}
         annotations:
           summary: "The newest content of some zones was refused at {{ $labels.instance }}"
-          description: "Older versions are served. /ready names the zones and the problems."
+          description: "Older versions are served where there are any. http://{{ $labels.instance }}/ready names file, line and problem. Correct the file, and reload the node (systemctl reload swarmdns, or SIGHUP)."
+      # The last line ends it with a restart, after which there is no such series.
       - alert: SwarmdnsServfail
         expr: >-
-          sum without (rcode) (rate(swarmdns_responses_total{rcode="SERVFAIL"}[2m]))
-          / sum without (rcode) (rate(swarmdns_responses_total[2m])) > 0.01
+          sum without (rcode) (irate(swarmdns_responses_total{rcode="SERVFAIL"}[3m]))
+          / sum without (rcode) (irate(swarmdns_responses_total[3m])) > 0.01
+          and ignoring (rcode) swarmdns_responses_total{rcode="SERVFAIL"}
         for: 3m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} answers more than 1 % of all queries with SERVFAIL"
-          description: "Zones have expired, or no node that holds them can be reached."
+          description: "Zones have expired (swarmctl status says why), or no node that holds them can be reached (swarmctl group list says which to start)."
+      - alert: SwarmdnsRefused
+        expr: >-
+          sum without (rcode) (irate(swarmdns_responses_total{rcode="REFUSED"}[3m]))
+          / sum without (rcode) (irate(swarmdns_responses_total[3m])) > 0.25
+          and sum without (rcode) (irate(swarmdns_responses_total{rcode="REFUSED"}[3m])) > 10
+          and ignoring (rcode) swarmdns_responses_total{rcode="REFUSED"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses more than a quarter of all queries"
+          description: "http://{{ $labels.instance }}/busiest has the names under not_served. If a zone of yours is among them, swarmctl audit tells who deleted it, and swarmctl zone undelete has it back. Others' names do no harm."
+      - alert: SwarmdnsSlowAnswers
+        expr: histogram_quantile(0.9, rate(swarmdns_client_wait_seconds_bucket[2m])) > 0.05
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A tenth of the queries at {{ $labels.instance }} wait longer than 50 ms"
+          description: "The node lacks processor time: see what else runs on its machine, limits of its container, and swapping. http://{{ $labels.instance }}/busiest shows who asks."
+      - alert: SwarmdnsQueriesLost
+        expr: irate(swarmdns_frontend_events_total{event="udp_receive_full"}[3m]) > 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} loses queries: they come faster than it reads them"
+          description: "http://{{ $labels.instance }}/busiest shows who asks. Filter a flood before the node; otherwise give it more processor time, or add nodes."
       - alert: SwarmdnsAnswersLost
-        expr: rate(swarmdns_frontend_events_total{event="udp_send_full"}[5m]) > 1
+        expr: irate(swarmdns_frontend_events_total{event="udp_send_full"}[3m]) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot send all of its answers"
-          description: "The network takes less than is answered."
+          description: "The network takes less than is answered. http://{{ $labels.instance }}/busiest shows who asks: lower the rate limits against a flood, or check the machine's link."
       - alert: SwarmdnsManyLimited
-        expr: increase(swarmdns_query_events_total{event="dropped_rate_limited"}[5m]) > 10000
+        expr: >-
+          increase(swarmdns_query_events_total{event="dropped_rate_limited"}[5m]) > 10000
+          and irate(swarmdns_query_events_total{event="dropped_rate_limited"}[3m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} drops many queries because of the rate limit"
-          description: "A flood, or a resolver that belongs into rate-limit.exempt."
+          description: "http://{{ $labels.instance }}/busiest shows the clients. Put a resolver of yours into rate-limit.exempt, and reload. In a flood the addresses may be forged, and the limit does its job."
 
       - alert: SwarmdnsSecondaryBehind
         expr: swarmdns_secondaries_behind > 0
@@ -139,6 +251,20 @@ groups:
 
   - name: swarmdns-backups
     rules:
+      - alert: SwarmdnsBackupsNotSetUp
+        expr: max by (job) (swarmdns_backup_recipients and on (job, instance) swarmdns_swarm_voters_wanted) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster makes no backups"
+          description: "Nobody could open them. swarmctl backup keygen NAME, then swarmctl backup recipients add NAME NAME.pub; put NAME.key and its passphrase away."
+      - alert: SwarmdnsBackupFails
+        expr: max by (job) (swarmdns_backup_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Zones, or files of a node, could not be backed up"
+          description: "swarmctl status says what, at which node, and why. Mend that, then swarmctl backup now."
       - alert: SwarmdnsNoBackup
         expr: max by (job) (swarmdns_backup_groups{spread="none"}) > 0
         for: 1h

@@ -94,7 +94,7 @@ class SocketTest {
     assertEquals("", run.err());
     assertEquals(
         """
-        zones can be changed; backup-2 has been silent for 65 s
+        zones can be changed; backup-2 has been silent for 65 s; 1 warning below
 
         SWARM:         00112233445566778899aabbccddeeff
         ASKED:         ns1

@@ -1,7 +1,7 @@
 package io.swarmdns.server;
 
 import io.swarmdns.server.observe.EngineCounters;
-import io.swarmdns.server.observe.QueryLog;
+import io.swarmdns.zone.answer.QueryTap;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.store.ServedZones;
@@ -13,22 +13,25 @@ import java.util.function.Supplier;
 final class Engines implements Supplier<Responder> {
   private final ServedZones zones;
   private final EngineCounters counters;
-  private final QueryLog queryLog;
+  private final Supplier<QueryTap> taps;
   private final List<Responder> engines = new CopyOnWriteArrayList<>();
   private volatile ResponderSettings settings;
 
   Engines(
-      ServedZones zones, ResponderSettings settings, EngineCounters counters, QueryLog queryLog) {
+      ServedZones zones,
+      ResponderSettings settings,
+      EngineCounters counters,
+      Supplier<QueryTap> taps) {
     this.zones = zones;
     this.settings = settings;
     this.counters = counters;
-    this.queryLog = queryLog;
+    this.taps = taps;
   }
 
   /// One more engine, for the calling thread.
   @Override
   public Responder get() {
-    var engine = new Responder(zones, settings, counters.add(), queryLog.tap());
+    var engine = new Responder(zones, settings, counters.add(), taps.get());
     engines.add(engine);
     engine.settings(settings);
     return engine;

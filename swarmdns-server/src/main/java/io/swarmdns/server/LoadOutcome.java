@@ -3,6 +3,8 @@ package io.swarmdns.server;
 import io.swarmdns.server.observe.NodeState;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.SwarmReadiness;
+import io.swarmdns.server.trouble.Trouble;
+import io.swarmdns.server.trouble.Troubles;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.zone.store.ZoneStore;
 import java.util.List;
@@ -34,5 +36,9 @@ final class LoadOutcome {
 
   NodeStatus status(NodeState state, Optional<SwarmReadiness> swarm) {
     return new NodeStatus(state, store.current().size(), failedCount, failed, swarm);
+  }
+
+  Optional<Trouble> trouble() {
+    return Troubles.ofFiles(failedCount, failed);
   }
 }

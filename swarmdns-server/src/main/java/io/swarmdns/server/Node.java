@@ -12,6 +12,7 @@ import io.swarmdns.server.observe.MetricSource;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.server.observe.NodeState;
+import io.swarmdns.server.observe.OutlookMetrics;
 import io.swarmdns.server.observe.PrimaryMetrics;
 import io.swarmdns.server.observe.RelayMetrics;
 import io.swarmdns.server.observe.SecondaryMetrics;
@@ -69,6 +70,7 @@ public final class Node implements AutoCloseable {
   private final LoadOutcome outcome;
   private final QueryServer queries;
   private final NodeMode mode;
+  private final HealthWatch health;
   private final Optional<Metrics> metrics;
   private @Nullable StatusServer statusServer;
   private final Object stateChange = new Object();
@@ -102,6 +104,7 @@ public final class Node implements AutoCloseable {
     var zones = new SwarmNode.Zones(store, served, this::anotherStore);
     var parts = new NodeParts(configuration, file, files, zones, queries, outcome, this::enter);
     mode = isAlone ? new StandaloneMode(parts, cache) : new SwarmMode(parts, this::dismissed);
+    health = new HealthWatch(parts, mode);
     metrics =
         configuration.metrics().enabled()
             ? Optional.of(new Metrics(metricSources()))
@@ -111,6 +114,7 @@ public final class Node implements AutoCloseable {
   private List<MetricSource> metricSources() {
     var sources = new ArrayList<>(queries.metrics());
     sources.add(new ZoneMetrics(totals));
+    sources.add(new OutlookMetrics(health::outlook));
     sources.add(new NodeMetrics(Version.ours(), new Options(started).nodeName(), () -> state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(Relaying::ends)));
     sources.add(
@@ -202,10 +206,13 @@ public final class Node implements AutoCloseable {
     if (metrics.isPresent()) {
       var address = started.metrics().address();
       var shown = metrics.get();
-      statusServer = StatusServer.start(address, shown, () -> outcome.status(state, readiness()));
+      statusServer =
+          StatusServer.start(
+              address, shown, queries.busiest(), () -> outcome.status(state, readiness()));
       LOG.info("metrics and health at http://{}", AddressText.of(statusServer.address()));
     }
     mode.start();
+    health.start();
     ThreadPriorities.lowerAllButEventLoops(name);
   }
 
@@ -246,6 +253,7 @@ public final class Node implements AutoCloseable {
   @Override
   public synchronized void close() throws IOException {
     state = NodeState.DRAINING;
+    health.close();
     mode.leave();
     queries.drain();
     mode.close();

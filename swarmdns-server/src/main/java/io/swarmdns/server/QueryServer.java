@@ -4,6 +4,7 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.frontend.FrontendCounters;
 import io.swarmdns.server.frontend.Frontends;
 import io.swarmdns.server.frontend.Relay;
+import io.swarmdns.server.observe.Busiest;
 import io.swarmdns.server.observe.EngineCounters;
 import io.swarmdns.server.observe.EngineMetrics;
 import io.swarmdns.server.observe.FrontendMetrics;
@@ -12,12 +13,15 @@ import io.swarmdns.server.observe.QueryLog;
 import io.swarmdns.server.request.RequestCounts;
 import io.swarmdns.server.request.Requests;
 import io.swarmdns.server.request.Requests.Desks;
+import io.swarmdns.server.trouble.TrafficTroubles;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.store.ServedZones;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +39,7 @@ final class QueryServer implements AutoCloseable {
   private final EngineCounters counters = new EngineCounters();
   private final AnswerPolicy policy;
   private final Engines engines;
+  private final Busiest busiest;
   private Configuration configuration;
   private final RequestCounts requestCounts = new RequestCounts();
   private volatile @Nullable Frontends frontends;
@@ -45,7 +50,10 @@ final class QueryServer implements AutoCloseable {
   QueryServer(Configuration configuration, ServedZones served) throws IOException {
     this.configuration = configuration;
     policy = new AnswerPolicy(configuration);
-    engines = new Engines(served, policy.of(configuration), counters, queryLog);
+    busiest = new Busiest(served);
+    engines =
+        new Engines(
+            served, policy.of(configuration), counters, () -> queryLog.tap().and(busiest.tap()));
   }
 
   List<MetricSource> metrics() {
@@ -54,6 +62,19 @@ final class QueryServer implements AutoCloseable {
         new FrontendMetrics(this::frontendCounters),
         queryLog,
         requestCounts);
+  }
+
+  TrafficTroubles troubles() {
+    return new TrafficTroubles(counters, new FrontendMetrics(this::frontendCounters));
+  }
+
+  Busiest busiest() {
+    return busiest;
+  }
+
+  /// Of DNS over TLS; empty without.
+  Optional<Instant> certificateEnd() {
+    return Optional.ofNullable(frontends).flatMap(Frontends::certificateEnd);
   }
 
   private List<FrontendCounters> frontendCounters() {

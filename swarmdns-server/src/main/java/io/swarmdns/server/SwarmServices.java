@@ -22,7 +22,8 @@ import java.util.List;
 /// @param backups where they are
 /// @param secondaries who are told when zones change
 /// @param nameServers tell which keys they have
-record SwarmServices(VaultsTogether backups, Secondaries secondaries, NameServerKeys nameServers)
+record SwarmServices(
+    VaultsTogether backups, Secondaries secondaries, NameServerKeys nameServers, PeerClocks clocks)
     implements SwarmNode.Services {
   private record Issuing(SwarmParts parts) implements IssuingDoor {
     @Override
@@ -39,8 +40,7 @@ record SwarmServices(VaultsTogether backups, Secondaries secondaries, NameServer
   @Override
   public SwarmNode.ForPeople of(SwarmParts parts) {
     var trust = parts.trust();
-    var clocks = PeerClocks.of(parts);
-    clocks.watch(parts.timer());
+
     var admin =
         new AdminService(
             new AdminParts(
@@ -61,7 +61,6 @@ record SwarmServices(VaultsTogether backups, Secondaries secondaries, NameServer
                 new Issuing(parts),
                 parts.zoneKeys(),
                 nameServers,
-                () -> trust.identity().certificate().getNotAfter().toInstant(),
                 clocks::last,
                 new ZoneTextLoader(parts.store().hasher(), parts.clock()),
                 parts.files().dataDirectory(),

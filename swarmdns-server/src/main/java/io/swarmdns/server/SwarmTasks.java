@@ -22,8 +22,10 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.observe.BackupSummary;
 import io.swarmdns.server.relay.Relaying;
 import io.swarmdns.server.swarm.BroughtZones;
+import io.swarmdns.server.swarm.PeerClocks;
 import io.swarmdns.server.swarm.SwarmNode;
 import io.swarmdns.server.swarm.SwarmParts;
+import io.swarmdns.server.swarm.SwarmView;
 import io.swarmdns.server.zones.FollowedDirectory;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneFollower;
@@ -54,6 +56,7 @@ final class SwarmTasks {
   private final OtherServers servers;
   private volatile Optional<Backups> backups = Optional.empty();
   private volatile Optional<VaultCare> vaultCare = Optional.empty();
+  private volatile Optional<SwarmView> view = Optional.empty();
   private volatile @Nullable ZoneFollower follower;
 
   /// @param member open
@@ -107,8 +110,14 @@ final class SwarmTasks {
                   parts,
                   new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random()))
               .start();
+          var clocks = PeerClocks.of(parts);
+          clocks.watch(parts.timer());
+          view = Optional.of(new SwarmView(parts, clocks));
           return new SwarmServices(
-                  new VaultsTogether(parts, vault, holders), told, servers.keysAtServers(parts))
+                  new VaultsTogether(parts, vault, holders),
+                  told,
+                  servers.keysAtServers(parts),
+                  clocks)
               .of(parts);
         });
   }
@@ -192,6 +201,11 @@ final class SwarmTasks {
   /// What the journals of backups are like; empty until there are any.
   Optional<Backups> backups() {
     return backups;
+  }
+
+  /// What this node knows of the others; empty until it has joined.
+  Optional<SwarmView> view() {
+    return view;
   }
 
   /// How backups stand; empty until it is known.

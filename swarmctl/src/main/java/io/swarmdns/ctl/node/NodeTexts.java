@@ -25,7 +25,12 @@ public final class NodeTexts {
           .with("APPLIED", "applied_index", row -> row.node().getAppliedIndex())
           .with("LAG", "lag", NodeTexts::lag)
           .with("ALIVE", "alive", row -> alive(row.node()))
-          .with("HEARD", "last_heard", row -> ago(row.node().getLastHeardMillisAgo()))
+          .with(
+              "HEARD",
+              "last_heard",
+              row ->
+                  (row.node().getNeverHeard() ? "> " : "")
+                      + ago(row.node().getLastHeardMillisAgo()))
           .with("NOTE", "note", NodeTexts::note)
           .withDetail(
               "VERSION", "version", row -> Values.orNull(row.node().getMetadata().getVersion()))

@@ -9,6 +9,8 @@ import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,19 +50,43 @@ final class StatusTexts {
     facts.add(
         isEditable(status)
             ? "zones can be changed"
-            : "no zone can be changed, because nobody leads");
+            : "no zone can be changed at "
+                + Printable.of(status.getAskedNode())
+                + ", which knows no leader");
+    if (isEditable(status) && status.getGroupsWithoutLeaderCount() > 0) {
+      facts.add(
+          "but not those of placement group "
+              + Values.few(status.getGroupsWithoutLeaderList())
+              + ", where nobody leads");
+    }
     if (status.getExpiredZones() > 0) {
       facts.add(status.getExpiredZones() + " zones have expired, and are answered with SERVFAIL");
     }
     status.getNodesList().stream()
         .filter(node -> node.getLiveness() == NodeStatus.Liveness.SILENT)
         .limit(SILENT_MAX)
-        .forEach(node ->
-            facts.add(
-                Printable.of(node.getMetadata().getName())
-                    + " has been silent for "
-                    + NodeTexts.ago(node.getLastHeardMillisAgo())));
+        .forEach(
+            node -> facts.add(Printable.of(node.getMetadata().getName()) + silence(node, status)));
+    if (status.getWarningsCount() > 0) {
+      facts.add(
+          status.getWarningsCount() == 1
+              ? "1 warning below"
+              : status.getWarningsCount() + " warnings below");
+    }
     return String.join("; ", facts);
+  }
+
+  private static String silence(NodeStatus node, SwarmStatus status) {
+    long millis = node.getLastHeardMillisAgo();
+    var text = " has been silent for " + NodeTexts.ago(millis);
+    if (node.getNeverHeard()) {
+      return text + " at least";
+    }
+    return status.getTimeMillis() == 0 // of an older version
+        ? text
+        : text
+            + ", since "
+            + Instant.ofEpochMilli(status.getTimeMillis() - millis).truncatedTo(ChronoUnit.SECONDS);
   }
 
   /// For people: how it is, the swarm, its nodes, and what needs attention.

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CookieSecretList;
 import io.swarmdns.proto.EnrolledNode;
@@ -298,6 +299,36 @@ public final class Settings {
         .map(Instant::ofEpochMilli)
         .filter(now::isAfter)
         .map(next -> Duration.between(next, now));
+  }
+
+  /// When each administrator's certificate ends, by name.
+  public Map<String, Instant> administratorEnds() {
+    var ends = new TreeMap<String, Instant>();
+    for (var admin : all(Kind.ADMIN)) {
+      ends.put(
+          admin.getKey().getName(),
+          Instant.ofEpochMilli(admin.getAdmin().getCreatedMillis())
+              .plus(SwarmAuthority.ADMIN_LIFE));
+    }
+    return ends;
+  }
+
+  /// What could not be saved when it was tried last: placement groups, and files of nodes.
+  public List<Unsaved> unsaved() {
+    if (all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+      return List.of();
+    }
+    var ofGroups =
+        Stream.concat(Stream.of(0), groups().keySet().stream())
+            .flatMap(group ->
+                unsavedGroup(group)
+                    .map(each -> each.toBuilder().setWhat("placement group " + group).build())
+                    .stream());
+    var ofNodes =
+        nodes().keySet().stream()
+            .flatMap(node -> savedFiles(node).stream())
+            .flatMap(files -> files.getUnsavedList().stream());
+    return Stream.concat(ofGroups, ofNodes).toList();
   }
 
   /// Since when a placement group's backup is due, or when the next one will be; empty when nothing

@@ -19,7 +19,6 @@ import io.swarmdns.zone.store.ZoneStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,6 @@ import java.util.function.Supplier;
 /// @param issuing with what that is done
 /// @param zoneKeys makes the keys of zones that are signed
 /// @param nameServers tell which keys zones have there
-/// @param certificateEnd when this node's own certificate expires
 /// @param clocks what the nodes' clocks showed last
 /// @param loader builds versions for the store
 /// @param dataDirectory the node's own; texts on their way in lie in a directory there
@@ -62,7 +60,6 @@ public record AdminParts(
     IssuingDoor issuing,
     KeyMaker zoneKeys,
     NameServerKeys nameServers,
-    Supplier<Instant> certificateEnd,
     Supplier<NodeClocks> clocks,
     ZoneTextLoader loader,
     Path dataDirectory,

@@ -180,7 +180,11 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     moving = new MoveCalls(parts, desks, holders);
     care = new GroupCare(parts, desks, moving.moves());
     care.start();
-    status = new StatusCalls(new StatusReport(parts, table, desks), parts.workers(), parts.timer());
+    status =
+        new StatusCalls(
+            new StatusReport(parts, table, desks, parts.clock().millis()),
+            parts.workers(),
+            parts.timer());
     imports =
         new ImportCalls(
             calls,

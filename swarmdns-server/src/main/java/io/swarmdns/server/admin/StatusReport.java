@@ -1,6 +1,7 @@
 package io.swarmdns.server.admin;
 
 import io.swarmdns.authority.catalog.CatalogTexts;
+import io.swarmdns.authority.door.GroupParts;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.sign.SigningReport;
 import io.swarmdns.authority.state.Settings;
@@ -12,8 +13,6 @@ import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.Trail;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,9 @@ import java.util.stream.Stream;
 
 /// How the swarm is, as this node sees it: who is enrolled, who is alive, who votes, how far each
 /// is, and what needs attention. Thread-safe.
-record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks) {
+///
+/// @param startedMillis since when this node listens to the others
+record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long startedMillis) {
 
   SwarmStatus now() {
     var log = parts.log().status();
@@ -33,6 +34,13 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks) {
             .setAskedNode(parts.node())
             .setLeader(log.leader().map(PeerIds::node).orElse(""))
             .setTerm(log.term())
+            .setTimeMillis(parts.clock().millis())
+            .addAllGroupsWithoutLeader(
+                held.stream()
+                    .map(GroupDesk::group)
+                    .filter(group -> group.log().status().leader().isEmpty())
+                    .map(GroupParts::number)
+                    .toList())
             .setCommittedIndex(lastEdit(log))
             .setZones(zones(settings))
             .setRecords(held.stream().mapToLong(desk -> desk.index().records()).sum())
@@ -49,11 +57,10 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks) {
                     status.build(),
                     log.health(),
                     parts.state().upgradeNeeded(),
-                    parts.certificateEnd().get(),
                     IssuerCalls.end(parts),
                     parts.clocks().get(),
-                    freeBytes(),
-                    settings.backupLate(parts.clock().instant()),
+                    settings,
+                    nodes.isAlone(parts.node()),
                     Stream.concat(
                             DeviceReport.of(parts).warnings().stream(), problems(settings).stream())
                         .toList(),
@@ -101,11 +108,15 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks) {
 
   private NodeStatus node(String name, EnrolledNode enrolled, LogStatus log) {
     var heard = nodes.of(name);
-    long lastHeard = heard.map(NodeSighting::lastHeardMillis).orElse(enrolled.getEnrolledMillis());
+    long lastHeard =
+        heard
+            .map(NodeSighting::lastHeardMillis)
+            .orElse(Math.max(startedMillis, enrolled.getEnrolledMillis()));
     return NodeStatus.newBuilder()
         .setMetadata(
             heard.map(NodeSighting::metadata).orElse(NodeMetadata.getDefaultInstance()).toBuilder()
                 .setName(name))
+        .setNeverHeard(heard.isEmpty())
         .setRole(enrolled.getRole())
         .setDraining(enrolled.getDraining())
         .setLiveness(
@@ -134,14 +145,5 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks) {
         .map(member -> member.vote().counts() ? NodeStatus.Vote.VOTER : NodeStatus.Vote.LISTENER)
         .max(Comparator.naturalOrder())
         .orElse(NodeStatus.Vote.NOT_IN_LOG);
-  }
-
-  /// Free space where this node's data is; as good as infinite when that cannot be found out.
-  private long freeBytes() {
-    try {
-      return Files.getFileStore(parts.dataDirectory()).getUsableSpace();
-    } catch (IOException e) {
-      return Long.MAX_VALUE;
-    }
   }
 }

@@ -1,31 +1,32 @@
 package io.swarmdns.server.admin;
 
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.NodeClocks;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
 import io.swarmdns.proto.NodeStatus.Vote;
+import io.swarmdns.proto.Phase;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SwarmStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// What needs somebody's attention, and what to do about it: one sentence or two each, the most
 /// urgent first. Pure.
 final class Warnings {
-  /// Certificates are renewed long before; this late, something is wrong.
-  static final Duration CERTIFICATE_LEFT_MIN = Duration.ofDays(5);
+  private static final Duration ADMINISTRATOR_LEFT_MIN = Duration.ofDays(30);
 
   /// The root key may have to be fetched from where it was put away.
   static final Duration ISSUER_LEFT_MIN = Duration.ofDays(365);
-
-  /// Free space below which people are told, before the log refuses entries.
-  static final long FREE_BYTES_MIN = 1L << 30;
 
   /// A backup takes its time.
   private static final Duration BACKUP_LATE_MIN = Duration.ofMinutes(10);
@@ -39,22 +40,20 @@ final class Warnings {
   ///
   /// @param status without warnings
   /// @param health of this node's part in the log
-  /// @param certificateEnd when this node's certificate expires
   /// @param issuerEnd when the swarm's issuing certificate expires
   /// @param clocks of the nodes that were asked
-  /// @param freeBytes where this node's data is
-  /// @param backupLate since when a backup should have been there; empty: none is late
+  /// @param settings the swarm's
+  /// @param isAlone whether this node listens for no others
   /// @param others what is wrong with the device for keys, with catalogs that are followed, and
   ///   with signatures
   record Facts(
       SwarmStatus status,
       LogHealth health,
       boolean upgradeNeeded,
-      Instant certificateEnd,
       Instant issuerEnd,
       NodeClocks clocks,
-      long freeBytes,
-      Optional<Duration> backupLate,
+      Settings settings,
+      boolean isAlone,
       List<String> others,
       Instant now) {}
 
@@ -68,8 +67,10 @@ final class Warnings {
     found.leader();
     found.here();
     found.nodes();
+    found.troubles();
     found.votes();
     found.issuer();
+    found.administrators();
     found.backups();
     found.warnings.addAll(facts.others());
     return found.warnings.stream().limit(COUNT_MAX).toList();
@@ -78,7 +79,9 @@ final class Warnings {
   private void leader() {
     if (facts.status().getLeader().isEmpty()) {
       warnings.add(
-          "no node leads, so that no edits can be made; queries are answered. A majority of the"
+          "no node leads, as far as "
+              + facts.status().getAskedNode()
+              + " can tell, so that no edits can be made there; queries are answered. A majority of the"
               + " nodes that vote must run and reach each other: start those that are silent, or"
               + " mend the network");
     }
@@ -102,46 +105,53 @@ final class Warnings {
               + " met an entry of a newer version of the program and has stopped to follow: upgrade"
               + " it");
     }
-    switch (facts.health()) {
-      case LogHealth.Ok _ -> {}
-      case LogHealth.Repaired(String what) ->
-          warnings.add(node + " repaired its log when it started (" + what + "): look at its disk");
-      case LogHealth.NoRoom disk ->
-          warnings.add(
-              "the disk of "
-                  + node
-                  + " has "
-                  + mebibytes(disk.freeBytes())
-                  + " left of the "
-                  + mebibytes(disk.neededBytes())
-                  + " that edits need: free space there");
-      case LogHealth.Stopped(String reason) ->
-          warnings.add(
-              "the log of " + node + " has stopped (" + reason + "): it is opened again by itself");
-      case LogHealth.Removed _ ->
-          warnings.add(
-              node + " was removed from the swarm: stop it, or let it join again with a token");
-    }
-    if (!(facts.health() instanceof LogHealth.NoRoom) && facts.freeBytes() < FREE_BYTES_MIN) {
+    if (facts.health() instanceof LogHealth.Removed) {
       warnings.add(
-          "the disk of "
-              + node
-              + " has "
-              + mebibytes(facts.freeBytes())
-              + " left: free space there before edits are refused");
+          node + " was removed from the swarm: stop it, or let it join again with a token");
     }
-    var left = Duration.between(facts.now(), facts.certificateEnd());
-    boolean knowsTheTime = !facts.clocks().wrong().containsKey(node);
-    if (knowsTheTime && left.compareTo(CERTIFICATE_LEFT_MIN) < 0) {
-      warnings.add(
-          left.isNegative()
-              ? "the certificate of " + node + " has expired: let it join again with a token"
-              : "the certificate of "
-                  + node
-                  + " expires in "
-                  + left.toHours()
-                  + " h and should have been renewed: see its log, and that it reaches a primary");
+  }
+
+  /// What living nodes say of themselves; once where several say the same.
+  private void troubles() {
+    var nodes = new LinkedHashMap<String, List<String>>();
+    var sinceMillis = new HashMap<String, Long>();
+    for (var node : facts.status().getNodesList()) {
+      if (node.getLiveness() != Liveness.SILENT) {
+        for (var trouble : node.getMetadata().getTroublesList()) {
+          nodes
+              .computeIfAbsent(trouble.getText(), _ -> new ArrayList<>())
+              .add(node.getMetadata().getName());
+          sinceMillis.merge(trouble.getText(), trouble.getSinceMillis(), Math::min);
+        }
+      }
     }
+    nodes.forEach((text, names) ->
+        warnings.add(at(String.join(", ", names), sinceMillis.getOrDefault(text, 0L)) + text));
+  }
+
+  private static String at(String nodes, long sinceMillis) {
+    return "at "
+        + nodes
+        + " since "
+        + Instant.ofEpochMilli(sinceMillis).truncatedTo(ChronoUnit.SECONDS)
+        + ": ";
+  }
+
+  private void administrators() {
+    facts
+        .settings()
+        .administratorEnds()
+        .forEach((name, end) -> {
+          if (!facts.isAlone() && end.isBefore(facts.now().plus(ADMINISTRATOR_LEFT_MIN))) {
+            warnings.add(
+                "the certificate of administrator "
+                    + name
+                    + (end.isBefore(facts.now()) ? " has ended on " : " ends on ")
+                    + LocalDate.ofInstant(end, ZoneOffset.UTC)
+                    + ": make another with swarmctl admin create, then swarmctl admin revoke "
+                    + name);
+          }
+        });
   }
 
   private void issuer() {
@@ -154,10 +164,6 @@ final class Warnings {
     }
   }
 
-  private static String mebibytes(long bytes) {
-    return (bytes >> 20) + " MiB";
-  }
-
   private void nodes() {
     for (var node : facts.status().getNodesList()) {
       var name = node.getMetadata().getName();
@@ -166,7 +172,7 @@ final class Warnings {
       }
       if (node.getMetadata().getDiskFull()
           && node.getLiveness() != Liveness.SILENT
-          && !name.equals(facts.status().getAskedNode())) {
+          && node.getMetadata().getTroublesCount() == 0) { // older versions tell no troubles
         warnings.add("the disk of " + name + " is full, and it takes no edits: free space there");
       }
       if (node.getMetadata().getNoBackupRoom() && node.getLiveness() != Liveness.SILENT) {
@@ -174,6 +180,15 @@ final class Warnings {
             name
                 + " has no room for more backups: free space on its disk, or raise its"
                 + " backup.quota");
+      }
+      long lag = facts.status().getCommittedIndex() - node.getAppliedIndex();
+      if (node.getLiveness() != Liveness.SILENT
+          && node.getMetadata().getPhase() == Phase.INITIALIZE
+          && lag > 0) {
+        warnings.add(
+            name
+                + " is behind, and passes queries on while it catches up. If its LAG does not fall, see its log, its disk, and that the leader reaches its port "
+                + node.getMetadata().getLogPort());
       }
       if (node.getDigestDiffers()) {
         warnings.add(
@@ -185,14 +200,25 @@ final class Warnings {
     }
   }
 
-  /// A node without a leader is perhaps itself the one that is cut off, and the others are well.
+  /// A node that misses the leader, or half of the others, is perhaps itself the one that is cut
+  /// off, and the others are well.
   private String silentAdvice(String name) {
     if (facts.clocks().wrong().containsKey(name)) {
       return "set its clock";
     }
-    return facts.status().getLeader().isEmpty()
+    long silent =
+        facts.status().getNodesList().stream()
+            .filter(node -> node.getLiveness() == Liveness.SILENT)
+            .count();
+    var leader = facts.status().getLeader();
+    boolean mayBeCutOff =
+        leader.isEmpty()
+            || leader.equals(name)
+            || !leader.equals(facts.status().getAskedNode())
+                && 2 * silent >= facts.status().getNodesCount();
+    return mayBeCutOff
         ? "start it, or mend what is between it and " + facts.status().getAskedNode()
-        : "start it, or remove it for good with swarmctl node remove " + name;
+        : "start it, or mend the network; if it is gone for good, swarmctl node remove " + name;
   }
 
   private void votes() {
@@ -219,8 +245,21 @@ final class Warnings {
   }
 
   private void backups() {
+    if (!facts.isAlone() && facts.settings().all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+      warnings.add(
+          "no backups are made: swarmctl backup keygen, then swarmctl backup recipients add");
+    }
+    for (var unsaved : facts.settings().unsaved()) {
+      warnings.add(
+          at(unsaved.getNode(), unsaved.getSinceMillis())
+              + unsaved.getWhat()
+              + " is not backed up ("
+              + unsaved.getWhy()
+              + "). Mend that, then swarmctl backup now");
+    }
     facts
-        .backupLate()
+        .settings()
+        .backupLate(facts.now())
         .filter(late -> late.compareTo(BACKUP_LATE_MIN) > 0)
         .ifPresent(late ->
             warnings.add(

@@ -52,7 +52,9 @@ public final class BackupReport {
             .map(last -> last.getBackupDrill().getGoodMillis())
             .filter(millis -> millis > 0)
             .map(millis -> age(Instant.ofEpochMilli(millis), now))
-            .orElse(OptionalLong.empty()));
+            .orElse(OptionalLong.empty()),
+        settings.all(Kind.BACKUP_RECIPIENT).size(),
+        settings.unsaved().size());
   }
 
   private static String label(Spread spread) {

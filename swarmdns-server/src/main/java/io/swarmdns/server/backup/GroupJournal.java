@@ -5,6 +5,7 @@ import io.swarmdns.authority.door.SettingsDoor;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.VaultFullException;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -134,7 +135,10 @@ final class GroupJournal {
       tools.failures.increment();
       if (failingSinceMillis == 0) { // it is tried again every other second
         failingSinceMillis = parts.clock().millis();
-        LOG.warn("the newest edits of group {} are not saved yet: {}", group.number(), "" + e);
+        LOG.warn(
+            "the newest edits of group {} are not saved yet: {}",
+            group.number(),
+            e instanceof VaultFullException ? e.getMessage() : "" + e);
       }
     }
   }

@@ -99,6 +99,9 @@ final class JournalCopy {
         keys.add(segment.key());
       }
       copy(segment.name(), vault.get());
+      if (failing) {
+        LOG.info("{} keeps the newest edits again", name);
+      }
       failing = false;
       return true;
     } catch (IOException | RuntimeException e) {

@@ -120,11 +120,11 @@ final class DatagramRing {
     }
   }
 
-  /// Receives what is there, at most [#SLOTS] datagrams.
+  /// Receives what is there, up to a count of at most [#SLOTS].
   ///
   /// @return how many, or -1 with the reason in [#errno]
-  int receive(int fd) {
-    return LinuxCalls.recvmmsg(errno, fd, receiveHeaders, SLOTS);
+  int receive(int fd, int count) {
+    return LinuxCalls.recvmmsg(errno, fd, receiveHeaders, count);
   }
 
   /// The reason of the last -1.

@@ -1,7 +1,10 @@
 package io.swarmdns.server.frontend;
 
+import io.swarmdns.zone.answer.LatencyBuckets;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.time.Duration;
+import java.util.stream.IntStream;
 
 /// What one event loop has counted since its start.
 ///
@@ -20,6 +23,8 @@ public final class FrontendCounters {
     UDP_DROPPED_PORT_ZERO,
     /// Given to the engine, which chose not to answer.
     UDP_UNANSWERED,
+    /// Datagrams that the kernel dropped, because the socket's receive buffer was full.
+    UDP_RECEIVE_FULL,
     /// Answers lost because the socket's send buffer stayed full.
     UDP_SEND_FULL,
     /// Answers that the kernel refused to send (no route, filtered, source address gone).
@@ -73,6 +78,9 @@ public final class FrontendCounters {
     ENGINE_FAILED,
   }
 
+  /// Of so many datagrams one is measured for how long it waits.
+  static final int MEASURED_EVERY = 256;
+
   private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(long[].class);
   private static final Counter[] ALL = Counter.values();
 
@@ -80,12 +88,18 @@ public final class FrontendCounters {
   // prefetch cache lines in pairs.
   private static final int PADDING_LONGS = 16;
 
-  private final long[] values = new long[PADDING_LONGS + ALL.length + PADDING_LONGS];
+  private static final int WAITS_AT = PADDING_LONGS + ALL.length;
+  private static final int WAIT_NANOS_AT = WAITS_AT + LatencyBuckets.COUNT;
+
+  private final long[] values = new long[WAIT_NANOS_AT + 1 + PADDING_LONGS];
 
   /// Called by the owning event loop only.
   @SuppressWarnings("EnumOrdinal") // the index never leaves this object
   void add(Counter counter, long amount) {
-    int index = PADDING_LONGS + counter.ordinal();
+    add(PADDING_LONGS + counter.ordinal(), amount);
+  }
+
+  private void add(int index, long amount) {
     VALUES.setOpaque(values, index, values[index] + amount);
   }
 
@@ -93,5 +107,29 @@ public final class FrontendCounters {
   @SuppressWarnings("EnumOrdinal")
   public long value(Counter counter) {
     return (long) VALUES.getOpaque(values, PADDING_LONGS + counter.ordinal());
+  }
+
+  /// A query was in this machine for so long. Called by the owning event loop only.
+  void waited(long nanos) {
+    add(WAITS_AT + LatencyBuckets.indexOf(nanos), 1);
+    add(WAIT_NANOS_AT, nanos);
+  }
+
+  /// Measured queries in one of the [LatencyBuckets].
+  public long waits(int bucket) {
+    return (long) VALUES.getOpaque(values, WAITS_AT + bucket);
+  }
+
+  /// About how many queries have waited longer than this.
+  public long waitedLongerThan(Duration time) {
+    return MEASURED_EVERY
+        * IntStream.range(LatencyBuckets.indexOf(time.toNanos()) + 1, LatencyBuckets.COUNT)
+            .mapToLong(this::waits)
+            .sum();
+  }
+
+  /// Of all measured queries together.
+  public long waitNanos() {
+    return (long) VALUES.getOpaque(values, WAIT_NANOS_AT);
   }
 }

@@ -9,10 +9,12 @@ import io.swarmdns.zone.answer.Responder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -232,6 +234,11 @@ public final class Frontends implements AutoCloseable {
             millis,
             millis,
             TimeUnit.MILLISECONDS);
+  }
+
+  /// When the TLS certificate expires; empty without TLS.
+  public Optional<Instant> certificateEnd() {
+    return Optional.ofNullable(identity).map(TlsIdentity::end);
   }
 
   /// Reads the TLS certificate and key again now; else they are read when their files have changed

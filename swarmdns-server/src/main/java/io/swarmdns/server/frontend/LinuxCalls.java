@@ -1,6 +1,7 @@
 package io.swarmdns.server.frontend;
 
 import io.swarmdns.system.SystemCall;
+import io.swarmdns.zone.memory.Memory;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -38,6 +39,10 @@ final class LinuxCalls {
   static final int SOCK_CLOEXEC = 0x80000;
   private static final int ACCEPTED_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC;
   private static final int MSG_NOSIGNAL = 0x4000;
+  private static final int SIOCGSTAMPNS = 0x8907;
+  private static final int CLOCK_REALTIME = 0;
+  private static final int SO_MEMINFO = 55;
+  private static final int MEMINFO_DROPS_AT = 32;
 
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
   private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
@@ -95,6 +100,36 @@ final class LinuxCalls {
   static int sendmmsg(MemorySegment errno, int fd, long headers, int count) {
     int sent = (int) Handles.PLAIN_SENDMMSG.call(fd, headers, count);
     return sent >= 0 ? sent : call(Handles.SENDMMSG, errno, fd, headers, count, 0, 0);
+  }
+
+  /// Nanoseconds since the kernel got the datagram that was received last. The first call has it
+  /// note such times from then on.
+  ///
+  /// @param scratch 16 bytes
+  /// @return negative when that is not known
+  static long sinceArrivalNanos(int fd, long scratch) {
+    if ((int) Handles.PLAIN_IOCTL.call(fd, SIOCGSTAMPNS, scratch) < 0) {
+      return -1;
+    }
+    long arrival = nanos(scratch);
+    var _ = Handles.PLAIN_CLOCK_GETTIME.call(CLOCK_REALTIME, scratch, 0);
+    return nanos(scratch) - arrival;
+  }
+
+  private static long nanos(long timespec) {
+    return Memory.getLong(timespec) * 1_000_000_000 + Memory.getLong(timespec + Long.BYTES);
+  }
+
+  /// Datagrams that the kernel has dropped for a socket, as 32 bits that wrap; 0 when it does not
+  /// say.
+  ///
+  /// @param scratch 48 bytes
+  static int drops(int fd, long scratch) {
+    long info = scratch + Long.BYTES;
+    Memory.putLong(scratch, MEMINFO_DROPS_AT + Integer.BYTES);
+    long result =
+        Handles.PLAIN_GETSOCKOPT.call(fd, LinuxSocket.SOL_SOCKET, SO_MEMINFO, info, scratch, 0);
+    return (int) result < 0 ? 0 : (int) Memory.getLong(info + MEMINFO_DROPS_AT);
   }
 
   /// Accepts a connection, which is nonblocking, and writes its client to `address`, where
@@ -189,11 +224,14 @@ final class LinuxCalls {
     private static final FunctionDescriptor SHAPE =
         FunctionDescriptor.of(LONG, LONG, LONG, LONG, LONG, LONG);
 
-    /// These two are called for every batch of queries. The JVM makes an object for each call that
-    /// tells `errno`, so they do not; one that fails is made again by those that do.
+    /// The plain ones are on the way of queries. The JVM makes an object for each call that tells
+    /// `errno`, so they do not; one that fails is made again by those that do.
     static final SystemCall PLAIN_RECVMMSG = SystemCall.of("recvmmsg");
 
     static final SystemCall PLAIN_SENDMMSG = SystemCall.of("sendmmsg");
+    static final SystemCall PLAIN_IOCTL = SystemCall.of("ioctl");
+    static final SystemCall PLAIN_CLOCK_GETTIME = SystemCall.of("clock_gettime");
+    static final SystemCall PLAIN_GETSOCKOPT = SystemCall.of("getsockopt");
 
     static final MethodHandle RECVMMSG = link("recvmmsg");
     static final MethodHandle SENDMMSG = link("sendmmsg");

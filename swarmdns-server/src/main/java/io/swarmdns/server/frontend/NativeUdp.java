@@ -30,6 +30,7 @@ final class NativeUdp extends NativeListener {
   private final FrontendCounters counters;
   private final DatagramRing ring;
   private final QueryIntake intake;
+  private final WaitProbe probe;
 
   private NativeUdp(
       ServingLoop loop, DatagramRing ring, InetSocketAddress address, FileDescriptor socket) {
@@ -37,6 +38,7 @@ final class NativeUdp extends NativeListener {
     this.loop = loop;
     this.counters = loop.counters();
     this.ring = ring;
+    this.probe = new WaitProbe(socket.intValue(), counters);
     this.intake =
         new QueryIntake(
             loop,
@@ -59,7 +61,8 @@ final class NativeUdp extends NativeListener {
   public void handle(IoRegistration ignored, IoEvent event) {
     for (int i = 0; i < BATCHES_PER_WAKEUP_MAX; i++) {
       // A batch that is not full has emptied the socket, most likely; if not, epoll says so.
-      if (answerOnce() < DatagramRing.SLOTS) {
+      int full = probe.batchMax();
+      if (answerOnce() < full) {
         return;
       }
     }
@@ -76,7 +79,7 @@ final class NativeUdp extends NativeListener {
   ///
   /// @return datagrams received, or -1 for none
   private int answerOnce() {
-    int received = ring.receive(fd().intValue());
+    int received = ring.receive(fd().intValue(), probe.batchMax());
     if (received <= 0) {
       int errno = ring.errno();
       if (errno != LinuxCalls.EAGAIN && errno != LinuxCalls.EINTR) {
@@ -92,6 +95,7 @@ final class NativeUdp extends NativeListener {
     counters.add(Counter.UDP_UNANSWERED, ring.batch.size() - dealtWith);
     send(messages);
     ring.recycle(received);
+    probe.answered(received);
     return received;
   }
 

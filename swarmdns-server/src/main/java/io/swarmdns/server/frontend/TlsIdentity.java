@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -57,6 +58,7 @@ final class TlsIdentity {
   private final TlsOptions options;
   private final Executor handshakes;
   private volatile SslContext current;
+  private volatile Instant end = Instant.MAX;
   private List<SourceFile> files;
   private @Nullable OpenSslSessionTicketKey ticketKey;
   private long ticketsNanos;
@@ -75,6 +77,11 @@ final class TlsIdentity {
     SslHandler handler = current.newHandler(channel.alloc(), handshakes);
     handler.setHandshakeTimeoutMillis(options.handshakeTimeout().toMillis());
     channel.pipeline().addLast(handler);
+  }
+
+  /// When the certificate expires that new connections are shown.
+  Instant end() {
+    return end;
   }
 
   /// What new connections are given.
@@ -137,6 +144,7 @@ final class TlsIdentity {
             .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
             .applicationProtocolConfig(alpn())
             .build();
+    end = identity.chain().getFirst().getNotAfter().toInstant();
     renewTickets(context);
     return context;
   }

@@ -9,8 +9,6 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import ch.qos.logback.core.filter.Filter;
-import ch.qos.logback.core.spi.FilterReply;
 import io.swarmdns.server.config.LogSection;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,7 @@ public final class Logging {
     queue.setMaxFlushTime(FLUSH_MILLIS_MAX);
     queue.addAppender(console);
     if (level != LogSection.Level.DEBUG) {
-      queue.addFilter(new ClosingLogs());
+      queue.addFilter(new RaftWords());
       queue.addFilter(new RepeatedFailures(System::nanoTime));
     }
     queue.start();
@@ -71,17 +69,6 @@ public final class Logging {
       context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
       context.getLogger("io.scalecube").setLevel(Level.ERROR);
       context.getLogger("io.grpc").setLevel(Level.ERROR);
-    }
-  }
-
-  /// Drops what Ratis takes for errors where a node leaves a log: others still send it entries.
-  private static final class ClosingLogs extends Filter<ILoggingEvent> {
-    @Override
-    public FilterReply decide(ILoggingEvent event) {
-      var cause = event.getThrowableProxy();
-      return cause != null && cause.getClassName().endsWith(".ServerNotReadyException")
-          ? FilterReply.DENY
-          : FilterReply.NEUTRAL;
     }
   }
 

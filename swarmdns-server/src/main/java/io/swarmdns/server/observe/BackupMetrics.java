@@ -15,6 +15,8 @@ public record BackupMetrics(Supplier<Optional<BackupSummary>> summary) implement
   private static void collect(Samples samples, BackupSummary now) {
     now.spreads().forEach((spread, count) -> samples.add(Metric.BACKUP_GROUPS, count, spread));
     now.durableAgeSeconds().ifPresent(age -> samples.add(Metric.BACKUP_DURABLE_AGE, age));
+    samples.add(Metric.BACKUP_RECIPIENTS, now.recipients());
+    samples.add(Metric.BACKUP_FAILING, now.failing());
     samples.add(Metric.BACKUP_MISSING, now.missingObjects());
     now.scrubAgeSeconds().ifPresent(age -> samples.add(Metric.BACKUP_SCRUB_AGE, age));
     now.drillAgeSeconds().ifPresent(age -> samples.add(Metric.BACKUP_DRILL_AGE, age));

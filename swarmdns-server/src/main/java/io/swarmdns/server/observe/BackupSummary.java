@@ -12,9 +12,13 @@ import java.util.OptionalLong;
 /// @param missingObjects that backups on this node take, and that no node has
 /// @param scrubAgeSeconds since this node has read all its backups again; empty when it never did
 /// @param drillAgeSeconds since all came back as it should in a drill; empty when it never did
+/// @param recipients who can open backups
+/// @param failing placement groups, files and commands that could not be saved
 public record BackupSummary(
     Map<String, Integer> spreads,
     OptionalLong durableAgeSeconds,
     int missingObjects,
     OptionalLong scrubAgeSeconds,
-    OptionalLong drillAgeSeconds) {}
+    OptionalLong drillAgeSeconds,
+    int recipients,
+    int failing) {}

@@ -1,9 +1,11 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryCounters;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /// The counters of all responders of the node, summed when somebody looks. Thread-safe.
 public final class EngineCounters {
@@ -24,5 +26,12 @@ public final class EngineCounters {
       sum += counter.applyAsLong(counters);
     }
     return sum;
+  }
+
+  /// By all transports.
+  public long queries() {
+    return Stream.of(Transport.values())
+        .mapToLong(transport -> sum(each -> each.queries(transport)))
+        .sum();
   }
 }

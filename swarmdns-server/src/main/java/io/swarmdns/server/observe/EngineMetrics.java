@@ -7,6 +7,8 @@ import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.QueryEvent;
 import io.swarmdns.zone.answer.ZoneClass;
 import java.util.Locale;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
@@ -52,13 +54,24 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
   }
 
   private void latency(Samples samples, Transport transport) {
-    long[] counts = new long[LatencyBuckets.COUNT];
-    for (int i = 0; i < counts.length; i++) {
-      int bucket = i;
-      counts[i] = counters.sum(each -> each.inLatencyBucket(transport, bucket));
-    }
-    double sum = (double) counters.sum(each -> each.latencySumNanos(transport)) * NANOS;
-    samples.addHistogram(Metric.LATENCY, BOUNDS_SECONDS, counts, sum, label(transport));
+    addLatency(
+        samples,
+        Metric.LATENCY,
+        transport,
+        bucket -> counters.sum(each -> each.inLatencyBucket(transport, bucket)),
+        counters.sum(each -> each.latencySumNanos(transport)));
+  }
+
+  /// @param inBucket queries in each of the [LatencyBuckets]
+  static void addLatency(
+      Samples samples,
+      Metric metric,
+      Transport transport,
+      IntToLongFunction inBucket,
+      long sumNanos) {
+    long[] counts = IntStream.range(0, LatencyBuckets.COUNT).mapToLong(inBucket).toArray();
+    samples.addHistogram(
+        metric, BOUNDS_SECONDS, counts, (double) sumNanos * NANOS, label(transport));
   }
 
   private void codes(Samples samples) {

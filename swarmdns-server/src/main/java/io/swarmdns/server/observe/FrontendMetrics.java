@@ -2,8 +2,10 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.server.frontend.FrontendCounters;
 import io.swarmdns.server.frontend.FrontendCounters.Counter;
+import io.swarmdns.zone.answer.Batch.Transport;
 import java.util.Collection;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// Shows what the event loops have counted.
 ///
@@ -13,13 +15,19 @@ public record FrontendMetrics(Supplier<? extends Collection<FrontendCounters>> c
 
   @Override
   public void collect(Samples samples) {
-    var all = counters.get();
     for (var counter : Counter.values()) {
-      long sum = 0;
-      for (var each : all) {
-        sum += each.value(counter);
-      }
-      samples.add(Metric.FRONTEND, sum, EngineMetrics.label(counter));
+      samples.add(Metric.FRONTEND, sum(each -> each.value(counter)), EngineMetrics.label(counter));
     }
+    EngineMetrics.addLatency(
+        samples,
+        Metric.CLIENT_WAIT,
+        Transport.UDP,
+        bucket -> sum(each -> each.waits(bucket)),
+        sum(FrontendCounters::waitNanos));
+  }
+
+  /// Of all event loops.
+  public long sum(ToLongFunction<FrontendCounters> counter) {
+    return counters.get().stream().mapToLong(counter).sum();
   }
 }

@@ -90,7 +90,7 @@ record LoggedQuery(
     return DomainName.ofWire(name, 0, name.length).toString();
   }
 
-  private String clientText() {
+  String clientText() {
     try {
       return InetAddress.getByAddress(client).getHostAddress();
     } catch (UnknownHostException e) {

@@ -23,6 +23,11 @@ public enum Metric {
       "swarmdns_answer_seconds",
       "Time in the engine: from handing over a batch to its last answer.",
       "transport"),
+  CLIENT_WAIT(
+      Kind.HISTOGRAM,
+      "swarmdns_client_wait_seconds",
+      "From a query's arrival in the kernel until its answer has left, of every 256th.",
+      "transport"),
   FRONTEND(
       Kind.COUNTER,
       "swarmdns_frontend_events",
@@ -31,6 +36,43 @@ public enum Metric {
   ZONES(Kind.GAUGE, "swarmdns_zones", "Zones served.", "zone"),
   ZONES_FAILED(
       Kind.GAUGE, "swarmdns_zones_failed", "Zones whose newest content was refused, or all of it."),
+  ZONES_UNCONFIRMED(
+      Kind.GAUGE,
+      "swarmdns_zones_unconfirmed",
+      "Zones whose primaries cannot be asked, or give nothing that can be taken."),
+  ZONE_EXPIRY(
+      Kind.GAUGE,
+      "swarmdns_zone_expiry_seconds",
+      "Until the first zone expires for want of a leader or of a primary; negative afterwards.",
+      "without"),
+  CERTIFICATE_EXPIRY(
+      Kind.GAUGE,
+      "swarmdns_certificate_expiry_seconds",
+      "Until a certificate ends.",
+      "certificate"),
+  CLOCK_OFFSET(
+      Kind.GAUGE,
+      "swarmdns_swarm_clock_offset_seconds",
+      "How far a node's clock is ahead of this one's.",
+      "node"),
+  SWARM_NODE_UP(
+      Kind.GAUGE,
+      "swarmdns_swarm_node_up",
+      "Whether this node hears an enrolled one: 0 or 1.",
+      "node"),
+  SWARM_VOTERS_WANTED(Kind.GAUGE, "swarmdns_swarm_voters_wanted", "Nodes that should vote."),
+  SWARM_GROUPS_WITHOUT_LEADER(
+      Kind.GAUGE,
+      "swarmdns_swarm_groups_without_leader",
+      "Placement groups here of which no leader is known."),
+  BACKUP_RECIPIENTS(
+      Kind.GAUGE,
+      "swarmdns_backup_recipients",
+      "Who can open backups; without any, none are made."),
+  BACKUP_FAILING(
+      Kind.GAUGE,
+      "swarmdns_backup_failing",
+      "Placement groups, files and commands whose last backup has failed."),
   RECORDS(Kind.GAUGE, "swarmdns_zone_records", "Records in all zones."),
   ZONE_SERIAL(
       Kind.GAUGE, "swarmdns_zone_serial", "SOA serial, on nodes with few zones only.", "zone"),
@@ -169,6 +211,8 @@ public enum Metric {
       "The delay to expect of a query that is relayed to a node now; the trail's strength is"
           + " 1/this.",
       "node"),
+  TRAIL_DELAY_SECONDS(
+      Kind.GAUGE, "swarmdns_trail_delay_seconds", "The same delay in seconds.", "node"),
   TRAIL_OUTSTANDING(
       Kind.GAUGE,
       "swarmdns_trail_outstanding",

@@ -3,6 +3,7 @@ package io.swarmdns.server.observe;
 import io.swarmdns.gossip.relay.HostCounters;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.gossip.relay.RelayCounters;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -44,6 +45,10 @@ public record RelayMetrics(Supplier<Optional<Ends>> now) implements MetricSource
     for (var trail : ends.trails()) {
       if (trail.connected()) {
         samples.add(Metric.TRAIL_DELAY, (long) trail.expectedMicros(), trail.name());
+        samples.addSeconds(
+            Metric.TRAIL_DELAY_SECONDS,
+            Duration.ofNanos((long) (trail.expectedMicros() * 1e3)),
+            trail.name());
         samples.add(Metric.TRAIL_OUTSTANDING, trail.outstanding(), trail.name());
         samples.add(Metric.TRAIL_OPEN, trail.ejected() || trail.draining() ? 0 : 1, trail.name());
       }

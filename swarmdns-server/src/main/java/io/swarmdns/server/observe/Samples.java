@@ -14,6 +14,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,6 +39,17 @@ public final class Samples {
           case INFO -> InfoDataPointSnapshot.builder().labels(labels).build();
           case HISTOGRAM -> throw new IllegalArgumentException(metric + " has many values");
         });
+  }
+
+  /// Adds a gauge of which parts of a second matter.
+  void addSeconds(Metric metric, Duration value, String... labelValues) {
+    double seconds = (double) value.toSeconds() + value.toNanosPart() / 1e9;
+    put(
+        metric,
+        GaugeDataPointSnapshot.builder()
+            .value(seconds)
+            .labels(labels(metric, labelValues))
+            .build());
   }
 
   /// Adds a histogram.

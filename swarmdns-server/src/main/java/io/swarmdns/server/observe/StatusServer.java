@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Metrics and health over HTTP: `/metrics`, `/health` (200 while the process lives) and `/ready`
-/// (200 in the state READY, unless all zones have expired, else 503). Reads nothing but the request
-/// line and headers.
+/// (200 in the state READY, unless all zones have expired, else 503), and `/busiest`. Reads nothing
+/// but the request line and headers.
 public final class StatusServer implements AutoCloseable {
   /// Connections at once; more are closed when they come.
   static final int CONNECTIONS_MAX = 64;
@@ -44,11 +44,14 @@ public final class StatusServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads;
   private final Metrics metrics;
+  private final Busiest busiest;
   private final Supplier<NodeStatus> status;
 
-  private StatusServer(HttpServer server, Metrics metrics, Supplier<NodeStatus> status) {
+  private StatusServer(
+      HttpServer server, Metrics metrics, Busiest busiest, Supplier<NodeStatus> status) {
     this.server = server;
     this.metrics = metrics;
+    this.busiest = busiest;
     this.status = status;
     // As many as there are connections, which are bounded: a slow client holds up nobody else.
     this.threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -64,8 +67,9 @@ public final class StatusServer implements AutoCloseable {
   ///
   /// @throws IOException when the address cannot be had
   public static StatusServer start(
-      InetSocketAddress address, Metrics metrics, Supplier<NodeStatus> status) throws IOException {
-    var started = new StatusServer(listen(address), metrics, status);
+      InetSocketAddress address, Metrics metrics, Busiest busiest, Supplier<NodeStatus> status)
+      throws IOException {
+    var started = new StatusServer(listen(address), metrics, busiest, status);
     started.server.createContext("/", started::handle);
     started.server.setExecutor(started.threads);
     started.server.start();
@@ -92,6 +96,9 @@ public final class StatusServer implements AutoCloseable {
       Answer answer;
       try {
         answer = answer(exchange.getRequestMethod(), exchange.getRequestURI().getPath());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // the node is closing
+        return;
       } catch (RuntimeException e) {
         LOG.error("cannot answer {}", exchange.getRequestURI(), e);
         answer = new Answer(500, TEXT, "internal error, see the log\n");
@@ -100,15 +107,16 @@ public final class StatusServer implements AutoCloseable {
     }
   }
 
-  private Answer answer(String method, String path) {
+  private Answer answer(String method, String path) throws InterruptedException {
     if (!method.equals("GET") && !method.equals("HEAD")) {
       return new Answer(405, TEXT, "only GET and HEAD\n");
     }
     return switch (path) {
       case "/metrics" -> new Answer(200, METRICS_TEXT, metrics.text());
       case "/health" -> new Answer(200, JSON, "{\"status\":\"live\"}\n");
+      case "/busiest" -> new Answer(200, JSON, busiest.json());
       case "/ready" -> ready(status.get());
-      default -> new Answer(404, TEXT, "there are /metrics, /health and /ready\n");
+      default -> new Answer(404, TEXT, "there are /metrics, /health, /ready and /busiest\n");
     };
   }
 

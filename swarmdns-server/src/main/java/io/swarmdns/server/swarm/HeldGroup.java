@@ -289,7 +289,11 @@ final class HeldGroup implements AutoCloseable {
             .map(member -> PeerIds.node(member.peerId()))
             .collect(Collectors.toSet());
     var heard = CatchUp.hearsLeader(status) ? status.leader() : Optional.<String>empty();
-    news.look(heard.map(PeerIds::node), voters, name -> name.equals(node) || peers.isAlive(name));
+    news.look(
+        heard.map(PeerIds::node),
+        voters,
+        name -> name.equals(node) || peers.isAlive(name),
+        peers::whyNotLeading);
   }
 
   private Optional<PlacedGroup> settled(Peers peers) {

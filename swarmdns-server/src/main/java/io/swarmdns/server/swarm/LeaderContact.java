@@ -76,10 +76,10 @@ final class LeaderContact {
         var away = Duration.ofMillis(clock.millis() - Long.parseLong(content.group(2)));
         if (away.plus(CORRECTED_MAX).isNegative()) {
           LOG.warn(
-              "{} was written {} h from now: the clock was ahead then, or is behind now. A silence"
+              "{} was written {} min from now: the clock was ahead then, or is behind now. A silence"
                   + " of {} s counts, which was measured otherwise",
               file,
-              away.negated().toHours(),
+              away.negated().toMinutes(),
               counted.toSeconds());
           return new Silence(counted, counted);
         }

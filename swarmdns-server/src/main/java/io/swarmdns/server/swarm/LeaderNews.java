@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,12 +38,20 @@ final class LeaderNews {
   ///
   /// @param heard the node that leads, if one is heard
   /// @param voters nodes that decide who leads
-  void look(Optional<String> heard, Set<String> voters, Predicate<String> isAlive) {
+  /// @param fate why a node has ceased to lead
+  void look(
+      Optional<String> heard,
+      Set<String> voters,
+      Predicate<String> isAlive,
+      UnaryOperator<String> fate) {
     var absent = Duration.ofNanos(nanoTime.getAsLong() - heardNanos);
     if (heard.isEmpty()) {
       if (!isLost && absent.compareTo(leader.isEmpty() ? AT_START : ABSENT_MAX) > 0) {
         isLost = true;
-        LOG.warn("nobody leads {}, so no zone can be changed: {}", led, why(voters, isAlive));
+        LOG.warn(
+            "no leader of {} is heard, so no zone can be changed from here: {}",
+            led,
+            why(voters, isAlive));
       }
       return;
     }
@@ -51,7 +61,7 @@ final class LeaderNews {
     } else if (leader.isEmpty()) {
       LOG.info("{} leads {}", now, led);
     } else if (!now.equals(leader)) {
-      LOG.info("{} leads {}, no longer {}", now, led, leader);
+      LOG.info("{} leads {}, no longer {}, which {}", now, led, leader, fate.apply(leader));
     }
     leader = now;
     isLost = false;
@@ -59,9 +69,12 @@ final class LeaderNews {
   }
 
   private static String why(Set<String> voters, Predicate<String> isAlive) {
+    if (voters.isEmpty()) {
+      return "its log does not run here";
+    }
     List<String> silent = voters.stream().filter(isAlive.negate()).sorted().toList();
     return silent.isEmpty()
-        ? "all that vote are there, and have yet to agree"
+        ? "most of " + new TreeSet<>(voters) + " are gone, or this node is cut off"
         : silent.size() + " of " + voters.size() + " that vote are silent: " + silent;
   }
 }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// others, and refuses them: somebody must say that it is the clock, and whose. Thread-safe.
 public final class PeerClocks {
   private static final Duration FIRST = Duration.ofSeconds(5);
-  private static final Duration PAUSE = Duration.ofMinutes(5);
+  private static final Duration PAUSE = Duration.ofMinutes(1);
 
   /// A clock that was set should not be complained of for long.
   private static final Duration PAUSE_WHILE_WRONG = Duration.ofSeconds(30);
@@ -94,6 +94,8 @@ public final class PeerClocks {
     var complaint = now.complaint();
     if (complaint.isPresent() && last.complaint().isEmpty()) {
       LOG.warn("{}", complaint.get());
+    } else if (complaint.isEmpty() && last.complaint().isPresent()) {
+      LOG.info("the clocks of all nodes that answer agree again");
     }
     last = now;
     return now;

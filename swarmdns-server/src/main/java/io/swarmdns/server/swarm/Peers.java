@@ -17,6 +17,7 @@ import io.swarmdns.gossip.relay.RelayPeer;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.NodeTrouble;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.proto.Role;
@@ -42,6 +43,9 @@ import java.util.function.UnaryOperator;
 public final class Peers {
   /// How long queries are still relayed to a node that gossip has lost, if the link to it works.
   private static final Duration MISSED_MAX = Duration.ofMinutes(10);
+
+  /// Gossip takes 8 KiB, and the rest may grow.
+  private static final int METADATA_WITH_TROUBLES_MAX_BYTES = 5 << 10;
 
   private final Membership membership;
   private final PeerChannels channels;
@@ -121,7 +125,7 @@ public final class Peers {
   }
 
   /// Whether a node is alive, as gossip knows.
-  boolean isAlive(String node) {
+  public boolean isAlive(String node) {
     return heard(node).map(Heard::alive).orElse(false);
   }
 
@@ -158,6 +162,37 @@ public final class Peers {
     if (membership.self().getNoBackupRoom() == room) {
       membership.update(metadata -> metadata.toBuilder().setNoBackupRoom(!room).build());
     }
+  }
+
+  /// Tells the other nodes what is wrong here.
+  public void tellTroubles(List<NodeTrouble> troubles) {
+    membership.update(metadata -> {
+      var told = metadata.toBuilder().clearTroubles();
+      for (var trouble : troubles) {
+        if (told.build().getSerializedSize() + trouble.getSerializedSize()
+            < METADATA_WITH_TROUBLES_MAX_BYTES) {
+          told.addTroubles(trouble);
+        }
+      }
+      return told.build();
+    });
+  }
+
+  /// Why a node has ceased to lead, as far as it has said anything.
+  String whyNotLeading(String node) {
+    if (!settings.get().nodes().containsKey(node)) {
+      return "was removed";
+    }
+    var said = heard(node).map(Heard::metadata).orElse(NodeMetadata.getDefaultInstance());
+    if (said.getPhase() == Phase.DRAINING) {
+      return "is being stopped or drained";
+    }
+    if (!isAlive(node)) {
+      return "is silent";
+    }
+    return said.getDiskFull()
+        ? "has a full disk"
+        : "was not heard in time, unless its log says that it handed over";
   }
 
   /// How to call another node that is alive.

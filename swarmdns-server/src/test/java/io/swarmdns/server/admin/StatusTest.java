@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.gossip.identity.NodeClocks;
-import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.NodeStatus;
@@ -14,7 +13,6 @@ import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,14 +106,7 @@ class StatusTest {
     assertTrue(status().getNodes(1).getDigestDiffers());
     assertEquals(1_000, status().getNodes(1).getAppliedIndex());
 
-    node.certificateEnd = Instant.now().plus(Duration.ofDays(4));
-    warns("expires in 95 h");
-    node.certificateEnd = Instant.now().minusSeconds(1);
-    warns("has expired");
-    node.log.health(new LogHealth.DiskLow(10L << 20, 64L << 20));
-    warns("has 10 MiB left of the 64 MiB");
-    node.log.health(new LogHealth.Stopped("a broken disk"));
-    warns("has stopped (a broken disk)");
+    warns("no backups are made");
     node.log.leads(false);
     warns("no node leads");
     assertEquals("", status().getLeader());
@@ -131,13 +122,13 @@ class StatusTest {
     node.clocks =
         new NodeClocks(
             Map.of("n1", Duration.ZERO, "n2", days.negated(), "n3", days.negated().plusMillis(9)));
-    node.certificateEnd = Instant.now().minusSeconds(1);
+
     node.log.leads(false);
     assertTrue(
         status().getWarnings(0).startsWith("set the clock of n1: n1 is 27 days ahead"),
         status().toString());
     isQuietAbout("swarmctl node remove");
-    isQuietAbout("certificate of n1");
+
     node.clocks = new NodeClocks(Map.of("n1", Duration.ZERO, "n2", days, "n3", Duration.ZERO));
     warns("n2 is silent: set its clock");
   }

@@ -66,7 +66,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -103,7 +102,6 @@ final class TestNode implements AutoCloseable {
 
   private static final Metadata.Key<String> NODE =
       Metadata.Key.of("test-node", Metadata.ASCII_STRING_MARSHALLER);
-  private static final Duration CERTIFICATE_LIFE = Duration.ofDays(30);
 
   final String name;
   final ZoneStore store;
@@ -127,7 +125,7 @@ final class TestNode implements AutoCloseable {
   volatile Caller caller = OWNER;
   volatile boolean issues = true;
   final AtomicLong clockAheadMillis = new AtomicLong();
-  volatile Instant certificateEnd = Instant.now().plus(CERTIFICATE_LIFE);
+
   volatile NodeClocks clocks = new NodeClocks(Map.of());
 
   private final SecureRandom random = new SecureRandom();
@@ -232,7 +230,6 @@ final class TestNode implements AutoCloseable {
                 new DelegationCheck(
                     new PrimaryLine(
                         TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
-            () -> certificateEnd,
             () -> clocks,
             new ZoneTextLoader(hasher, clock),
             directory,

@@ -2,22 +2,32 @@ package io.swarmdns.server.frontend;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.swarmdns.server.frontend.FrontendCounters.Counter;
+import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.answer.ResponderSettings;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -193,6 +203,48 @@ class NativeUdpTest extends UdpContract {
       for (int i = 0; i < IN_FLIGHT; i++) {
         receivePacket(client);
       }
+    }
+  }
+
+  /// The engine is as fast as ever; the time passes in the socket.
+  @Test
+  void timeInTheSocketCountsAndSoDoesWhatItHasNoRoomFor() throws Exception {
+    var stalled = new Semaphore(0);
+    var zones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+    Supplier<Responder> engines =
+        () ->
+            new Responder(
+                zones,
+                ResponderSettings.DEFAULT,
+                new QueryCounters(),
+                _ -> stalled.acquireUninterruptibly());
+    var options =
+        FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
+    try (var frontends = Frontends.start(options, engines, Relay.NONE, Engines::neverLost);
+        var client = new DatagramSocket()) {
+      int sent = 100_000;
+      try {
+        for (int i = 0; i < sent; i++) {
+          send(
+              client, Queries.query(i), "127.0.0.1", frontends.udpAddresses().getFirst().getPort());
+        }
+        Thread.sleep(100);
+      } finally {
+        stalled.release(sent);
+      }
+      var counters = frontends.counters().getFirst();
+      assertTimeoutPreemptively(
+          Duration.ofSeconds(20),
+          () -> {
+            while (counters.value(Counter.UDP_RECEIVED) + counters.value(Counter.UDP_RECEIVE_FULL)
+                != sent) {
+              Thread.sleep(10);
+            }
+          });
+      assertTrue(counters.value(Counter.UDP_RECEIVE_FULL) > 0);
+      long unmeasured =
+          counters.value(Counter.UDP_RECEIVED) - counters.waitedLongerThan(Duration.ofMillis(50));
+      assertTrue(unmeasured <= FrontendCounters.MEASURED_EVERY, "" + unmeasured);
     }
   }
 }

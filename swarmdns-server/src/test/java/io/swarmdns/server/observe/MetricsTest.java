@@ -19,6 +19,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,17 @@ class MetricsTest {
           OptionalLong.of(60),
           0,
           OptionalLong.of(7200),
-          OptionalLong.of(86_400));
+          OptionalLong.of(86_400),
+          1,
+          0);
+  private final Outlook outlook =
+      new Outlook(
+          Map.of("tls", Duration.ofDays(1)),
+          Map.of("primary", Duration.ofSeconds(-5)),
+          1,
+          Optional.of(
+              new Outlook.OfSwarm(
+                  Map.of("n2", false), Map.of("n3", Duration.ofMillis(-250)), 3, 0)));
   private final RelayMetrics.Ends relaying =
       new RelayMetrics.Ends(
           new RelayCounters(), new HostCounters(), List.of(trail("n2", false), trail("n3", true)));
@@ -85,6 +96,7 @@ class MetricsTest {
               new SwarmMetrics(() -> Optional.of(swarm), () -> Optional.of(new EditCounts())),
               new BackupMetrics(() -> Optional.of(backups)),
               new RequestCounts(),
+              new OutlookMetrics(() -> outlook),
               new PrimaryMetrics(() -> Optional.of(Map.of())),
               new SecondaryMetrics(() -> Optional.of(new SecondarySummary(1, 17, 100, 3))),
               new SigningMetrics(() -> OptionalLong.of(700_000), () -> Optional.of(false)),
@@ -271,7 +283,7 @@ class MetricsTest {
   @Test
   void alertsAreOfMetricsThatThereAre() throws IOException {
     var alerts = Files.readString(ALERTS);
-    var used = names("(swarmdns_\\w+)", alerts);
+    var used = names("(swarmdns_\\w+?)(?:_bucket|_count)?\\b", alerts);
     assertFalse(used.isEmpty());
     used.removeAll(declared());
     assertEquals(Set.of(), used);

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.observe.NodeStatus.FailedZone;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,13 +30,18 @@ class StatusServerTest {
   private final Metrics metrics = new Metrics(List.of());
   private final HttpClient client = HttpClient.newHttpClient();
   private volatile NodeStatus status = new NodeStatus(NodeState.INITIALIZE, 0, 0, List.of());
+  private final Busiest busiest =
+      new Busiest(new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE)));
   private StatusServer server;
 
   @BeforeEach
   void start() throws IOException {
     server =
         StatusServer.start(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), metrics, () -> status);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            metrics,
+            busiest,
+            () -> status);
   }
 
   @AfterEach
@@ -104,7 +113,8 @@ class StatusServerTest {
   void anAddressThatIsTakenIsNamed() {
     var e =
         assertThrows(
-            IOException.class, () -> StatusServer.start(server.address(), metrics, () -> status));
+            IOException.class,
+            () -> StatusServer.start(server.address(), metrics, busiest, () -> status));
     var taken = "metrics.address: cannot listen on 127.0.0.1 port " + server.address().getPort();
     assertTrue(e.toString().contains(taken), e.toString());
   }

@@ -228,12 +228,16 @@ final class Daemon implements AutoCloseable {
     }
   }
 
+  /// What the node answers at its address for metrics.
+  String page(String path) throws IOException, InterruptedException {
+    var uri = URI.create("http://" + address + ":" + STATUS_PORT + path);
+    return http.send(HttpRequest.newBuilder(uri).timeout(END_MAX).build(), BodyHandlers.ofString())
+        .body();
+  }
+
   /// What the node counts under a name, labels included.
   double metric(String name) throws IOException, InterruptedException {
-    var uri = URI.create("http://" + address + ":" + STATUS_PORT + "/metrics");
-    var request = HttpRequest.newBuilder(uri).timeout(ANSWER_MAX).build();
-    return http.send(request, BodyHandlers.ofString())
-        .body()
+    return page("/metrics")
         .lines()
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))

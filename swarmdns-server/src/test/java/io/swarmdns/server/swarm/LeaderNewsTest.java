@@ -45,7 +45,8 @@ class LeaderNewsTest {
       news.look(
           Optional.of(leader).filter(name -> !name.isEmpty()),
           VOTERS,
-          name -> !silent.contains(name));
+          name -> !silent.contains(name),
+          _ -> "is silent");
     }
     return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
@@ -55,11 +56,11 @@ class LeaderNewsTest {
     assertEquals(List.of(), told("", 10), "others may be starting");
     assertEquals(List.of("n1 leads the swarm"), told("n1", 100));
     assertEquals(List.of(), told("", 2), "an election");
-    assertEquals(List.of("n2 leads the swarm, no longer n1"), told("n2", 10));
+    assertEquals(List.of("n2 leads the swarm, no longer n1, which is silent"), told("n2", 10));
     silent = Set.of("n1", "n3");
     assertEquals(
         List.of(
-            "nobody leads the swarm, so no zone can be changed: 2 of 3 that vote are silent:"
+            "no leader of the swarm is heard, so no zone can be changed from here: 2 of 3 that vote are silent:"
                 + " [n1, n3]"),
         told("", 40));
     assertEquals(List.of("n2 leads the swarm, after 41 s without a leader"), told("n2", 10));

@@ -17,10 +17,12 @@ tests:
   - name: one of three nodes is silent, and comes back
     interval: 1m
     input_series:
-      - {series: 'swarmdns_swarm_lag_entries{job="dns", instance="n1", node="n1"}', values: "0x30"}
-      - {series: 'swarmdns_swarm_lag_entries{job="dns", instance="n1", node="n2"}', values: "0x30"}
-      - {series: 'swarmdns_swarm_lag_entries{job="dns", instance="n1", node="n3"}', values: "0x30"}
-      - {series: 'swarmdns_swarm_members_alive{job="dns", instance="n1"}', values: "3x5 2x10 3x15"}
+      - {series: 'swarmdns_swarm_node_up{job="dns", instance="n1", node="n1"}', values: "1x30"}
+      - {series: 'swarmdns_swarm_node_up{job="dns", instance="n2", node="n1"}', values: "1x30"}
+      - {series: 'swarmdns_swarm_node_up{job="dns", instance="n3", node="n1"}', values: "1x5 0x10 1x15"}
+      - {series: 'swarmdns_swarm_node_up{job="dns", instance="n1", node="n3"}', values: "1x5 0x10 1x15"}
+      - {series: 'swarmdns_swarm_node_up{job="dns", instance="n2", node="n3"}', values: "1x5 0x10 1x15"}
+      - {series: 'swarmdns_swarm_node_up{job="dns", instance="n3", node="n3"}', values: "1x30"}
     promql_expr_test:
       - {eval_time: 7m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
       - eval_time: 12m
@@ -44,6 +46,7 @@ tests:
       - {series: 'swarmdns_swarm_leader_silent_seconds{instance="n1"}', values: "0+60x30"}
       - {series: 'swarmdns_swarm_leader_known{instance="n1"}', values: "1 0x30"}
       - {series: 'swarmdns_swarm_lag_entries{instance="n2", node="n1"}', values: "0+300x30"}
+      - {series: 'swarmdns_swarm_leader{instance="n2"}', values: "1x30"}
     promql_expr_test:
       - eval_time: 10m
         expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -61,12 +64,13 @@ tests:
       - eval_time: 5m
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples: [{labels: '{alertname="SwarmdnsServfail"}', value: 1}]
-      - {eval_time: 8m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+      - {eval_time: 6m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
 
   - name: leaders change, a disk fills, and there is no backup
     interval: 1m
     input_series:
       - {series: 'swarmdns_swarm_term{job="dns", instance="n1"}', values: "1x200 2+1x10 12x100"}
+      - {series: 'process_start_time_seconds{job="dns", instance="n1"}', values: "1x310"}
       - {series: 'swarmdns_swarm_disk_free_bytes{job="dns", instance="n1"}', values: "500000000000-1000000000x310"}
       - {series: 'swarmdns_swarm_disk_free_bytes{job="dns", instance="n2"}', values: "500000000000-10000000x310"}
       - {series: 'swarmdns_backup_groups{job="dns", instance="n1", spread="none"}', values: "1x310"}
@@ -79,3 +83,41 @@ tests:
           - {labels: '{alertname="SwarmdnsDiskFills"}', value: 1}
           - {labels: '{alertname="SwarmdnsLeaderChangesOften"}', value: 1}
           - {labels: '{alertname="SwarmdnsNoBackup"}', value: 1}
+
+  - name: five nodes are restarted, each while it leads; one of two nodes votes
+    interval: 1m
+    input_series:
+      - {series: 'swarmdns_swarm_term{job="dns", instance="n1"}', values: "1+1x5 6x10"}
+      - {series: 'process_start_time_seconds{job="dns", instance="n1"}', values: "1x0 2x15"}
+      - {series: 'process_start_time_seconds{job="dns", instance="n2"}', values: "1x1 2x15"}
+      - {series: 'process_start_time_seconds{job="dns", instance="n3"}', values: "1x2 2x15"}
+      - {series: 'process_start_time_seconds{job="dns", instance="n4"}', values: "1x3 2x15"}
+      - {series: 'process_start_time_seconds{job="dns", instance="n5"}', values: "1x4 2x15"}
+      - {series: 'swarmdns_swarm_voters{job="small", instance="s1"}', values: "1x15"}
+      - {series: 'swarmdns_swarm_voters_wanted{job="small", instance="s1"}', values: "3x15"}
+    promql_expr_test:
+      - {eval_time: 10m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})'}
+
+  - name: memory grows, a node ends again and again, certificates end; another JVM is none of ours
+    interval: 1m
+    input_series:
+      - {series: 'swarmdns_build_info{job="dns", instance="n1"}', values: "1x90"}
+      - {series: 'process_start_time_seconds{job="dns", instance="n1"}', values: "1+60x90"}
+      - {series: 'jvm_memory_used_bytes{job="dns", instance="n1", area="heap", id="old"}', values: "490000000x90"}
+      - {series: 'jvm_memory_max_bytes{job="dns", instance="n1", area="heap", id="old"}', values: "512000000x90"}
+      - {series: 'jvm_memory_max_bytes{job="dns", instance="n1", area="heap", id="eden"}', values: "-1x90"}
+      - {series: 'jvm_memory_used_bytes{job="other", instance="x", area="heap"}', values: "99x90"}
+      - {series: 'jvm_memory_max_bytes{job="other", instance="x", area="heap"}', values: "100x90"}
+      - {series: 'process_resident_memory_bytes{job="dns", instance="n1"}', values: "3000000000+1000000x90"}
+      - {series: 'swarmdns_off_heap_bytes{job="dns", instance="n1"}', values: "1000000000x90"}
+      - {series: 'swarmdns_swarm_certificate_expiry_seconds{job="dns", instance="n1"}', values: "86400x90"}
+      - {series: 'swarmdns_certificate_expiry_seconds{job="dns", certificate="administrator"}', values: "86400x90"}
+    promql_expr_test:
+      - eval_time: 80m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="SwarmdnsCertificateExpires"}', value: 1}
+          - {labels: '{alertname="SwarmdnsClusterCertificateExpires"}', value: 1}
+          - {labels: '{alertname="SwarmdnsHeapFull"}', value: 1}
+          - {labels: '{alertname="SwarmdnsMemoryGrows"}', value: 1}
+          - {labels: '{alertname="SwarmdnsRestartsOften"}', value: 1}

@@ -11,4 +11,12 @@ public interface QueryTap {
   /// All answers of the batch stand in their places, none has been sent. Called by the responder's
   /// thread; must not block, allocate, throw, or keep the batch or its addresses.
   void answered(Batch batch);
+
+  /// Shows each batch to both.
+  default QueryTap and(QueryTap other) {
+    return batch -> {
+      answered(batch);
+      other.answered(batch);
+    };
+  }
 }

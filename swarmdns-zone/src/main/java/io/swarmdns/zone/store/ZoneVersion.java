@@ -160,6 +160,11 @@ public final class ZoneVersion extends Counted {
     return Integer.compareUnsigned(expireSeconds, silentSeconds) < 0;
   }
 
+  /// Its SOA's EXPIRE.
+  public long expireSeconds() {
+    return Integer.toUnsignedLong(expireSeconds);
+  }
+
   public int recordCount() {
     return recordCount;
   }

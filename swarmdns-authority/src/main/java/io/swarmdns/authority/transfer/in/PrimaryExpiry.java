@@ -8,11 +8,14 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,9 +39,16 @@ final class PrimaryExpiry {
   /// The zones that have expired, by the placement group that they were in then.
   private final Map<DomainName, Integer> expired = new HashMap<>();
 
+  private final Map<DomainName, UnconfirmedZone> unconfirmed = new ConcurrentHashMap<>();
+
   PrimaryExpiry(ZonePlaces places, IntFunction<Optional<GroupParts>> groups) {
     this.places = places;
     this.groups = groups;
+  }
+
+  /// Of the zones here, and of those that have never come. For any thread.
+  List<UnconfirmedZone> unconfirmed() {
+    return List.copyOf(unconfirmed.values());
   }
 
   /// Something is new about a zone.
@@ -71,16 +81,31 @@ final class PrimaryExpiry {
     before.ifPresent(touched::add);
     var contact = swarm.primarySource(origin).flatMap(_ -> swarm.primaryContact(origin));
     var group = places.groupOf(origin);
+    var why = contact.map(PrimaryContact::getFailure).orElse("");
     if (contact.isEmpty() || group.isEmpty() || contact.get().getConfirmedMillis() == 0) {
+      unconfirmed.compute(
+          origin,
+          (_, _) -> why.isEmpty() ? null : new UnconfirmedZone(origin, why, Optional.empty()));
       return;
     }
     var zone = groups.apply(group.getAsInt()).flatMap(parts -> parts.store().lease(origin));
     if (zone.isEmpty()) {
+      unconfirmed.remove(origin);
       due.put(origin, nowMillis + ABSENT_MILLIS);
       return;
     }
     long end = end(zone.get(), contact.get());
     long wait = end - nowMillis;
+    var expiry = Optional.of(Instant.ofEpochMilli(end));
+    unconfirmed.compute(
+        origin,
+        (_, _) ->
+            why.isEmpty() && wait > 0
+                ? null
+                : new UnconfirmedZone(
+                    origin,
+                    why.isEmpty() ? "none was asked in time, by this node's clock" : why,
+                    expiry));
     due.put(origin, nowMillis + (wait > 0 ? Math.min(wait, LOOK_MILLIS) : LOOK_MILLIS));
     if (wait > 0) {
       return;

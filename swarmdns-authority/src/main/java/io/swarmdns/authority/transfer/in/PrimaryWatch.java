@@ -126,6 +126,11 @@ public final class PrimaryWatch {
     return others;
   }
 
+  /// The zones that their primaries have failed.
+  public List<UnconfirmedZone> unconfirmed() {
+    return expiry.unconfirmed();
+  }
+
   /// How often this node has asked primaries, by outcome.
   public Map<Fetched, Long> counts() {
     return Map.copyOf(refresh.counts());

@@ -198,7 +198,9 @@ final class SnapshotRhythm {
     try (content) {
       var file = store.write(at.getTerm(), at.getIndex(), content);
       LOG.info("log snapshot at index {}: {} bytes", at.getIndex(), file.payloadBytes());
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
+      LOG.error("the log's snapshot could not be written: {}", e.toString());
+    } catch (RuntimeException e) {
       LOG.error("the log's snapshot at index {} could not be written", at.getIndex(), e);
     } finally {
       tookNanos = clock.getAsLong() - begun;

@@ -1,0 +1,126 @@
+package io.swarmdns.server.observe;
+
+import io.swarmdns.zone.answer.QueryTap;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ServedZones;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/// Which zones are asked for most, and by whom: found by listening for a moment when somebody wants
+/// to know. At other times it costs nothing, and there is no series for each zone. Thread-safe.
+public final class Busiest {
+  private static final int LOOKS = 20;
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+  private static final int SHOWN_MAX = 20;
+
+  /// Of each event loop at each look; what is more is estimated.
+  private static final int SAMPLES_MAX = 250;
+
+  /// Of a name that is in no zone here, from its end.
+  private static final int FOREIGN_LABELS = 2;
+
+  private final ServedZones zones;
+  private final List<QueryLogTap> taps = new CopyOnWriteArrayList<>();
+  private String last = "";
+  private long lastNanos = System.nanoTime();
+
+  public Busiest(ServedZones zones) {
+    this.zones = zones;
+  }
+
+  /// For one more event loop.
+  public QueryTap tap() {
+    var tap = new QueryLogTap();
+    taps.add(tap);
+    return tap;
+  }
+
+  /// Listens for two seconds, and tells as JSON. Who asks meanwhile is told the same.
+  public String json() throws InterruptedException {
+    long askedNanos = System.nanoTime();
+    synchronized (this) {
+      if (lastNanos - askedNanos <= 0) {
+        last = listen();
+        lastNanos = System.nanoTime();
+      }
+      return last;
+    }
+  }
+
+  private String listen() throws InterruptedException {
+    var tally = new Tally();
+    var rings = new ArrayList<QueryRing>();
+    try {
+      for (var tap : taps) {
+        rings.add(new QueryRing());
+        tap.direct(new QueryLogTap.Target(new QueryFilter(List.of(), List.of()), rings.getLast()));
+      }
+      for (int i = 0; i < LOOKS; i++) {
+        Thread.sleep(BETWEEN_LOOKS);
+        rings.forEach(tally::take);
+      }
+    } finally {
+      taps.forEach(tap -> tap.direct(null));
+    }
+    return tally.json();
+  }
+
+  /// Queries that were heard.
+  private final class Tally {
+    private final long begunNanos = System.nanoTime();
+    private final Map<String, Double> served = new HashMap<>();
+    private final Map<String, Double> foreign = new HashMap<>();
+    private final Map<String, Double> clients = new HashMap<>();
+    private final Map<QueryRing, Long> dropped = new HashMap<>();
+
+    void take(QueryRing ring) {
+      var samples = new ArrayList<LoggedQuery>();
+      long count = 0;
+      for (; count < QueryRing.CAPACITY && ring.peek() != 0; count++) {
+        if (count < SAMPLES_MAX) {
+          samples.add(QueryRecord.read(ring.peek()));
+        }
+        ring.release();
+      }
+      long lost = ring.dropped() - dropped.getOrDefault(ring, 0L);
+      dropped.merge(ring, lost, Long::sum);
+      for (var query : samples) {
+        add(query, (double) (count + lost) / samples.size());
+      }
+    }
+
+    private void add(LoggedQuery query, double weight) {
+      clients.merge(query.clientText(), weight, Double::sum);
+      if (query.name().length == 0) {
+        return;
+      }
+      var above = DomainName.ofWire(query.name(), 0, query.name().length).upwards().toList();
+      var zone = above.stream().filter(name -> zones.current().get(name) != null).findFirst();
+      var shown = zone.orElse(above.get(Math.max(0, above.size() - 1 - FOREIGN_LABELS)));
+      (zone.isPresent() ? served : foreign).merge(shown.toString(), weight, Double::sum);
+    }
+
+    String json() {
+      double seconds = (double) (System.nanoTime() - begunNanos) / 1e9;
+      return "{\"zones\":%s,\n \"not_served\":%s,\n \"clients\":%s}\n"
+          .formatted(rates(served, seconds), rates(foreign, seconds), rates(clients, seconds));
+    }
+
+    private static String rates(Map<String, Double> counts, double seconds) {
+      return counts.entrySet().stream()
+          .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+          .limit(SHOWN_MAX)
+          .map(each -> {
+            var text = new StringBuilder();
+            JsonText.quote(text, each.getKey());
+            return text.append(':').append(Math.max(1, Math.round(each.getValue() / seconds)));
+          })
+          .collect(Collectors.joining(",", "{", "}"));
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.swarmdns.server.observe;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/// What a node sees coming: what will end, and what is missing if more fails.
+///
+/// @param certificates until each ends, by what it is for; negative afterwards
+/// @param zoneExpiries until the first zone expires, by who is missing: "leader" or "primary"
+/// @param zonesUnconfirmed that their primaries have failed
+/// @param swarm empty on a node that is alone
+public record Outlook(
+    Map<String, Duration> certificates,
+    Map<String, Duration> zoneExpiries,
+    int zonesUnconfirmed,
+    Optional<OfSwarm> swarm) {
+  /// @param heard whether each enrolled node is
+  /// @param clocksAhead of this node's, by node
+  public record OfSwarm(
+      Map<String, Boolean> heard,
+      Map<String, Duration> clocksAhead,
+      int votersWanted,
+      int groupsWithoutLeader) {}
+}

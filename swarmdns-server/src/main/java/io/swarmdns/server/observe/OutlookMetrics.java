@@ -1,0 +1,28 @@
+package io.swarmdns.server.observe;
+
+import java.util.function.Supplier;
+
+/// Shows what a node sees coming.
+public record OutlookMetrics(Supplier<Outlook> outlook) implements MetricSource {
+  @Override
+  public void collect(Samples samples) {
+    var now = outlook.get();
+    now.certificates()
+        .forEach((use, left) -> samples.add(Metric.CERTIFICATE_EXPIRY, left.toSeconds(), use));
+    now.zoneExpiries()
+        .forEach((without, left) -> samples.add(Metric.ZONE_EXPIRY, left.toSeconds(), without));
+    samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
+    now.swarm().ifPresent(swarm -> collect(samples, swarm));
+  }
+
+  private static void collect(Samples samples, Outlook.OfSwarm swarm) {
+    swarm
+        .heard()
+        .forEach((node, isHeard) -> samples.add(Metric.SWARM_NODE_UP, isHeard ? 1 : 0, node));
+    swarm
+        .clocksAhead()
+        .forEach((node, ahead) -> samples.addSeconds(Metric.CLOCK_OFFSET, ahead, node));
+    samples.add(Metric.SWARM_VOTERS_WANTED, swarm.votersWanted());
+    samples.add(Metric.SWARM_GROUPS_WITHOUT_LEADER, swarm.groupsWithoutLeader());
+  }
+}

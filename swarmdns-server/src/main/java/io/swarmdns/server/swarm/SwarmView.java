@@ -1,0 +1,66 @@
+package io.swarmdns.server.swarm;
+
+import io.swarmdns.authority.door.GroupParts;
+import io.swarmdns.server.observe.Outlook;
+import io.swarmdns.server.observe.SwarmSummary;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a node knows of its swarm that people should hear of in time. Thread-safe.
+public record SwarmView(SwarmParts parts, PeerClocks clocks) {
+  /// Empty on a node that is alone.
+  public Optional<Outlook.OfSwarm> outlook() {
+    if (parts.options().isAlone()) {
+      return Optional.empty();
+    }
+    var settings = parts.state().settings();
+    var heard =
+        settings.nodes().keySet().stream()
+            .sorted()
+            .limit(SwarmSummary.NODES_MAX)
+            .collect(Collectors.toMap(node -> node, parts.peers()::isAlive));
+    int withoutLeader =
+        (int) held().filter(group -> group.log().status().leader().isEmpty()).count();
+    return Optional.of(
+        new Outlook.OfSwarm(heard, clocks.last().ahead(), settings.wantedVoters(), withoutLeader));
+  }
+
+  private Stream<GroupParts> held() {
+    return Stream.concat(Stream.of(0), parts.state().settings().groups().keySet().stream())
+        .flatMap(number -> parts.groups().apply(number).stream());
+  }
+
+  /// When the swarm's certificates end, by what they are for. None where nobody is shown them, and
+  /// none by a clock that is wrong.
+  public Map<String, Instant> certificateEnds() {
+    var ends = new TreeMap<String, Instant>();
+    if (!parts.options().isAlone() && !clocks.last().wrong().containsKey(parts.name())) {
+      var identity = parts.trust().identity();
+      ends.put("node", identity.certificate().getNotAfter().toInstant());
+      ends.put("issuer", identity.chain().get(1).getNotAfter().toInstant());
+      ends.put("root", identity.root().getNotAfter().toInstant());
+      parts.state().settings().administratorEnds().values().stream()
+          .min(Comparator.naturalOrder())
+          .ifPresent(end -> ends.put("administrator", end));
+    }
+    return ends;
+  }
+
+  /// Until the first zone expires in the groups whose leaders are silent.
+  public Optional<Duration> expiryWithoutLeader() {
+    return held()
+        .map(GroupParts::store)
+        .filter(store -> store.silentSeconds() > 0)
+        .flatMap(store ->
+            store.current().zones().stream()
+                .map(zone ->
+                    Duration.ofSeconds(zone.current().expireSeconds() - store.silentSeconds())))
+        .min(Comparator.naturalOrder());
+  }
+}
