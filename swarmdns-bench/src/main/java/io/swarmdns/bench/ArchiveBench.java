@@ -1,6 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.bench.swarm.Tool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.swarm.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,7 @@ import picocli.CommandLine.Spec;
       DisastersSoak.class,
       SteadySoak.class,
       QuietSoak.class,
+      OnCallSoak.class,
       DelayCommand.class,
       JmhBench.class,
       ProfileCommand.class,

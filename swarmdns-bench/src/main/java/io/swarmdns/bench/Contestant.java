@@ -1,5 +1,6 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.swarm.Tool;
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.Nsd;

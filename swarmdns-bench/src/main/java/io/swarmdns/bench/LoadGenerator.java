@@ -1,6 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.CpuTime;
+import io.swarmdns.bench.swarm.Tool;
 import io.swarmdns.server.frontend.Frontends;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.CpuTime;
+import io.swarmdns.bench.swarm.Tool;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
@@ -18,8 +19,10 @@ enum OtherSigner {
     List<String> prepare(BenchZone zone, Path file, SigningAlgorithm algorithm, Path home)
         throws IOException, InterruptedException {
       String name = algorithm.name();
-      String entry = Tool.run(home, "ldns-keygen", "-a", name, "-k", zone.origin()).strip();
-      String other = Tool.run(home, "ldns-keygen", "-a", name, zone.origin()).strip();
+      String entry =
+          Tool.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, "-k", zone.origin()).strip();
+      String other =
+          Tool.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, zone.origin()).strip();
       return List.of("-f", SIGNED, file.toString(), entry, other);
     }
   },
@@ -71,6 +74,9 @@ enum OtherSigner {
       return List.of("-c", "knot.conf", "-o", SIGNED, zone.origin());
     }
   };
+
+  /// As all others have by themselves. Keys of other algorithms have one size.
+  private static final String RSA_BITS = "2048";
 
   /// Where the signed zone goes.
   private static final String SIGNED = "signed";

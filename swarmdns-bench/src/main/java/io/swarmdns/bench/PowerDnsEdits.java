@@ -1,6 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.ClosedLoop;
+import io.swarmdns.bench.swarm.Tool;
 import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
 import java.net.URI;

@@ -4,6 +4,7 @@ import io.swarmdns.bench.swarm.NodeProcess;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.CpuTime;
+import io.swarmdns.bench.swarm.Tool;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;

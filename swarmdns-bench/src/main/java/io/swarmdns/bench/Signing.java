@@ -1,5 +1,6 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.swarm.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.swarmdns.bench;
 
+import io.swarmdns.bench.swarm.Tool;
 import io.swarmdns.server.frontend.Frontends;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import io.swarmdns.bench.swarm.NodeProcess;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
 import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.Tool;
 import io.swarmdns.testkit.wire.TcpClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,7 +1,6 @@
 package io.swarmdns.bench.swarm;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -176,11 +175,7 @@ public final class Namespaces implements AutoCloseable {
   }
 
   private static void run(String... command) throws IOException, InterruptedException {
-    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(String.join(" ", command) + " failed: " + output);
-    }
+    var _ = Tool.run(Path.of("."), command);
   }
 
   /// Takes it all away. Processes in it should have ended.

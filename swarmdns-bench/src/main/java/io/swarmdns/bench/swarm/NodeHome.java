@@ -60,7 +60,7 @@ public record NodeHome(
     return data.resolve("backup");
   }
 
-  Path adminSocket() {
+  public Path adminSocket() {
     return directory.resolve("a.sock");
   }
 

@@ -2,7 +2,6 @@ package io.swarmdns.bench.swarm;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -65,11 +64,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   private static void run(String... command) throws IOException, InterruptedException {
-    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(String.join(" ", command) + " failed: " + output);
-    }
+    var _ = Tool.run(Path.of("."), command);
   }
 
   /// Unmounts it; the node has ended, or its files vanish when it does.

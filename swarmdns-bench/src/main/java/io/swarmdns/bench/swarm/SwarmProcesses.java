@@ -123,6 +123,12 @@ public final class SwarmProcesses implements AutoCloseable {
     }
   }
 
+  /// Ends a node that the swarm has removed, and waits for it no more.
+  public void forget(NodeProcess node) {
+    node.close();
+    nodes.remove(node);
+  }
+
   public List<NodeProcess> nodes() {
     return List.copyOf(nodes);
   }

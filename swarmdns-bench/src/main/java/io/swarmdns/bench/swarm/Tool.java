@@ -1,4 +1,4 @@
-package io.swarmdns.bench;
+package io.swarmdns.bench.swarm;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,13 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Runs programs to their end.
-final class Tool {
+public final class Tool {
   private Tool() {}
 
   /// Runs the command in a directory and returns what it printed.
   ///
   /// @throws IOException when it cannot be started, or fails; with what it printed
-  static String run(Path directory, String... command) throws IOException, InterruptedException {
+  public static String run(Path directory, String... command)
+      throws IOException, InterruptedException {
     var process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -26,7 +27,7 @@ final class Tool {
   /// Lets all threads of this process, and those that they start, run on these cores only.
   ///
   /// @param cores as `taskset` takes them, such as `0` or `0,1`
-  static void pinThisProcess(String cores) throws IOException, InterruptedException {
+  public static void pinThisProcess(String cores) throws IOException, InterruptedException {
     var _ =
         run(Path.of("."), "taskset", "-a", "-c", "-p", cores, "" + ProcessHandle.current().pid());
   }
@@ -34,7 +35,7 @@ final class Tool {
   /// Tells a JVM something.
   ///
   /// @param command as `jcmd PID help` lists them, and its arguments
-  static void jcmd(long pid, String... command) throws IOException, InterruptedException {
+  public static void jcmd(long pid, String... command) throws IOException, InterruptedException {
     var words = new ArrayList<String>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
     words.add("" + pid);

@@ -1,0 +1,197 @@
+package io.swarmdns.bench.oncall;
+
+import io.swarmdns.bench.swarm.BackupRecipient;
+import io.swarmdns.bench.swarm.Namespaces;
+import io.swarmdns.bench.swarm.NodeHome;
+import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.Program;
+import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.SmallDisk;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Three nodes in three regions, each in a network namespace and with a disk of its own, as
+/// somebody would run them: with metrics, rate limits, TLS, backups, and a zone that follows a file
+/// at n1.
+public final class WatchedSwarm implements AutoCloseable {
+  static final int NODES = 3;
+
+  /// The machine for one more node, or another server.
+  static final int SPARE = NODES + 1;
+
+  static final String ZONE = "shop.test.";
+  private static final NodeHome.Ports PORTS = new NodeHome.Ports(53, 7530);
+  private static final int DISK_MEBIBYTES = 2_048;
+
+  final Path directory;
+  final Namespaces network;
+  final SwarmProcesses processes = new SwarmProcesses();
+  private final List<SmallDisk> disks = new ArrayList<>();
+  private Path install;
+
+  /// @param install the unpacked archive that nodes are started from
+  public WatchedSwarm(Path directory, Path install) throws IOException, InterruptedException {
+    this.directory = directory.toAbsolutePath();
+    this.install = install;
+    network = Namespaces.make(SPARE);
+  }
+
+  /// What this machine lacks for it.
+  public static Optional<String> missing() {
+    return Namespaces.missing().or(Prometheus.PROGRAM::missing);
+  }
+
+  public void found() throws IOException, InterruptedException {
+    for (int number = 1; number <= SPARE; number++) {
+      disks.add(SmallDisk.mount(directory.resolve("disk" + number), DISK_MEBIBYTES));
+      Files.createDirectories(files(number).resolve("zones"));
+      Files.writeString(files(number).resolve("customers.db"), "saved with each backup\n");
+      certify(number, Duration.ofDays(90));
+    }
+    Files.writeString(followedFile(), zoneText(Duration.ofDays(14)));
+    for (int number = 1; number <= NODES; number++) {
+      join(number);
+    }
+    processes.edit(RecordEdits.create(ZONE));
+    var _ = BackupRecipient.make(install, node(1), directory);
+    ctl("backup now");
+  }
+
+  static String zoneText(Duration expire) {
+    return "$TTL 60\n@ SOA ns host 1 10 10 %d 60\n@ NS ns\nns A 192.0.2.1\n"
+        .formatted(expire.toSeconds());
+  }
+
+  /// What a node's configuration names.
+  Path files(int number) {
+    return directory.resolve("etc" + number);
+  }
+
+  Path followedFile() {
+    return files(1).resolve("zones/office.test.zone");
+  }
+
+  SmallDisk disk(int number) {
+    return disks.get(number - 1);
+  }
+
+  /// Makes a node's certificate for DNS over TLS.
+  void certify(int number, Duration life) throws IOException, InterruptedException {
+    run(
+        files(number),
+        "openssl",
+        "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout tls.key -out tls.pem -subj /CN=ns.test -days "
+            + life.toDays());
+  }
+
+  void join(int number) throws IOException, InterruptedException {
+    var more =
+        """
+          region: region%1$d
+          follow: %2$s
+        zones: {directory: "%3$s/zones"}
+        tls: {enabled: true, addresses: [%4$s], certificate: "%3$s/tls.pem", private-key: "%3$s/tls.key"}
+        backup: {include: ["%3$s/customers.db"]}
+        """
+            .formatted(number, number == 1, files(number), network.address(number));
+    var home =
+        NodeHome.of("n" + number, network.address(number), PORTS, directory.resolve("n" + number));
+    var _ = processes.add(program(number), home.withData(disk(number).data()).withMore(more));
+  }
+
+  void remove(int number) throws IOException, InterruptedException {
+    ctl("node drain n" + number + " --timeout 2m");
+    processes.forget(node(number));
+    ctl("node remove --yes n" + number);
+  }
+
+  /// @param before more variables, then perhaps a command that starts the node
+  private Program program(int number, String... before) {
+    return Program.installed(install)
+        .behind(List.of(before))
+        .behind(
+            List.of(
+                "env",
+                "SWARMDNS_JAVA_OPTS=-XX:TieredStopAtLevel=1", // they share a machine
+                "SWARMDNS_METRICS_ENABLED=true",
+                "SWARMDNS_METRICS_ADDRESS=" + network.address(number),
+                "SWARMDNS_RATE_LIMIT_ENABLED=true"))
+        .behind(network.inside(number));
+  }
+
+  /// @param before more variables, then perhaps a command that starts the node
+  void restart(int number, String... before) throws IOException, InterruptedException {
+    var node = node(number);
+    var _ = node.stop();
+    node.install(program(number, before));
+    node.start();
+    processes.awaitWhole();
+  }
+
+  void restartAll() throws IOException, InterruptedException {
+    for (int number = 1; number <= NODES; number++) {
+      restart(number);
+    }
+  }
+
+  void upgrade(Path next) throws IOException, InterruptedException {
+    install = next;
+    restartAll();
+  }
+
+  NodeProcess node(int number) {
+    return processes.nodes().stream()
+        .filter(node -> node.name().equals("n" + number))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  NodeProcess leader() {
+    return processes.leader().orElseThrow();
+  }
+
+  List<String> targets() {
+    return processes.nodes().stream().map(node -> node.home().host() + ":9153").toList();
+  }
+
+  Prometheus watch() throws IOException, InterruptedException {
+    return new Prometheus(directory.resolve("prometheus"), targets());
+  }
+
+  /// Runs swarmctl at the first node that runs.
+  String ctl(String words) throws IOException, InterruptedException {
+    return ctl(
+        processes.nodes().stream().filter(NodeProcess::isRunning).findFirst().orElseThrow(), words);
+  }
+
+  String ctl(NodeProcess at, String words) throws IOException, InterruptedException {
+    return run(
+        directory,
+        install.resolve("bin/swarmctl").toString(),
+        words + " --socket " + directory.relativize(at.home().adminSocket()));
+  }
+
+  static String run(Path directory, String program, String words)
+      throws IOException, InterruptedException {
+    return Tool.run(
+        directory,
+        Stream.concat(Stream.of(program), Stream.of(words.split(" "))).toArray(String[]::new));
+  }
+
+  @Override
+  public void close() throws IOException {
+    processes.close();
+    network.close();
+    for (var disk : disks) {
+      disk.close();
+    }
+  }
+}
