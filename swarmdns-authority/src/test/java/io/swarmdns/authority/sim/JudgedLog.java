@@ -83,7 +83,12 @@ record JudgedLog(
               "moves one to where it is not",
               change);
     }
-    require(!change.peerId().equals(self) || change instanceof MemberChange.Move, "is it", change);
+    // A leader whose draining was taken back gives itself the right to lead again.
+    boolean mayBeOwn =
+        change instanceof MemberChange.Move
+            || change instanceof MemberChange.Weigh(var _, var vote)
+                && vote == LogMember.Vote.VOTER;
+    require(!change.peerId().equals(self) || mayBeOwn, "is it", change);
     return log.changeMembers(change);
   }
 
