@@ -5,9 +5,12 @@ import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.ClosedLoop;
 import io.swarmdns.bench.swarm.EditsAtNode;
 import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SwarmProcesses;
 import io.swarmdns.proto.RollKeysRequest;
 import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneInfo;
 import java.io.IOException;
@@ -33,10 +36,15 @@ final class SignedBench implements Callable<Integer> {
   private static final int EDITED_RECORDS = 100_000;
   private static final int ROUNDS = 3;
   private static final double SECONDS = 4;
+  private static final double WINDOW_SECONDS = 20;
+  private static final int LONG_DAYS = 60;
   private static final double LOAD_SHARE = 0.6;
 
+  /// Queries a second beside a first renewal, which compiles the code.
+  private static final double WARM_UP_RATE = 10_000;
+
   /// A zone that nobody has edited for so long has all of its signatures.
-  private static final Duration REST = Duration.ofSeconds(2);
+  private static final Duration REST = Duration.ofSeconds(3);
 
   @ParentCommand
   @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -54,9 +62,10 @@ final class SignedBench implements Callable<Integer> {
       var node = swarm.node(0);
       node.admin().importZone(UNSIGNED, text);
       sign(node, SIGNED, text);
-      for (int writers : List.of(64, 1)) {
+      for (int writers : List.of(1, 64)) {
         edits(node, writers);
       }
+      swarm.edit(RecordEdits.remove(SIGNED));
       refresh(node, BenchZone.HOSTER);
     }
     return 0;
@@ -108,24 +117,37 @@ final class SignedBench implements Callable<Integer> {
     Path queries = Mix.SIGNED_NSEC.file(zone, bench.home().data());
     var generator = bench.home().loadGenerator();
     var server = node.home().dns();
-    generator.run(server, queries, SECONDS, 0); // compiles the code
+    var _ =
+        generator.during(server, queries, WARM_UP_RATE, () -> signByNewKey(node, zone.origin()));
     node.pin("0");
     double rate = generator.rateAt(LOAD_SHARE, server, queries, node.pid());
-    var before = generator.run(server, queries, ROUNDS * SECONDS, rate);
-    long begun = System.nanoTime();
-    var during = generator.during(server, queries, rate, () -> signByNewKey(node, zone.origin()));
-    double seconds = (System.nanoTime() - begun) / 1e9;
-    var after = generator.run(server, queries, ROUNDS * SECONDS, rate);
+    var calm = generator.run(server, queries, WINDOW_SECONDS, rate);
+    // Signatures that are to hold for longer are all due at once, and take longer than is measured.
+    var longer =
+        SigningPolicySetting.newBuilder()
+            .setName("default")
+            .setPolicy(SigningPolicy.newBuilder().setSignatureDays(LONG_DAYS));
+    int serial = info(node, zone.origin()).getSerial();
+    node.admin().once(admin -> admin.setSigningPolicy(longer.build()));
+    print("refresh", calm, generator.run(server, queries, WINDOW_SECONDS, rate));
+    if (info(node, zone.origin()).getSerial() == serial) {
+      throw new IOException("no signatures were renewed");
+    }
+    print(
+        "rollover",
+        calm,
+        generator.during(server, queries, rate, () -> signByNewKey(node, zone.origin())));
+  }
+
+  private static void print(String name, LoadGenerator.Outcome calm, LoadGenerator.Outcome during) {
     System.out.printf(
         Locale.ROOT,
-        "RESULT signed case=refresh records=%d seconds=%.0f qps=%.0f before_p99_us=%.0f p99_us=%.0f after_p99_us=%.0f p99_change=%.2f lost=%d wrong=%d%n",
-        zone.records(),
-        seconds,
-        rate,
-        before.p99(),
+        "RESULT signed case=%s qps=%.0f calm_p99_us=%.0f p99_us=%.0f p99_change=%.2f lost=%d wrong=%d%n",
+        name,
+        during.qps(),
+        calm.p99(),
         during.p99(),
-        after.p99(),
-        2 * during.p99() / (before.p99() + after.p99()),
+        during.p99() / calm.p99(),
         during.lost(),
         during.wrong());
   }

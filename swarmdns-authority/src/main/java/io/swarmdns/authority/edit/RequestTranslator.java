@@ -60,7 +60,7 @@ record RequestTranslator(GroupState state) {
             changes.add(
                 new ZoneChange.Update(
                     origin,
-                    operations(difference),
+                    operations(aboveResigned(request, origin, difference)),
                     isOfOthers(origin)
                         ? ZoneChange.Unsigning.NOT_OURS
                         : ZoneChange.Unsigning.ALLOWED));
@@ -98,6 +98,19 @@ record RequestTranslator(GroupState state) {
         || request.preconditions().stream().anyMatch(each -> outlastsSigning(request, each));
   }
 
+  /// A difference brings the next serial along, which new signatures may have taken meanwhile.
+  private List<RRsetChange> aboveResigned(
+      EditRequest request, DomainName origin, List<RRsetChange> difference) {
+    var last = state.lastChange(origin);
+    if (last.isEmpty() || preconditions(request).equals(request.preconditions())) {
+      return difference;
+    }
+    int next = SerialArithmetic.next(last.get().getAfter().getSerial());
+    return difference.stream()
+        .map(change -> change.type() == RrType.SOA ? Soa.withSerial(change, next) : change)
+        .toList();
+  }
+
   /// What has to hold for the request.
   List<Precondition> preconditions(EditRequest request) {
     return request.preconditions().stream()
@@ -109,14 +122,11 @@ record RequestTranslator(GroupState state) {
         .toList();
   }
 
-  /// Differences and whole zones bring the next serial along: who has made them makes them anew.
+  /// A whole zone brings its serial along, signed: who has made it makes it anew.
   private boolean outlastsSigning(EditRequest request, Precondition precondition) {
     return precondition instanceof Precondition.SerialIs(var origin, int _)
         && state.isSignedHere(origin)
-        && request.zones().stream()
-            .noneMatch(zone ->
-                zone instanceof ZoneEditRequest.Difference
-                    || zone instanceof ZoneEditRequest.Whole);
+        && request.zones().stream().noneMatch(ZoneEditRequest.Whole.class::isInstance);
   }
 
   private static boolean isOfPrimary(EditSource source) {

@@ -121,16 +121,16 @@ record SigningRound(
           ? begin(zone, plan, door)
           : RETRY;
     }
-    var names = renewals.next(zone.origin());
-    if (!names.isEmpty()) {
-      return renew(zone, names, door);
+    var batch = renewals.next(zone.origin());
+    if (!batch.names().isEmpty()) {
+      return renew(zone, batch, door);
     }
     var due = DueSignatures.in(zone, plan, Renewals.LISTED_MAX);
     long end = Math.min(due.firstEndSeconds(), OfflineKeys.untilSeconds(setting));
-    renewals.found(zone.origin(), end, due.names());
-    names = renewals.next(zone.origin());
-    if (!names.isEmpty() || !plan.hasKeys(zone)) {
-      return renew(zone, names, door);
+    renewals.found(zone, end, due);
+    batch = renewals.next(zone.origin());
+    if (!batch.names().isEmpty() || !plan.hasKeys(zone)) {
+      return renew(zone, batch, door);
     }
     digests.look(zone);
     var policy = swarm.get().signingPolicy(setting);
@@ -178,9 +178,11 @@ record SigningRound(
     return next.equals(setting) || change(origin, setting, Optional.of(next));
   }
 
-  private Duration renew(ZoneVersion zone, List<DomainName> names, SigningDoor door)
+  private Duration renew(ZoneVersion zone, Renewals.Batch batch, SigningDoor door)
       throws InterruptedException {
-    return after(door.sign(zone.origin(), "signatures renewed", names, /* isAnew= */ false), zone);
+    var outcome =
+        door.sign(zone.origin(), "signatures renewed", batch.names(), /* isAnew= */ false);
+    return outcome instanceof EditOutcome.Committed ? batch.pause() : after(outcome, zone);
   }
 
   private Duration untilNextStep(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {

@@ -136,11 +136,14 @@ public final class SigningWatch {
     }
   }
 
-  /// Has a zone looked at once so much time has passed.
+  /// Has a zone looked at once so much time has passed; without any, something is new about it.
   private synchronized void at(DomainName zone, long millis) {
     if (underWay.contains(zone)) {
       again.add(zone);
     } else {
+      if (millis == 0) {
+        renewals.reconsider(zone);
+      }
       due.put(zone, nowMillis() + millis);
     }
   }

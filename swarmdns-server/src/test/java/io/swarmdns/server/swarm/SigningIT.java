@@ -265,6 +265,13 @@ class SigningIT {
     node.ctl("record", "set", ZONE, "a", "A", "192.0.2.1", "--if-serial", read).mustSucceed();
     assertNotEquals(
         0, node.ctl("record", "set", ZONE, "b", "A", "192.0.2.1", "--if-serial", read).code());
+    // Nor do those that are made while a text is compared.
+    var atRest = serial(node);
+    var hostsAgain =
+        Files.writeString(directory.resolve("again"), TEXT + hosts + "c A 192.0.2.3\n");
+    node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
+    node.ctl("zone", "import", ZONE, hostsAgain.toString(), "--if-serial", atRest).mustSucceed();
+    assertTrue(node.answers("c." + ZONE, "192.0.2.3"));
     var exported = serial(node);
     node.ctl("dnssec", "policy", "default", "--denial", "nsec3").mustSucceed();
     daemons.until(

@@ -19,6 +19,8 @@ public final class DueSignatures {
   private static final int END_AT = RECORD_HEADER_BYTES + 8;
   private static final int TAG_AT = RECORD_HEADER_BYTES + 16;
 
+  private static final int ROUTINE_SECONDS_MIN = 5 * 86_400;
+
   private final SigningPlan plan;
 
   /// What an edit of the SOA has left behind is done a while later: it may be the whole zone.
@@ -29,6 +31,7 @@ public final class DueSignatures {
   private int secondsLeft = Integer.MAX_VALUE;
   private long firstEndSeconds = Long.MAX_VALUE;
   private int ttlSeconds;
+  private boolean hasOtherSigners;
 
   private DueSignatures(SigningPlan plan, int linkTtlSeconds) {
     this.plan = plan;
@@ -77,6 +80,7 @@ public final class DueSignatures {
       }
       record += RECORD_HEADER_BYTES + Memory.getShort(record + 10);
     }
+    hasOtherSigners |= RRset.signatureCount(rrset) != signers.size();
     if (good < signers.size()) {
       signers.forEach(key -> unsettled.add(key.tag()));
     }
@@ -97,6 +101,7 @@ public final class DueSignatures {
         return plan.times().isGood(end);
       }
     }
+    hasOtherSigners = true;
     unsettled.add(tag); // of a key that is to sign this no more
     return false;
   }
@@ -109,6 +114,13 @@ public final class DueSignatures {
   /// Tags of keys that should have signed more, or less.
   public Set<Integer> unsettled() {
     return unsettled;
+  }
+
+  /// Whether signatures only grow old, and have days left. Otherwise keys wait for the next ones,
+  /// or resolvers do.
+  public boolean isRoutine() {
+    return !hasOtherSigners
+        && firstEndSeconds > Integer.toUnsignedLong(plan.times().now()) + ROUTINE_SECONDS_MIN;
   }
 
   /// Until the next signature is due.
