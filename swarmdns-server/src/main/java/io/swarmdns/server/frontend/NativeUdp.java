@@ -61,8 +61,7 @@ final class NativeUdp extends NativeListener {
   public void handle(IoRegistration ignored, IoEvent event) {
     for (int i = 0; i < BATCHES_PER_WAKEUP_MAX; i++) {
       // A batch that is not full has emptied the socket, most likely; if not, epoll says so.
-      int full = probe.batchMax();
-      if (answerOnce() < full) {
+      if (answerOnce() < DatagramRing.SLOTS) {
         return;
       }
     }
