@@ -23,7 +23,6 @@ import java.util.random.RandomGenerator;
 
 /// Signs zones of a placement group, and takes away what has signed them. Blocks.
 public record SigningDoor(GroupParts group, RandomGenerator random) {
-
   /// Has signatures made that are due.
   ///
   /// @param names to look at beside the apex

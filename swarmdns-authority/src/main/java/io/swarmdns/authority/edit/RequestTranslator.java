@@ -106,9 +106,14 @@ record RequestTranslator(GroupState state) {
       return difference;
     }
     int next = SerialArithmetic.next(last.get().getAfter().getSerial());
-    return difference.stream()
-        .map(change -> change.type() == RrType.SOA ? Soa.withSerial(change, next) : change)
-        .toList();
+    return difference.stream().map(change -> withSerialAtLeast(change, next)).toList();
+  }
+
+  private static RRsetChange withSerialAtLeast(RRsetChange change, int least) {
+    var after = change.after();
+    return change.type() == RrType.SOA && after != null
+        ? Soa.withSerial(change, SerialArithmetic.higher(Soa.serial(after), least))
+        : change;
   }
 
   /// What has to hold for the request.

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.sign;
 
+import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.sign.DueSignatures;
 import io.swarmdns.zone.sign.SignatureEnds;
@@ -37,9 +38,13 @@ final class Renewals {
   private final Map<DomainName, Batch> waiting = new ConcurrentHashMap<>();
 
   /// @param firstEndSeconds since 1970
-  void found(ZoneVersion zone, long firstEndSeconds, DueSignatures due) {
+  void found(ZoneVersion zone, long firstEndSeconds, DueSignatures due, SigningPolicy policy) {
     endSeconds.put(zone.origin(), firstEndSeconds);
-    long millis = due.isRoutine() ? ZONE_MAX.toMillis() * AT_ONCE / zone.recordCount() : 0;
+    // A large zone has no digest while it is edited, and some secondaries insist on one.
+    long millis =
+        due.isRoutine() && !policy.getZonemd()
+            ? ZONE_MAX.toMillis() * AT_ONCE / zone.recordCount()
+            : 0;
     var pause = Duration.ofMillis(Math.clamp(millis, HURRIED.toMillis(), ROUTINE.toMillis()));
     waiting.put(zone.origin(), new Batch(due.names(), pause));
   }

@@ -127,13 +127,13 @@ record SigningRound(
     }
     var due = DueSignatures.in(zone, plan, Renewals.LISTED_MAX);
     long end = Math.min(due.firstEndSeconds(), OfflineKeys.untilSeconds(setting));
-    renewals.found(zone, end, due);
+    var policy = swarm.get().signingPolicy(setting);
+    renewals.found(zone, end, due, policy);
     batch = renewals.next(zone.origin());
     if (!batch.names().isEmpty() || !plan.hasKeys(zone)) {
       return renew(zone, batch, door);
     }
     digests.look(zone);
-    var policy = swarm.get().signingPolicy(setting);
     long now = keys.clock().millis();
     var held =
         spread.held(
@@ -209,7 +209,6 @@ record SigningRound(
 
   private Duration begin(ZoneVersion zone, SigningPlan plan, SigningDoor door)
       throws InterruptedException {
-
     if (zone.recordCount() <= RECORDS_SMALL) {
       return after(door.sign(zone.origin(), Resigning.WHOLE, List.of(), /* isAnew= */ true), zone);
     }

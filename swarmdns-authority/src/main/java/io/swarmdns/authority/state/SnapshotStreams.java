@@ -172,9 +172,8 @@ public final class SnapshotStreams {
     OUTLIVE_THE_SWARM.forEach(kind -> all.addAll(restored.all(kind)));
     OF_SIGNING.forEach(kind -> all.addAll(newest.all(kind)));
     for (var signed : restored.all(Kind.SIGNED_ZONE)) {
-      if (newest
-          .get(Kind.SIGNED_ZONE, signed.getKey().getName())
-          .isEmpty()) { // its signing has ended
+      var name = signed.getKey().getName();
+      if (newest.get(Kind.SIGNED_ZONE, name).isEmpty()) { // its signing has ended
         var ended = signed.toBuilder();
         ended.getSignedZoneBuilder().setEnding(true).setStripping(true);
         all.add(ended.build());

@@ -23,7 +23,6 @@ public record ForwardedUpdate(PrimaryLine line) {
             ServerAddress.parse(source.getAddresses(0)), Optional.empty(), PrimaryTrust.of(source));
     try (var socket = line.sendFromHere(primary, message)) {
       socket.setSoTimeout(Math.toIntExact(line.limits().answer().toMillis()));
-
       byte[] answer = StreamedMessage.receive(socket);
       boolean isAnswer =
           answer.length >= RecordReader.HEADER_BYTES

@@ -83,9 +83,7 @@ final class PrimaryExpiry {
     var group = places.groupOf(origin);
     var why = contact.map(PrimaryContact::getFailure).orElse("");
     if (contact.isEmpty() || group.isEmpty() || contact.get().getConfirmedMillis() == 0) {
-      unconfirmed.compute(
-          origin,
-          (_, _) -> why.isEmpty() ? null : new UnconfirmedZone(origin, why, Optional.empty()));
+      note(origin, why, Optional.empty());
       return;
     }
     var zone = groups.apply(group.getAsInt()).flatMap(parts -> parts.store().lease(origin));
@@ -97,15 +95,8 @@ final class PrimaryExpiry {
     long end = end(zone.get(), contact.get());
     long wait = end - nowMillis;
     var expiry = Optional.of(Instant.ofEpochMilli(end));
-    unconfirmed.compute(
-        origin,
-        (_, _) ->
-            why.isEmpty() && wait > 0
-                ? null
-                : new UnconfirmedZone(
-                    origin,
-                    why.isEmpty() ? "none was asked in time, by this node's clock" : why,
-                    expiry));
+    boolean isUnexplained = wait <= 0 && why.isEmpty();
+    note(origin, isUnexplained ? "none was asked in time, by this node's clock" : why, expiry);
     due.put(origin, nowMillis + (wait > 0 ? Math.min(wait, LOOK_MILLIS) : LOOK_MILLIS));
     if (wait > 0) {
       return;
@@ -118,6 +109,15 @@ final class PrimaryExpiry {
               + " until one does. {}",
           origin,
           contact.get().getFailure());
+    }
+  }
+
+  /// @param why empty: the zone is confirmed
+  private void note(DomainName origin, String why, Optional<Instant> expiry) {
+    if (why.isEmpty()) {
+      unconfirmed.remove(origin);
+    } else {
+      unconfirmed.put(origin, new UnconfirmedZone(origin, why, expiry));
     }
   }
 
