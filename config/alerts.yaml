@@ -120,7 +120,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left"
-          description: "Backups stop first, then changes. Free space on the file system of its data directory, but delete nothing in that; or keep backups for less long (backup.keep-daily and the like)."
+          description: "Backups stop first, then changes. swarmctl status names the data directory: free space beside it, and delete nothing inside it. If its backup directory is large, keep backups for less long (backup.keep-daily and the like)."
       - alert: SwarmdnsHeapFull
         expr: >-
           min_over_time(sum by (job, instance) (jvm_memory_used_bytes{area="heap"})[5m:15s])
@@ -160,8 +160,8 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "The certificate for DNS over TLS at {{ $labels.instance }} ends within five days, or has ended"
-          description: "Renew the files that tls.certificate and tls.private-key name; the node reads them by itself, and its log says so. Without such files, restart it."
+          summary: "A certificate for clients at {{ $labels.instance }} ends within five days, or has ended"
+          description: "Renew the files that certificate and private-key name under tls, doh, api or dyndns; the node reads them by itself, and its log says so. A node without such files has signed its own, and makes a new one when it is restarted."
       - alert: SwarmdnsClusterCertificateExpires
         expr: min by (job, certificate) (swarmdns_certificate_expiry_seconds{certificate=~"issuer|administrator"}) < 30 * 86400
         for: 15m
@@ -196,7 +196,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses more than a quarter of all queries"
-          description: "http://{{ $labels.instance }}/busiest has the names under not_served. If a zone of yours is among them, swarmctl audit tells who deleted it, and swarmctl zone undelete has it back. Others' names do no harm."
+          description: "http://{{ $labels.instance }}/busiest has the names under not_served. If a zone of yours is among them, swarmctl zone list --deleted tells who deleted it, and swarmctl zone undelete has it back. Others' names do no harm."
       - alert: SwarmdnsSlowAnswers
         expr: histogram_quantile(0.9, rate(swarmdns_client_wait_seconds_bucket[2m])) > 0.05
         for: 5m

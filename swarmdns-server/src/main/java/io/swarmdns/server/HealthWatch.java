@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +78,9 @@ final class HealthWatch implements AutoCloseable {
     heap().ifPresent(all::add);
     mode.swarm()
         .flatMap(SwarmNode::summary)
-        .flatMap(swarm -> Troubles.ofDisk(swarm.diskFreeBytes().orElse(Long.MAX_VALUE)))
+        .flatMap(swarm ->
+            Troubles.ofDisk(
+                parts.files().dataDirectory(), swarm.diskFreeBytes().orElse(Long.MAX_VALUE)))
         .ifPresent(all::add);
     parts.loaded().trouble().ifPresent(all::add);
     tasks
@@ -130,6 +133,10 @@ final class HealthWatch implements AutoCloseable {
   private Map<String, Instant> certificateEnds() {
     var ends = new TreeMap<>(view().map(SwarmView::certificateEnds).orElse(Map.of()));
     parts.queries().certificateEnd().ifPresent(end -> ends.put("tls", end));
+    mode.tasks()
+        .flatMap(SwarmTasks::web)
+        .flatMap(WebServices::certificateEnd)
+        .ifPresent(end -> ends.merge("tls", end, BinaryOperator.minBy(Comparator.naturalOrder())));
     return ends;
   }
 

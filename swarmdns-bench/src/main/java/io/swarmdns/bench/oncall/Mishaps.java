@@ -36,7 +36,7 @@ record Mishaps(WatchedSwarm swarm) {
         new Mishap(
             "tls-certificate-ends",
             "TlsCertificateExpires",
-            "DNS over TLS ends",
+            "certificate for clients ends",
             this::endCertificate),
         new Mishap("included-file-gone", "BackupFails", "customers.db", this::hideIncludedFile),
         new Mishap("secondary-gone", "SecondaryBehind", "has lacked changes", this::loseSecondary),

@@ -83,6 +83,22 @@ public sealed interface MemberChange {
   /// A member is reached elsewhere from now on.
   record Move(String peerId, String host, int port) implements MemberChange {}
 
+  /// For the log.
+  default String sentence() {
+    return peerId()
+        + switch (this) {
+          case Add _ -> " is added, without a vote";
+          case Promote _ -> " gets a vote";
+          case Demote _ -> " gives up its vote";
+          case Remove _ -> " is removed";
+          case Replace replace -> " is removed, and " + replace.successor() + " gets its vote";
+          case Swap swap -> " gives its vote to " + swap.successor();
+          case Weigh weigh ->
+              weigh.vote() == LogMember.Vote.WITNESS ? " votes, and is not to lead" : " may lead";
+          case Move move -> " is reached at " + move.host() + " port " + move.port();
+        };
+  }
+
   /// The members after this change.
   ///
   /// @param leader the leader's peer id: it cannot lose its own vote

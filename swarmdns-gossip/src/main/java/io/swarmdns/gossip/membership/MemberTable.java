@@ -1,10 +1,12 @@
 package io.swarmdns.gossip.membership;
 
 import io.swarmdns.gossip.membership.MembershipListener.Departure;
+import io.swarmdns.proto.Phase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,9 @@ final class MemberTable {
   // Of those that are gone or replaced, until listeners have been told.
   private final Map<String, Departure> departures = new HashMap<>();
 
+  /// The last process of each name that has said goodbye.
+  private final Map<String, Long> leftBoots = new HashMap<>();
+
   /// Adds or replaces. An older process than the known one does not count.
   ///
   /// @return whether it counted
@@ -26,6 +31,12 @@ final class MemberTable {
     }
     members.put(member.name(), member);
     return true;
+  }
+
+  /// Whether this is what a process said as it left, and its goodbye has come first.
+  synchronized boolean isLate(Member member) {
+    return member.metadata().getPhase() == Phase.DRAINING
+        && Objects.equals(leftBoots.get(member.name()), member.boot());
   }
 
   synchronized @Nullable Member get(String name) {
@@ -40,6 +51,9 @@ final class MemberTable {
     }
     members.remove(name);
     departures.put(name, why);
+    if (why == Departure.LEAVING) {
+      leftBoots.put(name, boot);
+    }
     return known;
   }
 

@@ -214,6 +214,9 @@ public final class SwimMembership implements Membership {
             at.at(),
             said,
             same && known != null ? known.aliveSince() : clock.instant());
+    if (table.isLate(member)) {
+      return;
+    }
     if (table.put(member)) {
       if (!same) {
         LOG.info("member {} at {} is there", who.name(), at.at());

@@ -6,6 +6,7 @@ import io.swarmdns.server.observe.BackupSummary;
 import io.swarmdns.server.observe.JournalSummary;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.SecondarySummary;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -58,12 +59,12 @@ public final class Troubles {
     };
   }
 
-  public static Optional<Trouble> ofDisk(long freeBytes) {
+  public static Optional<Trouble> ofDisk(Path dataDirectory, long freeBytes) {
     return when(
         freeBytes < FREE_BYTES_MIN,
         "disk",
         "the disk has less than 1 GiB left",
-        "Free space where the node's data is");
+        "Free space beside " + dataDirectory);
   }
 
   /// @param leastBytes in use for a while: what is more at times may be garbage
@@ -91,8 +92,8 @@ public final class Troubles {
             troubles.add(
                 new Trouble(
                     use,
-                    "the certificate for DNS over TLS" + fate,
-                    "Renew the files of tls.certificate and tls.private-key; they are read by themselves"));
+                    "a certificate for clients" + fate,
+                    "Renew the files of certificate and private-key under tls, doh, api or dyndns; they are read by themselves"));
         case "node" ->
             troubles.add(
                 new Trouble(
