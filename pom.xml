@@ -60,6 +60,7 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <pcollections.version>5.0.0</pcollections.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <nimbus.version>10.10</nimbus.version>
     <ratis.version>3.3.0</ratis.version>
     <reactor.version>3.8.8</reactor.version>
     <s3mock.version>5.2.3</s3mock.version>
@@ -101,6 +102,16 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java-util</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

@@ -111,6 +111,148 @@ tls:
   # [time in ms, s, m, h or d; from 100ms to 60s] SWARMDNS_TLS_HANDSHAKE_TIMEOUT
   #handshake-timeout: 5s
 
+# DNS over HTTPS (RFC 8484), at /dns-query. The limits under 'tcp' count.
+doh:
+  # Whether it is answered.
+  # [true or false] SWARMDNS_DOH_ENABLED
+  #enabled: false
+
+  # Addresses to listen on.
+  # [list of: IP address, with :port if not 443] SWARMDNS_DOH_ADDRESSES
+  #addresses: [0.0.0.0, "::"]
+
+  # Networks that clients may be in.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_DOH_ALLOW
+  #allow: [0.0.0.0/0, "::/0"]
+
+  # Networks of proxies, whose X-Forwarded-For says who the client is.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_DOH_PROXIES
+  #proxies: []
+
+  # Whether it is HTTPS; auto: unless it is on loopback alone, without a certificate.
+  # [auto or always or never] SWARMDNS_DOH_TLS
+  #tls: auto
+
+  # As tls.certificate. Empty: that one.
+  # [path, or empty for none] SWARMDNS_DOH_CERTIFICATE
+  #certificate: ""
+
+  # As tls.private-key.
+  # [path, or empty for none] SWARMDNS_DOH_PRIVATE_KEY
+  #private-key: ""
+
+# DNS over QUIC (RFC 9250), with the certificate under 'tls' and the limits under 'tcp'.
+doq:
+  # Whether QUIC is answered.
+  # [true or false] SWARMDNS_DOQ_ENABLED
+  #enabled: false
+
+  # Addresses to answer on; a wildcard stands for those that there are at the start.
+  # [list of: IP address, with :port if not 853] SWARMDNS_DOQ_ADDRESSES
+  #addresses: [0.0.0.0, "::"]
+
+# PowerDNS' HTTP API, and the web page. Keys: swarmctl api-key create.
+api:
+  # Whether it is answered.
+  # [true or false] SWARMDNS_API_ENABLED
+  #enabled: false
+
+  # Addresses to listen on.
+  # [list of: IP address, with :port if not 8081] SWARMDNS_API_ADDRESSES
+  #addresses: [127.0.0.1]
+
+  # Networks that clients may be in.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_API_ALLOW
+  #allow: [0.0.0.0/0, "::/0"]
+
+  # Networks of proxies, whose X-Forwarded-For says who the client is.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_API_PROXIES
+  #proxies: []
+
+  # Whether it is HTTPS; auto: unless it is on loopback alone, without a certificate.
+  # [auto or always or never] SWARMDNS_API_TLS
+  #tls: auto
+
+  # As tls.certificate. Empty: that one.
+  # [path, or empty for none] SWARMDNS_API_CERTIFICATE
+  #certificate: ""
+
+  # As tls.private-key.
+  # [path, or empty for none] SWARMDNS_API_PRIVATE_KEY
+  #private-key: ""
+
+  # Where browsers find the page, for swarmctl web. Empty: at the first address.
+  # [text of at most 1000 characters] SWARMDNS_API_URL
+  #url: ""
+
+  # Whether browsers are asked for an administrator's certificate, to sign in with.
+  # [true or false] SWARMDNS_API_CLIENT_CERTIFICATES
+  #client-certificates: false
+
+  # Of one key at this node; further ones get status 429.
+  # [whole number from 1 to 1000000] SWARMDNS_API_REQUESTS_PER_SECOND
+  #requests-per-second: 1000
+
+# Signing in to the page by OpenID Connect. Register the page's own URL for redirects.
+openid:
+  # The provider's URL, as its tokens name it. Empty: nobody signs in this way.
+  # [text of at most 1000 characters] SWARMDNS_OPENID_ISSUER
+  #issuer: ""
+
+  # What the provider calls the page.
+  # [text of at most 1000 characters] SWARMDNS_OPENID_CLIENT_ID
+  #client-id: swarmdns
+
+  # Has the client's secret. Empty: it is a public client.
+  # [path, or empty for none] SWARMDNS_OPENID_CLIENT_SECRET_FILE
+  #client-secret-file: ""
+
+  # What is asked for; some providers name groups only with 'groups'.
+  # [text of at most 1000 characters] SWARMDNS_OPENID_SCOPES
+  #scopes: "openid email"
+
+  # Who may do everything: verified e-mail addresses, group:NAME or subject:ID.
+  # [list of: text of at most 255 characters] SWARMDNS_OPENID_OWNERS
+  #owners: []
+
+  # Who may edit all zones.
+  # [list of: text of at most 255 characters] SWARMDNS_OPENID_EDITORS
+  #editors: []
+
+  # Who may look.
+  # [list of: text of at most 255 characters] SWARMDNS_OPENID_READERS
+  #readers: []
+
+# /nic/update, by which routers set their addresses (dyndns2).
+dyndns:
+  # Whether it is answered.
+  # [true or false] SWARMDNS_DYNDNS_ENABLED
+  #enabled: false
+
+  # Addresses to listen on.
+  # [list of: IP address, with :port if not 8245] SWARMDNS_DYNDNS_ADDRESSES
+  #addresses: [0.0.0.0, "::"]
+
+  # Networks that clients may be in.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_DYNDNS_ALLOW
+  #allow: [0.0.0.0/0, "::/0"]
+
+  # Networks of proxies, whose X-Forwarded-For says who the client is.
+  # [list of: network such as 192.0.2.0/24 or 2001:db8::/32] SWARMDNS_DYNDNS_PROXIES
+  #proxies: []
+
+  # Whether it is HTTPS; auto: unless it is on loopback alone, without a certificate.
+  # [auto or always or never] SWARMDNS_DYNDNS_TLS
+  #tls: auto
+
+  # As tls.certificate. Empty: that one.
+  # [path, or empty for none] SWARMDNS_DYNDNS_CERTIFICATE
+  #certificate: ""
+
+  # As tls.private-key.
+  # [path, or empty for none] SWARMDNS_DYNDNS_PRIVATE_KEY
+  #private-key: ""
+
 # The zones this node answers for.
 zones:
   # Directory of zone files (RFC 1035); example.test.zone holds example.test. Read again on

@@ -8,6 +8,7 @@ readonly NODES_MAX=9
 readonly DNS_PORT=5300
 readonly SWARM_PORT=7530 # for swarmctl; the next two are for the nodes among themselves
 readonly STATUS_PORT=5380
+readonly API_PORT=5381
 readonly DAEMON=$RUN/install/bin/swarmdnsd
 readonly CTL=$RUN/install/bin/swarmctl
 readonly NODE_JAVA_OPTS=-Xmx256m
@@ -67,6 +68,9 @@ answers:
   nsid: n$number
 metrics:
   address: "$at:$STATUS_PORT"
+api:
+  enabled: true
+  addresses: ["$at:$API_PORT"]
 swarm:
   address: $at
   port: $SWARM_PORT
@@ -166,7 +170,7 @@ taken_ports() {
   local hex port bytes
   IFS=. read -r -a bytes <<< "$(address "$1")"
   hex=$(printf '%02X%02X%02X%02X' "${bytes[3]}" "${bytes[2]}" "${bytes[1]}" "${bytes[0]}")
-  for port in $DNS_PORT $STATUS_PORT $SWARM_PORT $((SWARM_PORT + 1)) $((SWARM_PORT + 2)); do
+  for port in $DNS_PORT $STATUS_PORT $API_PORT $SWARM_PORT $((SWARM_PORT + 1)) $((SWARM_PORT + 2)); do
     if awk -v port="$(printf '%04X' "$port")" -v address="$hex" '
       { split($2, at, ":") }
       at[2] == port && ($4 == "0A" || $4 == "07") && (at[1] ~ address "$" || at[1] ~ /^0+$/) { found = 1 }

@@ -44,6 +44,15 @@ install_packages() {
   done
 }
 
+# Formats (fmt) or lints (lint) the scripts of the web page.
+page_scripts() {
+  if command -v npm > /dev/null; then
+    (cd swarmdns-server && npm ci --silent --no-audit --no-fund && npm run --silent "$1")
+  else
+    echo "SKIPPED: the page's scripts are not looked at: apt-get install npm" >&2
+  fi
+}
+
 advise_jdk() {
   cat >&2 << ADVICE
 A JDK $JDK_MIN or newer is needed, and there is none in JAVA_HOME or /usr/lib/jvm. To get one, as root:

@@ -86,6 +86,8 @@
                                   includes="META-INF/native/*.so"/>
                       <zipfileset src="${io.netty:netty-tcnative-boringssl-static:jar:linux-@{netty}}"
                                   includes="META-INF/native/*.so"/>
+                      <zipfileset src="${io.netty:netty-codec-native-quic:jar:linux-@{netty}}"
+                                  includes="META-INF/native/*.so"/>
                       <zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}"
                                   includes="META-INF/native/*_@{netty}.so"/>
                       <zipfileset src="${com.github.luben:zstd-jni:jar}"

@@ -29,6 +29,8 @@ import io.swarmdns.ctl.swarm.StatusCommand;
 import io.swarmdns.ctl.swarm.WatchCommand;
 import io.swarmdns.ctl.token.TokenCommand;
 import io.swarmdns.ctl.trail.TrailCommand;
+import io.swarmdns.ctl.web.ApiKeyCommand;
+import io.swarmdns.ctl.web.WebCommand;
 import io.swarmdns.ctl.zone.ApplyCommand;
 import io.swarmdns.ctl.zone.ZoneCommand;
 import java.io.IOException;
@@ -100,6 +102,8 @@ final class Main extends CommandGroup implements Program {
         BackupCommand.class,
         TokenCommand.class,
         AdminCommand.class,
+        ApiKeyCommand.class,
+        WebCommand.class,
         IssuerCommand.class,
         KeyCommand.class,
         DnssecCommand.class,

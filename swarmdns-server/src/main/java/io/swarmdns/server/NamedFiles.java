@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Whether the files that a configuration names are there and hold what they should.
@@ -28,7 +30,28 @@ final class NamedFiles {
     if (configuration.cookies().enabled() && secrets.isPresent()) {
       check("cookies.secret-file", problems, () -> CookieFile.read(secrets.get()));
     }
-    if (configuration.tls().enabled() && configuration.tls().certificate().isPresent()) {
+    new TreeMap<>(
+            Map.of(
+                "api",
+                configuration.api().port(),
+                "doh",
+                configuration.doh(),
+                "dyndns",
+                configuration.dyndns()))
+        .forEach((section, port) ->
+            new Options(configuration)
+                .http(port)
+                .tls()
+                .filter(_ -> port.enabled())
+                .ifPresent(tls ->
+                    check(section + ".certificate", problems, () -> Frontends.requireUsable(tls))));
+    configuration
+        .openId()
+        .clientSecretFile()
+        .ifPresent(
+            file -> check("openid.client-secret-file", problems, () -> Files.readString(file)));
+    if ((configuration.tls().enabled() || configuration.doq().enabled())
+        && configuration.tls().certificate().isPresent()) {
       var tls = new Options(configuration).frontends().tls();
       check("tls.certificate", problems, () -> Frontends.requireUsable(tls));
     }

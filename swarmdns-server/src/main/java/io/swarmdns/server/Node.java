@@ -2,6 +2,7 @@ package io.swarmdns.server;
 
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.transfer.in.PrimaryWatch;
+import io.swarmdns.server.api.ApiCounts;
 import io.swarmdns.server.backup.Backups;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.frontend.AddressText;
@@ -71,6 +72,7 @@ public final class Node implements AutoCloseable {
   private final QueryServer queries;
   private final NodeMode mode;
   private final HealthWatch health;
+  private final ApiCounts apiCounts = new ApiCounts();
   private final Optional<Metrics> metrics;
   private @Nullable StatusServer statusServer;
   private final Object stateChange = new Object();
@@ -114,6 +116,7 @@ public final class Node implements AutoCloseable {
   private List<MetricSource> metricSources() {
     var sources = new ArrayList<>(queries.metrics());
     sources.add(new ZoneMetrics(totals));
+    sources.add(apiCounts);
     sources.add(new OutlookMetrics(health::outlook));
     sources.add(new NodeMetrics(Version.ours(), new Options(started).nodeName(), () -> state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(Relaying::ends)));
@@ -212,6 +215,9 @@ public final class Node implements AutoCloseable {
       LOG.info("metrics and health at http://{}", AddressText.of(statusServer.address()));
     }
     mode.start();
+    if (WebServices.areWanted(started)) {
+      mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
+    }
     health.start();
     ThreadPriorities.lowerAllButEventLoops(name);
   }

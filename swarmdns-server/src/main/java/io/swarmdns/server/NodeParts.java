@@ -1,5 +1,6 @@
 package io.swarmdns.server;
 
+import io.swarmdns.server.admin.NodeFacts;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.observe.NodeState;
 import io.swarmdns.server.swarm.SwarmFiles;
@@ -36,6 +37,7 @@ record NodeParts(
         file,
         loaded::loaded,
         new OtherServers(
-            member, zones.served(), queries, configuration.transfers().sourceAddresses()));
+            member, zones.served(), queries, configuration.transfers().sourceAddresses()),
+        new NodeFacts(options().page(), queries::count));
   }
 }

@@ -7,12 +7,14 @@ import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.server.backup.FileBackups;
 import io.swarmdns.server.backup.VaultCare;
 import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.config.HttpPort;
 import io.swarmdns.server.config.ListenSection;
 import io.swarmdns.server.config.SwarmSection;
 import io.swarmdns.server.config.TcpSection;
 import io.swarmdns.server.config.TlsSection;
 import io.swarmdns.server.frontend.AddressText;
 import io.swarmdns.server.frontend.FrontendOptions;
+import io.swarmdns.server.frontend.HttpOptions;
 import io.swarmdns.server.frontend.IoTransport;
 import io.swarmdns.server.frontend.StreamOptions;
 import io.swarmdns.server.frontend.TlsOptions;
@@ -40,7 +42,41 @@ record Options(Configuration configuration) {
         new UdpOptions(
             listen.receiveBufferBytes(), listen.sendBufferBytes(), listen.segmentation()),
         streams(configuration.tcp()),
-        tls(configuration.tls()));
+        tls(configuration.tls()),
+        http(configuration.doh()),
+        configuration.doq().enabled() ? configuration.doq().addresses() : List.of());
+  }
+
+  HttpOptions http(HttpPort port) {
+    var usual = tls(configuration.tls());
+    var identity =
+        port.certificate()
+            .<TlsOptions.Identity>map(
+                chain -> new TlsOptions.PemFiles(chain, port.privateKey().orElseThrow()))
+            .orElse(usual.identity());
+    var tls =
+        new TlsOptions(
+            List.of(), identity, usual.engine(), usual.handshakeTimeout(), usual.certificatePoll());
+    return new HttpOptions(
+        port.enabled() ? port.addresses() : List.of(),
+        Optional.of(tls).filter(_ -> port.isEncrypted()),
+        port.allow(),
+        port.proxies());
+  }
+
+  /// Where browsers find this node; empty: nowhere.
+  Optional<String> page() {
+    var api = configuration.api();
+    var first = api.port().addresses().getFirst();
+    var place =
+        first.getAddress().isAnyLocalAddress()
+            ? nodeName() + ":" + first.getPort()
+            : AddressText.of(first);
+    var url =
+        api.url().isEmpty()
+            ? (api.port().isEncrypted() ? "https://" : "http://") + place
+            : api.url().replaceAll("/+$", "");
+    return Optional.of(url).filter(_ -> api.port().enabled());
   }
 
   private static IoTransport transport(ListenSection.Transport transport) {

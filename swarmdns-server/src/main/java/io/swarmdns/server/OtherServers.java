@@ -4,7 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.Status;
 import io.swarmdns.authority.catalog.CatalogWatch;
 import io.swarmdns.authority.catalog.Surroundings;
-import io.swarmdns.authority.door.SettingsDoor;
+import io.swarmdns.authority.door.ZonePlaces;
 import io.swarmdns.authority.door.ZoneTurns;
 import io.swarmdns.authority.key.SharedKey;
 import io.swarmdns.authority.secondary.Secondaries;
@@ -18,6 +18,7 @@ import io.swarmdns.authority.sign.SigningWatch;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.transfer.DifferenceSource;
 import io.swarmdns.authority.transfer.ZoneTransfers;
+import io.swarmdns.authority.transfer.in.AutoPrimaries;
 import io.swarmdns.authority.transfer.in.DelegationCheck;
 import io.swarmdns.authority.transfer.in.ForwardedUpdate;
 import io.swarmdns.authority.transfer.in.PrimaryLine;
@@ -124,6 +125,9 @@ final class OtherServers {
       return;
     }
     var questions = new GuestQueries(queries.engine());
+    var unknown =
+        new AutoPrimaries(
+            parts.settings(), new ZonePlaces(this::settings, parts.store()), smallQuestions(parts));
     var updates = new UpdateDesk(this::settings, parts.groups());
     var made =
         new RequestDesk(
@@ -131,7 +135,7 @@ final class OtherServers {
             this::settings,
             new ZoneTransfers(served.hasher(), differences(parts)),
             (message, client) -> answer(questions, message, client),
-            asked::notified,
+            (zone, asker) -> asked.notified(zone, asker) || unknown.notified(zone, asker),
             updates,
             new ForwardDesk(
                 this::settings, updates, new ForwardedUpdate(line(parts)), queries.requestCounts()),
@@ -187,18 +191,19 @@ final class OtherServers {
             parts.peers()::channel,
             parts.workers(),
             parts.timer()),
-        new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random()),
+        parts.settings(),
         line(parts),
         turns);
   }
 
   /// Asks name servers about keys while somebody waits for it.
   NameServerKeys keysAtServers(SwarmParts parts) {
-    return new NameServerKeys(
-        this::settings,
-        new OwnServers(parts)::living,
-        new DelegationCheck(
-            new PrimaryLine(TransferLimits.SMALL, sockets, parts.clock(), parts.random())));
+    return new NameServerKeys(this::settings, new OwnServers(parts)::living, smallQuestions(parts));
+  }
+
+  private DelegationCheck smallQuestions(SwarmParts parts) {
+    return new DelegationCheck(
+        new PrimaryLine(TransferLimits.SMALL, sockets, parts.clock(), parts.random()));
   }
 
   private PrimaryLine line(SwarmParts parts) {
@@ -210,7 +215,7 @@ final class OtherServers {
     return new SigningWatch(
         new SigningWatch.Surroundings(
             parts.everywhere(), parts.groups(), parts.workers(), parts.timer()),
-        new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random()),
+        parts.settings(),
         parts.signer(),
         parts.zoneKeys(),
         new DelegationCheck(line(parts)),
@@ -224,7 +229,7 @@ final class OtherServers {
         new Surroundings(
             parts.everywhere(),
             parts.groups(),
-            new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random()),
+            parts.settings(),
             parts.workers(),
             parts.timer(),
             parts.random()));

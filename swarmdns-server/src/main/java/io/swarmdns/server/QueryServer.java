@@ -68,6 +68,11 @@ final class QueryServer implements AutoCloseable {
     return new TrafficTroubles(counters, new FrontendMetrics(this::frontendCounters));
   }
 
+  /// Of all queries since the start.
+  long count() {
+    return counters.queries();
+  }
+
   Busiest busiest() {
     return busiest;
   }

@@ -57,7 +57,10 @@ final class StandaloneMode implements NodeMode {
     LOG.info("alone: swarmdnsd init or swarmdnsd join would let others be asked, too");
     parts.phases().accept(NodeState.INITIALIZE);
     var socket = parts.options().swarm(parts.files()).adminSocket();
-    if (parts.files().hasLog()) { // before the files: what was released from them is not read there
+    if (parts.files().hasLog()
+        || WebServices.areWanted(
+            parts.configuration())) { // before the files: what was released from them is not read
+      // there
       becomeSwarm(socket);
     }
     readFiles();

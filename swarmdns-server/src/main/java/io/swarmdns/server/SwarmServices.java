@@ -6,6 +6,7 @@ import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.server.admin.AdminParts;
 import io.swarmdns.server.admin.AdminService;
 import io.swarmdns.server.admin.IssuingDoor;
+import io.swarmdns.server.admin.NodeFacts;
 import io.swarmdns.server.admin.NodeSighting;
 import io.swarmdns.server.backup.VaultsTogether;
 import io.swarmdns.server.swarm.PeerClocks;
@@ -23,7 +24,11 @@ import java.util.List;
 /// @param secondaries who are told when zones change
 /// @param nameServers tell which keys they have
 record SwarmServices(
-    VaultsTogether backups, Secondaries secondaries, NameServerKeys nameServers, PeerClocks clocks)
+    VaultsTogether backups,
+    Secondaries secondaries,
+    NameServerKeys nameServers,
+    PeerClocks clocks,
+    NodeFacts facts)
     implements SwarmNode.Services {
   private record Issuing(SwarmParts parts) implements IssuingDoor {
     @Override
@@ -62,6 +67,7 @@ record SwarmServices(
                 parts.zoneKeys(),
                 nameServers,
                 clocks::last,
+                facts,
                 new ZoneTextLoader(parts.store().hasher(), parts.clock()),
                 parts.files().dataDirectory(),
                 backups::answering,

@@ -1,12 +1,13 @@
 package io.swarmdns.server;
 
 import io.grpc.BindableService;
-import io.swarmdns.authority.door.SettingsDoor;
 import io.swarmdns.authority.door.ZoneImport;
 import io.swarmdns.authority.door.ZoneNames;
 import io.swarmdns.authority.leader.NodeRights;
 import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.server.admin.NodeFacts;
+import io.swarmdns.server.api.ApiCounts;
 import io.swarmdns.server.backup.BackupHolders;
 import io.swarmdns.server.backup.BackupReport;
 import io.swarmdns.server.backup.BackupSigners;
@@ -37,6 +38,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,10 +56,13 @@ final class SwarmTasks {
   private final Optional<Path> file;
   private final Consumer<LoadReport> loaded;
   private final OtherServers servers;
+  private final NodeFacts facts;
   private volatile Optional<Backups> backups = Optional.empty();
   private volatile Optional<VaultCare> vaultCare = Optional.empty();
   private volatile Optional<SwarmView> view = Optional.empty();
   private volatile @Nullable ZoneFollower follower;
+  private volatile List<BindableService> forPeople = List.of();
+  private volatile Optional<WebServices> web = Optional.empty();
 
   /// @param member open
   /// @param configuration that the node was started with
@@ -70,7 +75,9 @@ final class SwarmTasks {
       Configuration configuration,
       Optional<Path> file,
       Consumer<LoadReport> loaded,
-      OtherServers servers) {
+      OtherServers servers,
+      NodeFacts facts) {
+    this.facts = facts;
     this.member = member;
     this.dataDirectory = dataDirectory;
     this.configuration = configuration;
@@ -106,20 +113,32 @@ final class SwarmTasks {
           vaultCare = Optional.of(care);
           follower = follower(parts);
           var told = servers.start(parts);
-          new ZoneKeyHeirs(
-                  parts,
-                  new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random()))
-              .start();
+          new ZoneKeyHeirs(parts, parts.settings()).start();
           var clocks = PeerClocks.of(parts);
           clocks.watch(parts.timer());
           view = Optional.of(new SwarmView(parts, clocks));
-          return new SwarmServices(
-                  new VaultsTogether(parts, vault, holders),
-                  told,
-                  servers.keysAtServers(parts),
-                  clocks)
-              .of(parts);
+          var people =
+              new SwarmServices(
+                      new VaultsTogether(parts, vault, holders),
+                      told,
+                      servers.keysAtServers(parts),
+                      clocks,
+                      facts)
+                  .of(parts);
+          forPeople = people.services();
+          return people;
         });
+  }
+
+  /// Lets people ask by HTTP, too. Comes after [#start], once the node has read its zones.
+  void openWeb(ApiCounts counts, Supplier<String> metrics) throws IOException {
+    var services = new WebServices(configuration, view.orElseThrow().parts(), forPeople);
+    web = Optional.of(services);
+    services.open(counts, metrics);
+  }
+
+  Optional<WebServices> web() {
+    return web;
   }
 
   /// What other nodes ask of this one.
@@ -181,7 +200,7 @@ final class SwarmTasks {
   }
 
   private FollowedDirectory followedDirectory(SwarmParts parts) {
-    var settings = new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random());
+    var settings = parts.settings();
     var everywhere = parts.everywhere();
     var names = new ZoneNames(everywhere, everywhere, settings);
     var imports = new ZoneImport(everywhere, settings, names);
@@ -227,8 +246,9 @@ final class SwarmTasks {
     }
   }
 
-  /// Follows no files any more.
+  /// Follows no files any more, and takes no requests by HTTP.
   void close() {
+    web.ifPresent(WebServices::close);
     var following = follower;
     if (following != null) {
       following.close();

@@ -11,6 +11,7 @@ import io.swarmdns.proto.LiveOutcome;
 import io.swarmdns.proto.NodeLive;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
+import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSerial;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,11 @@ public final class EditReport implements EditListener {
       return plan(call);
     }
     var outcome = submit(call);
-    if (outcome instanceof EditOutcome.Done(Committed committed, var _)) {
+    // To a zone's history, being undeleted is another serial and nothing else.
+    boolean undeletes =
+        call instanceof ChangesetCall edit
+            && edit.changeset().getZonesList().stream().anyMatch(ZoneEdit::getUndelete);
+    if (!undeletes && outcome instanceof EditOutcome.Done(Committed committed, var _)) {
       new ChangesShown(session).of(committed);
     }
     if (session.isJson()) {

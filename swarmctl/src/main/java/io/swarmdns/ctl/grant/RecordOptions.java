@@ -2,7 +2,6 @@ package io.swarmdns.ctl.grant;
 
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
-import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,17 +59,10 @@ final class RecordOptions {
   /// @param zones that are granted, absolute
   void add(Grant.Builder grant, List<String> zones) {
     grant
-        .addAllNames(names.stream().map(name -> absolute(name, zones)).toList())
-        .addAllTrees(trees.stream().map(name -> absolute(name, zones)).toList())
+        .addAllNames(names.stream().map(name -> TypedNames.within(name, zones)).toList())
+        .addAllTrees(trees.stream().map(name -> TypedNames.within(name, zones)).toList())
         .setKeyName(self)
         .setKeyTree(selfBelow)
         .addAllTypes(types);
-  }
-
-  /// Relative names need one zone that they can be in.
-  private static String absolute(String name, List<String> zones) {
-    return zones.size() == 1
-        ? TypedNames.absolute(TypedNames.owner(name, zones.getFirst()), zones.getFirst())
-        : ZoneNames.absolute(name);
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.typed;
 
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.zone.name.AsciiNames;
+import java.util.List;
 import java.util.Locale;
 
 /// Names as people type them for a zone, as a zone file would have them: nobody types final dots.
@@ -105,5 +106,12 @@ public record TypedNames(String zone, Doubts doubts) {
     return !name.endsWith(".")
         && !zone.equals(".")
         && lower.endsWith("." + zone.toLowerCase(Locale.ROOT));
+  }
+
+  /// The absolute form of a name that a right is for. A relative one needs one zone to be in.
+  public static String within(String name, List<String> zones) {
+    return zones.size() == 1
+        ? absolute(owner(name, zones.getFirst()), zones.getFirst())
+        : ZoneNames.absolute(name);
   }
 }

@@ -2,6 +2,7 @@ package io.swarmdns.ctl.typed;
 
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.zone.name.AsciiNames;
+import io.swarmdns.zone.text.CharacterStrings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,19 @@
 package io.swarmdns.authority.door;
 
+import io.grpc.Status;
+import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressBoard;
 import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.zone.store.ZoneStore;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /// The parts of a placement group at a node that holds it, for the services that people and
 /// programs use.
@@ -23,4 +30,33 @@ public record GroupParts(
     LeaderClient leader,
     LiveWaits waits,
     ProgressBoard board,
-    EditPreview preview) {}
+    EditPreview preview) {
+
+  private static final Duration CATCHING_UP_MAX = Duration.ofSeconds(4);
+
+  /// Waits until this node has every edit that anybody was told of before.
+  ///
+  /// @throws io.grpc.StatusRuntimeException UNAVAILABLE when it cannot know that
+  public void catchUp() {
+    long end = System.nanoTime() + CATCHING_UP_MAX.toNanos();
+    var newest =
+        leader
+            .newest()
+            .completeOnTimeout(
+                new EditOutcome.NotLeader(Optional.empty()),
+                CATCHING_UP_MAX.toMillis(),
+                TimeUnit.MILLISECONDS)
+            .join();
+    if (!(newest instanceof EditOutcome.Committed committed)) {
+      throw CallFailure.of(
+          Status.UNAVAILABLE,
+          "this node reaches no leader, and may lack changes: try again, or ask another");
+    }
+    while (log.status().appliedIndex() < committed.index()) {
+      if (System.nanoTime() - end > 0) {
+        throw CallFailure.of(Status.UNAVAILABLE, "this node is behind: try again, or ask another");
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+  }
+}

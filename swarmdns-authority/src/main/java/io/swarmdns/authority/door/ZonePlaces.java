@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record ZonePlaces(Supplier<Settings> settings, ZoneStore everywhere) {
 
   /// A zone's name as clients write it; empty when it is none.
-  static Optional<DomainName> name(String text) {
+  public static Optional<DomainName> name(String text) {
     try {
       return Optional.of(OwnerText.parse(text, DomainName.ROOT));
     } catch (TextRefused e) {

@@ -9,6 +9,7 @@ import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
@@ -22,7 +23,7 @@ import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.Problem;
 import io.swarmdns.zone.text.Problems;
-import io.swarmdns.zone.text.RecordText;
+import io.swarmdns.zone.text.RecordTexts;
 import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.TextRefused;
 import io.swarmdns.zone.text.TextSource;
@@ -55,7 +56,6 @@ public final class ChangesetParser {
   private final ZoneTextLoader loader;
   private final Function<DomainName, Optional<DeletedZone>> deleted;
   private final IntBinaryOperator serialAfter;
-  private final ThreadLocal<RecordText> recordText = ThreadLocal.withInitial(RecordText::new);
 
   /// @param loader builds versions for the store that they are meant for
   /// @param deleted what is left of a zone whose name is free: new ones go on with its serial
@@ -268,7 +268,11 @@ public final class ChangesetParser {
       case OPERATIONS -> {
         var operations = new ArrayList<EditOperation>();
         for (var operation : edit.getOperations().getOperationsList()) {
-          operations.add(operation(operation, origin));
+          if (operation.hasPatch()) {
+            operations.addAll(patch(operation.getPatch(), origin));
+          } else {
+            operations.add(operation(operation, origin));
+          }
         }
         yield new ZoneEditRequest.Steps(origin, operations);
       }
@@ -280,6 +284,7 @@ public final class ChangesetParser {
               version(edit.getReplace().getTextBytes(), origin), false, ByteString.EMPTY);
       case REMOVE -> new ZoneEditRequest.Removal(origin);
       case ROLL_BACK_TO -> new ZoneEditRequest.RollBack(origin, edit.getRollBackTo());
+      case UNDO -> new ZoneEditRequest.Undo(origin, edit.getUndo());
       // The node that is asked to undelete a zone makes a creation of it.
       case UNDELETE, EDIT_NOT_SET -> throw malformed(edit.getOrigin(), "an edit that says nothing");
     };
@@ -315,8 +320,33 @@ public final class ChangesetParser {
           new EditOperation.DeleteRRset(
               owner(operation.getRemoveRrset(), origin), type(operation.getRemoveRrset()));
       case REMOVE_NAME -> new EditOperation.DeleteName(name(operation.getRemoveName(), origin));
-      case OPERATION_NOT_SET -> throw malformed(origin.toString(), "an empty operation");
+      case PATCH, OPERATION_NOT_SET -> throw malformed(origin.toString(), "an empty operation");
     };
+  }
+
+  private List<EditOperation> patch(RRsetPatch patch, DomainName origin) throws ChangesetRefused {
+    var rrset = patch.getRrset();
+    int type = type(rrset.getType(), origin);
+    var all =
+        RRsetText.newBuilder()
+            .setOwner(rrset.getOwner())
+            .setType(rrset.getType())
+            .addAllRecords(rrset.getRecordsList())
+            .addAllRecords(rrset.getDisabledList())
+            .build();
+    if (all.getRecordsList().stream().anyMatch(RecordTexts::hasComment)) {
+      throw malformed(
+          origin.toString(),
+          rrset.getOwner() + " " + rrset.getType() + ": a semicolon belongs within quotes");
+    }
+    boolean areNew = patch.getRecords() != RRsetPatch.Records.PRUNE;
+    return new PatchSteps(
+            patch,
+            name(rrset.getOwner(), origin),
+            type,
+            rrset.hasTtlSeconds() ? ttl(rrset.getTtlSeconds(), origin) : EditOperation.TTL_AS_IT_IS,
+            all.getRecordsCount() == 0 ? List.of() : records(all, type, origin, areNew))
+        .all();
   }
 
   private static int ttlOrKept(RRsetText rrset, DomainName origin) throws ChangesetRefused {
@@ -341,9 +371,10 @@ public final class ChangesetParser {
           origin.toString(), rrset.getOwner() + " " + rrset.getType() + " without data");
     }
     var records = new ArrayList<byte[]>(rrset.getRecordsCount());
+    var doubts = new ArrayList<String>();
     for (var data : rrset.getRecordsList()) {
       try {
-        records.add(recordText.get().parse(type, data, origin));
+        records.add(RecordTexts.parse(type, data, origin, doubts::add));
       } catch (TextRefused e) {
         throw refused(
             Refused.Kind.MALFORMED,
@@ -351,12 +382,11 @@ public final class ChangesetParser {
             rrset.getOwner() + " " + rrset.getType() + ": " + e.getMessage(),
             e.advice());
       }
-      var doubt = recordText.get().doubt(type);
-      if (areNew && !doubt.isEmpty()) {
+      if (areNew && !doubts.isEmpty()) {
         throw refused(
             Refused.Kind.MALFORMED,
             origin.toString(),
-            rrset.getOwner() + " " + rrset.getType() + ": " + doubt,
+            rrset.getOwner() + " " + rrset.getType() + ": " + doubts.getFirst(),
             "resolvers would answer SERVFAIL");
       }
     }

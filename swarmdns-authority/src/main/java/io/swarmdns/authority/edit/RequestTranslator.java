@@ -1,6 +1,7 @@
 package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -10,6 +11,7 @@ import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.EditOperation;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.Precondition;
 import io.swarmdns.zone.store.Proposal;
 import io.swarmdns.zone.store.RRsetChange;
@@ -68,6 +70,14 @@ record RequestTranslator(GroupState state) {
         case ZoneEditRequest.Signing(var _, var names, boolean isAnew) ->
             changes.add(new ZoneChange.Sign(origin, names, isAnew));
         case ZoneEditRequest.Removal(var _) -> changes.add(new ZoneChange.Remove(origin));
+        case ZoneEditRequest.Undo(var _, int serial) -> {
+          try {
+            changes.add(
+                new ZoneChange.Update(origin, operations(new Undoing(state, origin).of(serial))));
+          } catch (ChangesetRefused e) {
+            return new Denied(e.refused());
+          }
+        }
         case ZoneEditRequest.RollBack(var _, int serial) -> {
           if (state.lastChange(origin).isEmpty()) {
             return denied(Refused.Kind.NO_SUCH_ZONE, origin, "no zone " + origin + " here");
@@ -94,7 +104,9 @@ record RequestTranslator(GroupState state) {
 
   /// Whether a zone's history decides what the request comes to.
   boolean readsHistory(EditRequest request) {
-    return request.zones().stream().anyMatch(ZoneEditRequest.RollBack.class::isInstance)
+    return request.zones().stream()
+            .anyMatch(zone ->
+                zone instanceof ZoneEditRequest.RollBack || zone instanceof ZoneEditRequest.Undo)
         || request.preconditions().stream().anyMatch(each -> outlastsSigning(request, each));
   }
 
@@ -162,9 +174,27 @@ record RequestTranslator(GroupState state) {
             ? Optional.<Denied>empty()
             : ofFile(source, zone)
                 .or(() -> ofPrimary(source, zone))
-                .or(() -> beingSigned(zone.origin()));
+                .or(() -> beingSigned(zone.origin()))
+                .or(() -> notesTooEarly(zone));
     return other.or(
         () -> elsewhere(zone, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY));
+  }
+
+  private Optional<Denied> notesTooEarly(ZoneEditRequest zone) {
+    return zone instanceof ZoneEditRequest.Steps(var origin, var steps)
+            && steps.stream().anyMatch(RequestTranslator::writesNote)
+            && state.featureLevel() < FeatureLevel.HTTP
+        ? Optional.of(
+            denied(
+                Refused.Kind.INVALID,
+                origin,
+                "not every node knows comments and disabled records: upgrade them"))
+        : Optional.empty();
+  }
+
+  private static boolean writesNote(EditOperation step) {
+    return step instanceof EditOperation.SetRRset set && NoteKind.isNote(set.type())
+        || step instanceof EditOperation.AddRecords add && NoteKind.isNote(add.type());
   }
 
   private Optional<Denied> beingSigned(DomainName origin) {

@@ -73,4 +73,7 @@ public sealed interface ZoneEditRequest {
 
   /// What it was at a serial, under a new one.
   record RollBack(DomainName origin, int serial) implements ZoneEditRequest {}
+
+  /// What it would be without the change that led to a serial.
+  record Undo(DomainName origin, int serial) implements ZoneEditRequest {}
 }

@@ -14,6 +14,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.NewestRequest;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.RenewReply;
 import io.swarmdns.proto.RenewRequest;
@@ -103,6 +104,11 @@ public final class GroupCalls extends PeerGrpc.PeerImplBase {
   @Override
   public StreamObserver<AppliedReport> progress(StreamObserver<SwarmProgress> observer) {
     return group().progress(observer);
+  }
+
+  @Override
+  public void newest(NewestRequest request, StreamObserver<SubmitReply> observer) {
+    group().newest(request, observer);
   }
 
   @Override

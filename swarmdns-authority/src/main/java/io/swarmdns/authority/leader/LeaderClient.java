@@ -6,6 +6,7 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.proto.NewestRequest;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingsChange;
@@ -176,6 +177,23 @@ public final class LeaderClient {
             (_, stub, millis) ->
                 one(millis, stub, (timed, observer) -> timed.changeSettings(change, observer)))
         .begin();
+  }
+
+  /// Asks up to which index edits may have been acknowledged.
+  public CompletableFuture<EditOutcome> newest() {
+    var attempt =
+        new Attempt(
+            NO_LEADER_MAX,
+            TRY_MAX,
+            () -> here(now -> now.service().newest()),
+            (_, stub, millis) ->
+                one(
+                    millis,
+                    stub,
+                    (timed, observer) ->
+                        timed.newest(NewestRequest.getDefaultInstance(), observer)));
+    attempt.step(); // it is not counted among the edits
+    return attempt.outcome;
   }
 
   /// Uploads a zone: see [Uploader].

@@ -20,6 +20,7 @@ import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.AppliedReport;
+import io.swarmdns.proto.NewestRequest;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.RenewReply;
@@ -35,6 +36,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -222,6 +224,24 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
             ? CompletableFuture.completedFuture(new EditOutcome.NotMade(refused.get()))
             : change(change.toBuilder().setNode(node).setAuthor(author).build()),
         observer);
+  }
+
+  @Override
+  public void newest(NewestRequest request, StreamObserver<SubmitReply> observer) {
+    answer(newest(), observer);
+  }
+
+  /// Raft's read index (Ongaro 2014, §6.4).
+  CompletableFuture<EditOutcome> newest() {
+    if (!editor.leads()) {
+      return CompletableFuture.completedFuture(notLeader());
+    }
+    long index = log.status().committedIndex();
+    return log.spreadCommit()
+        .handle((_, failure) ->
+            failure == null
+                ? new EditOutcome.Committed(index, List.of(), false)
+                : new EditOutcome.NotLeader(Optional.empty()));
   }
 
   /// Takes a change of settings, from here or from another node.

@@ -84,7 +84,7 @@ public final class MemberKeeper {
   }
 
   private void begin(MemberChange change) {
-    LOG.info("changing the log's members: {}", change);
+    LOG.info("changing the log's members: {}", change.sentence());
     underWay = log.changeMembers(change);
     var _ =
         underWay.whenComplete((_, failure) -> {

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.right;
 
+import io.swarmdns.authority.state.MetadataOfZone;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SettingsView;
 import io.swarmdns.proto.Grant.Verb;
@@ -7,6 +8,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.Prefix;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -43,7 +45,22 @@ public record Rights(Settings settings) {
   /// microseconds, however many grants there are.
   public Decision decide(Verb verb, DomainName zone, Asker asker) {
     var rules = rules(verb);
-    return decide(verb, rules, rules.request(zone, asker), asker);
+    var request = rules.request(zone, asker);
+    if (verb == Verb.TRANSFER && isInMetadata(zone, asker) && rules.first(request).isEmpty()) {
+      return new Decision(true, "the metadata of " + zone + " let " + asker + " transfer it");
+    }
+    return decide(verb, rules, request, asker);
+  }
+
+  private boolean isInMetadata(DomainName zone, Asker asker) {
+    var metadata = MetadataOfZone.of(settings, zone.toString());
+    return asker
+            .key()
+            .map(DomainName::toString)
+            .filter(metadata.values(MetadataOfZone.TRANSFER_KEYS)::contains)
+            .isPresent()
+        || metadata.values(MetadataOfZone.TRANSFER_NETWORKS).stream()
+            .anyMatch(network -> Prefix.parse(network).contains(asker.address()));
   }
 
   private static Decision decide(Verb verb, RuleTable rules, Request request, Asker asker) {

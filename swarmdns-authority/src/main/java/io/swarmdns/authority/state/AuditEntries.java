@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditedZone;
 import io.swarmdns.proto.EnrolledNode;
@@ -93,6 +94,11 @@ final class AuditEntries {
       case OFFERED_CATALOG -> Optional.of("catalog " + name + " is not kept any longer");
       case CATALOG_TEMPLATE -> Optional.of("template " + name + " of catalogs removed");
       case SIGNED_ZONE -> Optional.of("zone " + name + " is signed no longer");
+      case API_KEY ->
+          Optional.of("API key " + name + " revoked")
+              .filter(_ -> setting.getApiKey().getPurpose() == ApiKey.Purpose.PROGRAM);
+      case ZONE_METADATA -> Optional.of("zone " + name + " has no metadata any longer");
+      case AUTO_PRIMARY -> Optional.of("autoprimary " + name + " removed");
       case SIGNING_POLICY -> Optional.of("policy " + name + " for signing removed");
       default -> Optional.empty();
     };
@@ -137,6 +143,14 @@ final class AuditEntries {
       case CATALOG_TEMPLATE -> Optional.of("template " + name + " of catalogs set");
       case SIGNED_ZONE -> signed(name, before, now.getSignedZone());
       case SIGNING_POLICY -> Optional.of("policy " + name + " for signing set");
+      case API_KEY -> before.isPresent() ? Optional.empty() : Optional.of(apiKey(now.getApiKey()));
+      case ZONE_METADATA ->
+          Optional.of(
+              "zone "
+                  + name
+                  + " has the metadata "
+                  + new MetadataOfZone(now.getZoneMetadata()).all());
+      case AUTO_PRIMARY -> Optional.of("autoprimary " + name + " added");
       case KIND_UNSPECIFIED,
           KEY_SEAL,
           CATALOG_STANDING,
@@ -148,6 +162,14 @@ final class AuditEntries {
           UNSAVED_GROUP,
           UNRECOGNIZED ->
           Optional.empty();
+    };
+  }
+
+  private static String apiKey(ApiKey key) {
+    return switch (key.getPurpose()) {
+      case LINK -> "a link to the page made";
+      case SESSION -> "signed in to the page as " + word(key.getLevel());
+      case PROGRAM, UNRECOGNIZED -> "API key " + key.getName() + " made: " + word(key.getLevel());
     };
   }
 

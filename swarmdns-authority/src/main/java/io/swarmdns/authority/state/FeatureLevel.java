@@ -29,8 +29,12 @@ public final class FeatureLevel {
   /// others', in a device, or kept offline.
   public static final int SIGNING_TOGETHER = 7;
 
+  /// From here on there are keys for HTTP, zones have notes and metadata, and leaders tell how far
+  /// the log is committed.
+  public static final int HTTP = 8;
+
   /// The highest that this build knows.
-  public static final int OURS = 7;
+  public static final int OURS = 8;
 
   private FeatureLevel() {}
 

@@ -21,6 +21,7 @@ import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.sign.SigningPlan;
 import io.swarmdns.zone.store.Commit;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneStore;
@@ -242,6 +243,11 @@ public final class GroupState implements LogStateMachine {
         : changes;
   }
 
+  /// The swarm's [FeatureLevel].
+  public int featureLevel() {
+    return swarm.get().featureLevel();
+  }
+
   /// Whether the zone is a catalog that the swarm makes and edits itself.
   public boolean isOfferedCatalog(DomainName origin) {
     return swarm.get().get(SettingKey.Kind.OFFERED_CATALOG, origin.toString()).isPresent();
@@ -354,7 +360,8 @@ public final class GroupState implements LogStateMachine {
       DomainName origin, int fromSerial, int toSerial) throws InterruptedException {
     return zones
         .changesBetween(origin, fromSerial, toSerial, recordCount(origin))
-        .map(ZoneMessages::changes);
+        .map(ZoneMessages::changes)
+        .map(NoteKind::without);
   }
 
   private int recordCount(DomainName origin) {

@@ -1,5 +1,6 @@
 package io.swarmdns.authority.state;
 
+import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SnapshotHeader;
@@ -40,19 +41,14 @@ public final class SnapshotStreams {
           Kind.FOLLOWED_CATALOG,
           Kind.CATALOG_TEMPLATE,
           Kind.OFFERED_CATALOG,
+          Kind.ZONE_METADATA,
+          Kind.AUTO_PRIMARY,
           Kind.BACKUP_RECIPIENT);
 
   /// These outlive it as they were last, whichever moment is restored: parents lead to the newest
   /// keys.
   private static final Set<Kind> OF_SIGNING =
       EnumSet.of(Kind.SIGNED_ZONE, Kind.SIGNING_POLICY, Kind.KEY_SEAL);
-
-  /// All that is left of the swarm's policy: the rest is about how many nodes there were.
-  private static final Setting GUARDED =
-      Setting.newBuilder()
-          .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
-          .setSwarm(SwarmPolicy.newBuilder().setGuarded(true))
-          .build();
 
   /// Bytes of names in a header at most: those of half a million zones or so.
   private static final long NAMES_BYTES_MAX = SnapshotFrames.PART_BYTES_MAX / 2;
@@ -138,8 +134,9 @@ public final class SnapshotStreams {
     for (var setting : outliving(settings, newest)) {
       out.write(SnapshotPart.newBuilder().setSetting(renewal.settings().apply(setting)).build());
     }
-    if (settings.isGuarded()) {
-      out.write(SnapshotPart.newBuilder().setSetting(GUARDED).build());
+    var policy = policy(settings);
+    if (policy.getSwarm().getSerializedSize() > 0) {
+      out.write(SnapshotPart.newBuilder().setSetting(policy).build());
     }
     if (!renewal.successions().isEmpty()) {
       var former = Settings.former(renewal.successions());
@@ -167,10 +164,26 @@ public final class SnapshotStreams {
     return raised.signed();
   }
 
+  /// All that is left of the swarm's policy: the rest is about how many nodes there were.
+  private static Setting policy(Settings restored) {
+    var policy = SwarmPolicy.newBuilder().setGuarded(restored.isGuarded());
+    if (restored.zoneDefaults().getSerializedSize() > 0) {
+      policy.setZoneDefaults(restored.zoneDefaults());
+    }
+    return Setting.newBuilder()
+        .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+        .setSwarm(policy)
+        .build();
+  }
+
   private static List<Setting> outliving(Settings restored, Settings newest) {
     var all = new ArrayList<Setting>();
     OUTLIVE_THE_SWARM.forEach(kind -> all.addAll(restored.all(kind)));
     OF_SIGNING.forEach(kind -> all.addAll(newest.all(kind)));
+    // A key that was revoked may be the reason for going back.
+    newest.all(Kind.API_KEY).stream()
+        .filter(key -> key.getApiKey().getPurpose() == ApiKey.Purpose.PROGRAM)
+        .forEach(all::add);
     for (var signed : restored.all(Kind.SIGNED_ZONE)) {
       var name = signed.getKey().getName();
       if (newest.get(Kind.SIGNED_ZONE, name).isEmpty()) { // its signing has ended

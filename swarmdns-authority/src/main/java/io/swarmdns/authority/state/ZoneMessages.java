@@ -7,6 +7,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneState;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.Refusal;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Between the terms of the zone store and those of messages. Whatever is in a message, reading it
 /// gives the terms or an [IllegalArgumentException] that says what is wrong.
 public final class ZoneMessages {
-  private static final int TYPE_MAX = 65_535;
+
   private static final int RDATA_LENGTH_MAX = 65_535;
 
   private ZoneMessages() {}
@@ -104,7 +105,7 @@ public final class ZoneMessages {
   public static List<RRsetChange> changes(List<io.swarmdns.proto.RRsetChange> messages) {
     var changes = new ArrayList<RRsetChange>(messages.size());
     for (var message : messages) {
-      if (message.getType() < 0 || message.getType() > TYPE_MAX) {
+      if (message.getType() < 0 || message.getType() > NoteKind.TYPE_MAX) {
         throw new IllegalArgumentException("type " + message.getType());
       }
       changes.add(

@@ -144,6 +144,9 @@ final class HistoryModel {
           SIGNED_ZONE,
           SIGNING_POLICY,
           KEY_SEAL,
+          API_KEY,
+          ZONE_METADATA,
+          AUTO_PRIMARY,
           BACKUP_RECIPIENT,
           BACKUP_DRILL,
           VALUE_NOT_SET ->

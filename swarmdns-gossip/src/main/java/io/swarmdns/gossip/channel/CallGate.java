@@ -72,6 +72,7 @@ final class CallGate implements ServerInterceptor {
     }
     return switch (caller == null ? new Caller.Anonymous() : caller) {
       case Caller.Certified certified -> certified(certified, call, headers, next);
+      case Caller.KeyHolder _ -> throw new IllegalStateException("no connection proves a key");
       case Caller.LocalOwner owner -> proceed(owner, call, headers, next);
       case Caller.Anonymous anonymous -> {
         String service = call.getMethodDescriptor().getServiceName();

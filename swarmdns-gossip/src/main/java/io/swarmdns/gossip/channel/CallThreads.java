@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// block; all others by threads of their own. Waking threads is what an edit costs most of.
 ///
 /// @param others runs what may block
-record CallThreads(Executor others) implements ServerCallExecutorSupplier {
+public record CallThreads(Executor others) implements ServerCallExecutorSupplier {
   private static final Set<String> PROMPT =
       Stream.of(
               AdminGrpc.getEditMethod(),

@@ -12,6 +12,9 @@ public sealed interface Caller {
   /// Somebody who may open the node's Unix socket: its operator.
   record LocalOwner() implements Caller {}
 
+  /// Somebody who has shown a node the secret of a key for HTTP.
+  record KeyHolder(String name) implements Caller {}
+
   /// Somebody without a certificate: only the enrolment service sees these.
   record Anonymous() implements Caller {}
 

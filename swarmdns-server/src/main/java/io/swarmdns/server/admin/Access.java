@@ -10,10 +10,11 @@ import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.server.forward.ForwardedCalls;
 import io.swarmdns.zone.name.DomainName;
-import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Supplier;
 
 /// Who may do what: from the caller of the current call to what the replicated settings let them
@@ -47,12 +48,25 @@ record Access(Supplier<Settings> settings) {
                     "a node's certificate is for what nodes do; use an administrator's, or the"
                         + " socket on the node itself");
           };
+      case Caller.KeyHolder(var name) -> holder(name);
       case Caller.Anonymous _ ->
           throw CallFailure.of(Status.UNAUTHENTICATED, "an administrator's certificate is needed");
     };
   }
 
-  private Actor admin(CertifiedSubject subject) {
+  /// Which zones and records a key sees is checked where its secret is, see
+  /// [io.swarmdns.authority.right.KeyScope].
+  private Actor holder(String name) {
+    var key =
+        settings
+            .get()
+            .get(Kind.API_KEY, name)
+            .orElseThrow(() -> denied("the key " + name + " is not known (any more)"))
+            .getApiKey();
+    return new Actor(ApiKeys.author(key), key.getLevel(), scope(key.getZonesList()), through());
+  }
+
+  Actor admin(CertifiedSubject subject) {
     var policy =
         settings
             .get()
@@ -69,7 +83,11 @@ record Access(Supplier<Settings> settings) {
                         + " one"));
     return switch (policy.getLevel()) {
       case READER, EDITOR, OWNER ->
-          new Actor(author(subject.name(), policy), policy.getLevel(), scope(policy), through());
+          new Actor(
+              author(subject.name(), policy),
+              policy.getLevel(),
+              scope(policy.getZonesList()),
+              through());
       case LEVEL_UNSPECIFIED, UNRECOGNIZED ->
           throw denied("this node does not know the level of " + subject.name() + ": upgrade it");
     };
@@ -86,15 +104,9 @@ record Access(Supplier<Settings> settings) {
     return predecessors == 0 ? name : name + "#" + (predecessors + 1);
   }
 
-  private static Scope scope(AdminPolicy policy) {
-    if (policy.getZonesCount() == 0) {
-      return Scope.ALL;
-    }
-    var zones = new ArrayList<DomainName>();
-    for (var zone : policy.getZonesList()) {
-      zones.add(DomainName.parse(zone)); // checked when the administrator was made
-    }
-    return new Scope(false, zones);
+  /// @param zones checked when they were written down
+  private static Scope scope(List<String> zones) {
+    return new Scope(zones.isEmpty(), zones.stream().map(DomainName::parse).toList());
   }
 
   private static StatusRuntimeException denied(String why) {

@@ -61,6 +61,7 @@ public record AdminParts(
     KeyMaker zoneKeys,
     NameServerKeys nameServers,
     Supplier<NodeClocks> clocks,
+    NodeFacts facts,
     ZoneTextLoader loader,
     Path dataDirectory,
     Supplier<AnsweringVaults> vaults,

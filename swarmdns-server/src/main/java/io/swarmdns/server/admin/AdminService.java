@@ -13,8 +13,10 @@ import io.swarmdns.gossip.identity.EnrolmentDesk;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.AuditReply;
 import io.swarmdns.proto.AuditRequest;
+import io.swarmdns.proto.AutoPrimaryChange;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.BackupHistory;
 import io.swarmdns.proto.BackupsReply;
@@ -22,6 +24,7 @@ import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.CatalogTemplateSetting;
 import io.swarmdns.proto.CreateAdminReply;
 import io.swarmdns.proto.CreateAdminRequest;
+import io.swarmdns.proto.CreateLinkRequest;
 import io.swarmdns.proto.CreateTokenReply;
 import io.swarmdns.proto.CreateTokenRequest;
 import io.swarmdns.proto.DiffRequest;
@@ -46,6 +49,8 @@ import io.swarmdns.proto.IssuerStatus;
 import io.swarmdns.proto.KeyRequest;
 import io.swarmdns.proto.ListAdminsReply;
 import io.swarmdns.proto.ListAdminsRequest;
+import io.swarmdns.proto.ListApiKeysReply;
+import io.swarmdns.proto.ListApiKeysRequest;
 import io.swarmdns.proto.ListCatalogsReply;
 import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.ListDeletedZonesReply;
@@ -66,16 +71,20 @@ import io.swarmdns.proto.ListTokensReply;
 import io.swarmdns.proto.ListTokensRequest;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.proto.MoveZoneRequest;
+import io.swarmdns.proto.NewApiKey;
 import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.ObjectName;
 import io.swarmdns.proto.ObjectNames;
 import io.swarmdns.proto.ObjectPiece;
 import io.swarmdns.proto.OfferCatalogRequest;
+import io.swarmdns.proto.PageLink;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.PutKeysReply;
 import io.swarmdns.proto.PutKeysRequest;
+import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.RemoveGrantsRequest;
 import io.swarmdns.proto.RemoveRecipientRequest;
 import io.swarmdns.proto.RemoveSecondaryRequest;
@@ -87,6 +96,8 @@ import io.swarmdns.proto.RightRequest;
 import io.swarmdns.proto.RollKeysRequest;
 import io.swarmdns.proto.SavedZoneEpochs;
 import io.swarmdns.proto.SavedZoneRequest;
+import io.swarmdns.proto.SearchReply;
+import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.proto.SecondarySetting;
 import io.swarmdns.proto.SharedKeyInfo;
 import io.swarmdns.proto.ShowIssuerRequest;
@@ -103,6 +114,7 @@ import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneKeyPairs;
+import io.swarmdns.proto.ZonePiece;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.server.audit.AuditReader;
@@ -156,6 +168,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final SharedZoneCalls shared;
   private final KeyCalls keys;
   private final GrantCalls grants;
+  private final ApiKeyCalls apiKeys;
+  private final MetadataCalls metadata;
 
   /// @param parts of the node, which has joined its swarm
   public AdminService(AdminParts parts) {
@@ -224,6 +238,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             parts.groups());
     shared = new SharedZoneCalls(settings, signing, new SharedZones(signed));
     keys = new KeyCalls(parts.state()::settings, settings, parts.random(), parts.clock());
+    apiKeys = new ApiKeyCalls(new ApiKeys(settings, parts.random(), parts.clock()), parts.facts());
+    metadata = new MetadataCalls(settings, places);
     grants = new GrantCalls(parts.state()::settings, settings, places, parts.clock());
   }
 
@@ -785,6 +801,56 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         _ ->
             primaries.status(
                 Arguments.origin(request.getOrigin()), desks.current().group().store()));
+  }
+
+  // What the HTTP API needs beside.
+
+  @Override
+  public void readZone(ReadZoneRequest request, StreamObserver<ZonePiece> observer) {
+    reading(
+        observer,
+        Level.READER,
+        outlet -> new ReadCall(request, outlet).run(desks.current(), awaited));
+  }
+
+  @Override
+  public void search(SearchRequest request, StreamObserver<SearchReply> observer) {
+    reading(
+        observer,
+        Level.READER,
+        outlet ->
+            outlet.end(new SearchCall(request).run(desks, holders, parts.state().settings())));
+  }
+
+  @Override
+  public void changeMetadata(MetadataChange request, StreamObserver<Done> observer) {
+    answer(observer, Level.EDITOR, actor -> metadata.change(actor, request));
+  }
+
+  @Override
+  public void changeAutoPrimary(AutoPrimaryChange request, StreamObserver<Done> observer) {
+    answer(observer, Level.OWNER, actor -> primaries.changeAutoPrimary(actor, request));
+  }
+
+  @Override
+  public void createApiKey(ApiKey request, StreamObserver<NewApiKey> observer) {
+    answer(observer, Level.OWNER, actor -> apiKeys.create(actor, request));
+  }
+
+  @Override
+  public void listApiKeys(ListApiKeysRequest request, StreamObserver<ListApiKeysReply> observer) {
+    answer(observer, Level.OWNER, _ -> apiKeys.keys().list());
+  }
+
+  @Override
+  public void revokeApiKey(KeyRequest request, StreamObserver<Done> observer) {
+    answer(
+        observer, Level.OWNER, actor -> apiKeys.keys().revoke(actor.author(), request.getName()));
+  }
+
+  @Override
+  public void createLink(CreateLinkRequest request, StreamObserver<PageLink> observer) {
+    answer(observer, Level.READER, apiKeys::link);
   }
 
   /// What a call is answered with, when it is the actor who asks.

@@ -5,6 +5,7 @@ import io.swarmdns.zone.check.Finding;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -26,7 +27,8 @@ final class ChangeWarnings {
 
   /// @param after the zone with the changes; held by the caller
   /// @param hasher of the store that it is from
-  static List<TextProblem> of(ZoneVersion after, NameHash hasher, List<RRsetChange> changes) {
+  static List<TextProblem> of(ZoneVersion after, NameHash hasher, List<RRsetChange> all) {
+    var changes = NoteKind.without(all);
     var checks = new ZoneChecks(hasher);
     var names = changes.stream().map(RRsetChange::owner).distinct().toList();
     var found =

@@ -1,5 +1,6 @@
 package io.swarmdns.server.admin;
 
+import io.grpc.Context;
 import io.swarmdns.authority.door.GroupParts;
 import io.swarmdns.authority.door.ZoneNames;
 import io.swarmdns.authority.door.ZonePlaces;
@@ -18,6 +19,7 @@ record EditCalls(
     GroupParts group,
     ZoneNames names,
     ZonePlaces places,
+    MetadataCalls metadata,
     Calls calls,
     ScheduledExecutorService timer) {
   private static final long LIVE_USUAL_MILLIS = 10_000;
@@ -30,19 +32,33 @@ record EditCalls(
       return;
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
-    if (names.concern(submission)) {
-      var _ = calls.run(outlet, () -> conclude(names.submit(submission), request, outlet));
+    var obsolete = metadata.ofDeleted(request.getChangeset());
+    boolean needsNames = names.concern(submission);
+    if (needsNames || !obsolete.isEmpty()) {
+      var _ =
+          calls.run(
+              outlet,
+              () -> {
+                var outcome =
+                    needsNames ? names.submit(submission) : group.leader().submit(submission).get();
+                metadata.forget(actor, obsolete, outcome);
+                conclude(outcome, request, outlet);
+              });
       return;
     }
+    var caller = Context.current();
     var _ =
         group
             .leader()
             .submit(submission)
             .whenComplete((outcome, failure) ->
-                told(
-                    outcome == null ? new EditOutcome.Unknown(String.valueOf(failure)) : outcome,
-                    request,
-                    outlet));
+                caller.run(() ->
+                    told(
+                        outcome == null
+                            ? new EditOutcome.Unknown(String.valueOf(failure))
+                            : outcome,
+                        request,
+                        outlet)));
   }
 
   /// In the editor's thread, which must not look for the name that somebody may have meant.

@@ -54,7 +54,7 @@ final class GrantCheck {
     return texts.stream().map(check).distinct().sorted().toList();
   }
 
-  private static String network(String text) {
+  static String network(String text) {
     try {
       return Prefix.parse(text).toString();
     } catch (IllegalArgumentException e) {

@@ -21,7 +21,14 @@ record GroupDesk(
   static GroupDesk of(GroupParts group, AdminParts parts, ZonePlaces places, Calls calls) {
     var index = ZoneIndex.of(group.store());
     var names = new ZoneNames(group, parts.everywhere(), parts.settings());
-    var edits = new EditCalls(group, names, places, calls, parts.timer());
+    var edits =
+        new EditCalls(
+            group,
+            names,
+            places,
+            new MetadataCalls(parts.settings(), places),
+            calls,
+            parts.timer());
     var imports = new ZoneImport(group, parts.settings(group), names);
     return new GroupDesk(
         group,

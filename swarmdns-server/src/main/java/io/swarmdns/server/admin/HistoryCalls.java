@@ -15,6 +15,7 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneStore;
@@ -63,7 +64,7 @@ record HistoryCalls(ZoneStore store, GroupState state, ZonePlaces places) {
                 || record.getChanges().getChangesList().stream()
                     .anyMatch(change ->
                         (owner.isEmpty() || change.getOwner().equals(owner))
-                            && (type == 0 || change.getType() == type)))
+                            && (type == 0 || NoteKind.recordType(change.getType()) == type)))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package io.swarmdns.server.admin;
 
+import io.swarmdns.authority.state.MetadataOfZone;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import java.util.HashMap;
@@ -29,6 +30,11 @@ record KeyUses(Map<String, Set<String>> byKey) {
       uses.add(
           template.getCatalogTemplate().getKey(),
           "template " + template.getKey().getName() + " of catalogs");
+    }
+    for (var zone : now.all(Kind.ZONE_METADATA)) {
+      new MetadataOfZone(zone.getZoneMetadata())
+          .values(MetadataOfZone.TRANSFER_KEYS)
+          .forEach(key -> uses.add(key, "zone " + zone.getKey().getName()));
     }
     return uses;
   }

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.door.ZonePlaces;
 import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Nearest;
@@ -31,6 +32,9 @@ final class MissingZone {
   }
 
   private static Optional<String> similar(ZonePlaces places, DomainName origin) {
+    if (Caller.current() instanceof Caller.KeyHolder) {
+      return Optional.empty(); // that name may be another customer's
+    }
     var typed = origin.toString();
     var names =
         places

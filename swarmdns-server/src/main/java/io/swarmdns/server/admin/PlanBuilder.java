@@ -6,6 +6,7 @@ import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.CanonicalRdata;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -118,7 +119,7 @@ final class PlanBuilder {
       Set<ByteBuffer> kept,
       SignatureTtls elsewhere,
       List<RRsetChange> ofName) {
-    if (data == null) {
+    if (data == null || NoteKind.SPELLING.has(change.type())) {
       return 0;
     }
     long count = 0;
@@ -133,7 +134,7 @@ final class PlanBuilder {
         count++;
       }
     }
-    return count;
+    return NoteKind.isNote(change.type()) ? 0 : count;
   }
 
   private static int ttlSeconds(

@@ -9,6 +9,8 @@ import io.swarmdns.authority.secondary.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.AutoPrimaryChange;
+import io.swarmdns.proto.Done;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.PrimaryStatus;
@@ -48,6 +50,27 @@ record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
     }
     settings.change(actor.author(), now -> given(now, origin, source, request.getMustBeNew()));
     return status(origin);
+  }
+
+  /// Lets a server make zones by NOTIFY, or no longer.
+  Done changeAutoPrimary(Actor actor, AutoPrimaryChange request) throws InterruptedException {
+    var primary =
+        request.getPrimary().toBuilder()
+            .setAddress(addresses(List.of(request.getPrimary().getAddress()), false).getFirst())
+            .setNameServer(
+                Arguments.owner(request.getPrimary().getNameServer(), DomainName.ROOT).toString());
+    var key = Settings.key(Kind.AUTO_PRIMARY, primary.getAddress() + " " + primary.getNameServer());
+    settings.change(
+        actor.author(),
+        now -> {
+          SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
+          var change = SettingsChange.newBuilder();
+          return Optional.of(
+              request.getRemove()
+                  ? change.addRemove(key)
+                  : change.addSet(Setting.newBuilder().setKey(key).setAutoPrimary(primary)));
+        });
+    return Done.getDefaultInstance();
   }
 
   static PrimarySource.Trust trust(PrimarySource.Trust wanted) {

@@ -1,6 +1,8 @@
 package io.swarmdns.server.admin;
 
 import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.text.RecordTypes;
 import io.swarmdns.zone.text.ZoneTextWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +31,14 @@ final class RecordLines {
     }
     text.append(sign);
     try {
-      writer.record(owner, type, ttlSeconds, record);
+      if (NoteKind.COMMENTS.has(type)) {
+        var said = NotedRRsets.comment(record).getContent().replaceAll("[\\p{C}\\p{Z}]", " ");
+        text.append(
+            "; %s %s: %s\n".formatted(owner, RecordTypes.name(NoteKind.recordType(type)), said));
+      } else {
+        text.append(NoteKind.DISABLED.has(type) ? "; disabled: " : "");
+        writer.record(owner, NoteKind.recordType(type), ttlSeconds, record);
+      }
       writer.flush();
     } catch (IOException e) {
       throw new UncheckedIOException("memory does not fail", e);

@@ -38,6 +38,8 @@ record RoleGate(String node, Supplier<Settings> settings, Supplier<LogStatus> lo
           AdminGrpc.getListZonesMethod(),
           AdminGrpc.getGetZoneMethod(),
           AdminGrpc.getExportZoneMethod(),
+          AdminGrpc.getReadZoneMethod(),
+          AdminGrpc.getSearchMethod(),
           AdminGrpc.getGetHistoryMethod(),
           AdminGrpc.getGetDiffMethod(),
           AdminGrpc.getListDeletedZonesMethod(),

@@ -36,6 +36,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Zones that the swarm signs: what people want is a setting, and whoever leads the zone's
 /// placement group does the work.
@@ -49,6 +51,7 @@ record SigningCalls(
     BroughtKeys brought,
     NameServerKeys nameServers,
     IntFunction<Optional<GroupParts>> groups) {
+  private static final Logger LOG = LoggerFactory.getLogger(SigningCalls.class);
   private static final int POLICY_NAME_MAX = 100;
   private static final Duration COMING_MAX = Duration.ofSeconds(1);
 
@@ -216,6 +219,7 @@ record SigningCalls(
               + String.join(", ", inDevice)
               + "; others can use them there");
     }
+    LOG.info("the private keys of {} are shown to {}", origin, actor.author());
     return ZoneKeyPairs.newBuilder().addAllKeys(zones.open(origin)).build();
   }
 

@@ -108,7 +108,7 @@ final class StatusCalls {
 
   /// What is another in every report says nothing new.
   private static SwarmStatus withoutAges(SwarmStatus status) {
-    var comparable = status.toBuilder();
+    var comparable = status.toBuilder().clearQueries();
     comparable.getNodesBuilderList().forEach(node -> node.clearLastHeardMillisAgo());
     return comparable.build();
   }

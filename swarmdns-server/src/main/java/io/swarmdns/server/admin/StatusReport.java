@@ -32,6 +32,7 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long st
         SwarmStatus.newBuilder()
             .setSwarm(SwarmId.of(parts.root()))
             .setAskedNode(parts.node())
+            .setQueries(parts.facts().queries().getAsLong())
             .setLeader(log.leader().map(PeerIds::node).orElse(""))
             .setTerm(log.term())
             .setTimeMillis(parts.clock().millis())

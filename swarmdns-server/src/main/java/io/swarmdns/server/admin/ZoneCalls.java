@@ -21,6 +21,7 @@ final class ZoneCalls {
   private static final int PAGE_USUAL = 1_000;
   private static final int PAGE_MAX = 10_000;
 
+  private final GroupParts held;
   private final int group;
   private final ZoneStore store;
   private final GroupState state;
@@ -30,6 +31,7 @@ final class ZoneCalls {
 
   /// @param places tells zones of the group from copies that are on their way
   ZoneCalls(GroupParts group, ZoneIndex index, ZonePlaces places, AdminParts parts) {
+    held = group;
     this.group = group.number();
     this.store = group.store();
     this.state = group.state();
@@ -52,6 +54,9 @@ final class ZoneCalls {
   }
 
   ListZonesReply list(ListZonesRequest request) {
+    if (request.getCurrent()) {
+      held.catchUp();
+    }
     int size = pageSize(request);
     var contains = contained(request);
     Iterator<DomainName> names =
@@ -82,12 +87,12 @@ final class ZoneCalls {
     if (lease.isEmpty()) {
       return Optional.empty();
     }
-    try (var held = lease.get()) {
-      return Optional.of(info(held.get(), withDigest));
+    try (var zone = lease.get()) {
+      return Optional.of(info(zone.get(), withDigest));
     }
   }
 
-  private ZoneInfo info(ZoneVersion version, boolean withDigest) {
+  ZoneInfo info(ZoneVersion version, boolean withDigest) {
     var origin = version.origin();
     var info =
         ZoneInfo.newBuilder()

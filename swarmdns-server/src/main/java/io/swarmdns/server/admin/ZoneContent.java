@@ -4,6 +4,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.MovedApex;
 import io.swarmdns.zone.store.NodeNames;
 import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.NoteKind;
 import io.swarmdns.zone.store.OwnerLookup;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.RRsetData;
@@ -28,7 +29,7 @@ record ZoneContent(
   /// @param changes in the order to make them
   static ZoneContent of(ZoneVersion version, List<RRsetChange> changes) {
     var instead = new TreeMap<DomainName, Map<Integer, Optional<RRsetData>>>();
-    for (var change : changes) {
+    for (var change : NoteKind.without(changes)) {
       instead
           .computeIfAbsent(change.owner(), _ -> new HashMap<>())
           .put(change.type(), Optional.ofNullable(change.after()));

@@ -70,7 +70,7 @@ record ZoneListing(
     try {
       return holders.ask(group, admin -> admin.listZones(request));
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
+      if (e.getStatus().getCode() == Status.Code.UNAVAILABLE && !request.getCurrent()) {
         return names(group, request);
       }
       throw e;

@@ -64,7 +64,7 @@ public final class Backups {
     this.vault = vault;
     this.holders = holders;
     this.options = options;
-    settings = new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random());
+    settings = parts.settings();
     room = new RoomWatch(vault, parts.peers(), parts.clock());
     unsaved = new UnsavedGroups(parts, settings, room);
     epochs = new SealingKeys(vault, parts.clock(), parts.random());

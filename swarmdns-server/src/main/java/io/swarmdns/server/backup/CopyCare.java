@@ -71,7 +71,7 @@ public final class CopyCare {
     this.vault = vault;
     this.holders = holders;
     this.copies = copies;
-    settings = new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random());
+    settings = parts.settings();
   }
 
   /// Begins to look after them, until the node ends.

@@ -63,7 +63,7 @@ public final class FileBackups {
     this.vault = vault;
     this.holders = holders;
     this.options = options;
-    settings = new SettingsDoor(parts.leader(), parts.state(), parts.log(), parts.random());
+    settings = parts.settings();
   }
 
   /// Begins to look after it, until the node ends.

@@ -18,6 +18,11 @@ public record Configuration(
     ListenSection listen,
     TcpSection tcp,
     TlsSection tls,
+    HttpPort doh,
+    DoqSection doq,
+    ApiSection api,
+    OpenIdSection openId,
+    HttpPort dyndns,
     ZonesSection zones,
     SwarmSection swarm,
     RelaySection relay,
@@ -38,6 +43,11 @@ public record Configuration(
           ListenSection.SECTION,
           TcpSection.SECTION,
           TlsSection.SECTION,
+          HttpPort.DOH.section,
+          DoqSection.SECTION,
+          ApiSection.SECTION,
+          OpenIdSection.SECTION,
+          HttpPort.DYNDNS.section,
           ZonesSection.SECTION,
           SwarmSection.SECTION,
           RelaySection.SECTION,
@@ -113,8 +123,8 @@ public record Configuration(
   /// In the order of [#SECTIONS].
   private List<Record> sections() {
     return List.of(
-        node, listen, tcp, tls, zones, swarm, relay, transfers, signing, backup, answers, cookies,
-        rateLimit, metrics, queryLog, log);
+        node, listen, tcp, tls, doh, doq, api, openId, dyndns, zones, swarm, relay, transfers,
+        signing, backup, answers, cookies, rateLimit, metrics, queryLog, log);
   }
 
   private static String nearest(String name, Set<String> known) {
@@ -127,6 +137,11 @@ public record Configuration(
         ListenSection.of(values),
         TcpSection.of(values),
         TlsSection.of(values),
+        HttpPort.DOH.of(values),
+        DoqSection.of(values),
+        ApiSection.of(values),
+        OpenIdSection.of(values),
+        HttpPort.DYNDNS.of(values),
         ZonesSection.of(values),
         SwarmSection.of(values),
         RelaySection.of(values),

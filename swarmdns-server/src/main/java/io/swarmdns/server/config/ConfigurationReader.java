@@ -49,6 +49,9 @@ final class ConfigurationReader {
     }
     if (problems.isEmpty()) {
       TlsSection.problem(values).ifPresent(problems::add);
+      List.of(HttpPort.DOH, ApiSection.PORT, HttpPort.DYNDNS)
+          .forEach(port -> port.problem(values).ifPresent(problems::add));
+      OpenIdSection.problem(values).ifPresent(problems::add);
       TransfersSection.problem(values).ifPresent(problems::add);
       SigningSection.problem(values).ifPresent(problems::add);
     }

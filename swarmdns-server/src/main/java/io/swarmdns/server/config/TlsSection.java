@@ -78,12 +78,17 @@ public record TlsSection(
 
   /// What is wrong with the keys together.
   static Optional<Problem> problem(Values values) {
-    boolean certificate = values.get(CERTIFICATE).isPresent();
-    if (certificate == values.get(PRIVATE_KEY).isPresent()) {
+    return unpaired(values, CERTIFICATE, PRIVATE_KEY);
+  }
+
+  static Optional<Problem> unpaired(
+      Values values, Key<Optional<Path>> chain, Key<Optional<Path>> key) {
+    boolean certificate = values.get(chain).isPresent();
+    if (certificate == values.get(key).isPresent()) {
       return Optional.empty();
     }
-    Key<?> given = certificate ? CERTIFICATE : PRIVATE_KEY;
-    Key<?> missing = certificate ? PRIVATE_KEY : CERTIFICATE;
+    Key<?> given = certificate ? chain : key;
+    Key<?> missing = certificate ? key : chain;
     String message = "'" + given.path() + "' is set without '" + missing.path() + "'";
     return Optional.of(new Problem(values.place(given), message, "set both, or none"));
   }

@@ -28,6 +28,7 @@ public final class ForwardedCalls implements ServerInterceptor {
   private static final Metadata.Key<String> CALLER = header("swarmdns-caller");
   private static final Metadata.Key<String> GROUP = header("swarmdns-group");
   private static final String LOCAL_OWNER = "local";
+  private static final String KEY_HOLDER = "key ";
   private static final int GROUP_DIGITS_MAX = 3;
 
   /// The placement group that the current call is about; none as long as nobody has said.
@@ -81,6 +82,7 @@ public final class ForwardedCalls implements ServerInterceptor {
           Optional.of(subject)
               .filter(person -> person.kind() == Kind.ADMIN)
               .map(CertifiedSubject::uri);
+      case Caller.KeyHolder(var name) -> Optional.of(KEY_HOLDER + name);
       case Caller.Anonymous _ -> Optional.empty();
     };
   }
@@ -116,6 +118,9 @@ public final class ForwardedCalls implements ServerInterceptor {
   }
 
   private static Caller caller(String text, CertifiedSubject node) {
+    if (text.startsWith(KEY_HOLDER)) {
+      return new Caller.KeyHolder(text.substring(KEY_HOLDER.length()));
+    }
     if (text.equals(LOCAL_OWNER)) {
       return new Caller.LocalOwner();
     }

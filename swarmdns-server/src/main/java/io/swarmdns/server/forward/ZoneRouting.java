@@ -19,6 +19,7 @@ import io.swarmdns.proto.HistoryRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.MoveZoneRequest;
+import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
@@ -39,6 +40,7 @@ public final class ZoneRouting implements ServerInterceptor {
       names(
           AdminGrpc.getGetZoneMethod(),
           AdminGrpc.getExportZoneMethod(),
+          AdminGrpc.getReadZoneMethod(),
           AdminGrpc.getEditMethod(),
           AdminGrpc.getPlanEditMethod(),
           AdminGrpc.getImportMethod(),
@@ -59,6 +61,7 @@ public final class ZoneRouting implements ServerInterceptor {
               ABOUT_ONE.stream(),
               names(
                   AdminGrpc.getListZonesMethod(),
+                  AdminGrpc.getSearchMethod(),
                   AdminGrpc.getListDeletedZonesMethod(),
                   AdminGrpc.getListSecondariesMethod(),
                   AdminGrpc.getGetAuditMethod())
@@ -113,6 +116,7 @@ public final class ZoneRouting implements ServerInterceptor {
     return switch (message) {
       case ZoneRequest zone -> places.groupOrNone(zone.getOrigin());
       case SignZoneRequest zone -> places.groupOrNone(zone.getOrigin());
+      case ReadZoneRequest zone -> places.groupOrNone(zone.getOrigin());
       case ExportRequest zone -> places.groupOrNone(zone.getOrigin());
       case HistoryRequest zone when zone.hasGroup() -> zone.getGroup();
       case HistoryRequest zone -> places.groupOrNone(zone.getOrigin());

@@ -47,6 +47,16 @@ public final class FrontendCounters {
     TLS_HANDSHAKES,
     /// Handshakes that failed, timed out, or never came to an end.
     TLS_HANDSHAKES_FAILED,
+    /// As those of TLS, for DNS over HTTPS.
+    HTTPS_ACCEPTED,
+    HTTPS_CLOSED,
+    HTTPS_RECEIVED,
+    HTTPS_ANSWERED,
+    /// As those of TLS, for the streams of DNS over QUIC: each query has its own.
+    QUIC_ACCEPTED,
+    QUIC_CLOSED,
+    QUIC_RECEIVED,
+    QUIC_ANSWERED,
     /// Connections closed at once because their client had too many.
     STREAM_REFUSED_CLIENT_LIMIT,
     /// Idle connections closed to make room for new ones.

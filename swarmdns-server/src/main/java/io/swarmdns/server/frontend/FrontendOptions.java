@@ -13,13 +13,17 @@ import java.util.List;
 /// @param udp sizes of UDP socket buffers
 /// @param streams limits of TCP and TLS connections
 /// @param tls DNS over TLS; off when it has no addresses
+/// @param https DNS over HTTPS
+/// @param quic addresses for DNS over QUIC, which shows the certificate of `tls`
 public record FrontendOptions(
     List<InetSocketAddress> listen,
     IoTransport transport,
     int eventLoops,
     UdpOptions udp,
     StreamOptions streams,
-    TlsOptions tls) {
+    TlsOptions tls,
+    HttpOptions https,
+    List<InetSocketAddress> quic) {
   public static final int EVENT_LOOPS_MAX = 1024;
 
   public FrontendOptions {
@@ -38,22 +42,24 @@ public record FrontendOptions(
         Runtime.getRuntime().availableProcessors(),
         UdpOptions.DEFAULTS,
         StreamOptions.DEFAULTS,
-        TlsOptions.OFF);
+        TlsOptions.OFF,
+        HttpOptions.OFF,
+        List.of());
   }
 
   public FrontendOptions withTransport(IoTransport newTransport) {
-    return new FrontendOptions(listen, newTransport, eventLoops, udp, streams, tls);
+    return new FrontendOptions(listen, newTransport, eventLoops, udp, streams, tls, https, quic);
   }
 
   public FrontendOptions withEventLoops(int newEventLoops) {
-    return new FrontendOptions(listen, transport, newEventLoops, udp, streams, tls);
+    return new FrontendOptions(listen, transport, newEventLoops, udp, streams, tls, https, quic);
   }
 
   public FrontendOptions withStreams(StreamOptions newStreams) {
-    return new FrontendOptions(listen, transport, eventLoops, udp, newStreams, tls);
+    return new FrontendOptions(listen, transport, eventLoops, udp, newStreams, tls, https, quic);
   }
 
   public FrontendOptions withTls(TlsOptions newTls) {
-    return new FrontendOptions(listen, transport, eventLoops, udp, streams, newTls);
+    return new FrontendOptions(listen, transport, eventLoops, udp, streams, newTls, https, quic);
   }
 }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +46,9 @@ public final class Frontends implements AutoCloseable {
   private final List<Listener> udp = new ArrayList<>();
   private final List<Listener> tcp = new ArrayList<>();
   private final List<Listener> tls = new ArrayList<>();
-  private @Nullable TlsIdentity identity;
+  private final List<Listener> https = new ArrayList<>();
+  private final List<Listener> quic = new ArrayList<>();
+  private final List<TlsIdentity> identities = new ArrayList<>();
 
   private final Relay relay;
   private final Runnable whenLoopIsLost;
@@ -117,6 +119,12 @@ public final class Frontends implements AutoCloseable {
         AddressText.of(udpAddresses()),
         AddressText.of(tcpAddresses()),
         AddressText.of(tlsAddresses()));
+    if (!options.https().listen().isEmpty()) {
+      openHttps(options.https());
+    }
+    if (!options.quic().isEmpty()) {
+      openQuic();
+    }
   }
 
   private void loopEnded() {
@@ -224,21 +232,49 @@ public final class Frontends implements AutoCloseable {
   }
 
   private void openTls() throws IOException {
-    TlsIdentity loaded = new TlsIdentity(options.tls(), handshakes);
-    identity = loaded;
-    openStreams(nettyOpener(StreamProtocol.TLS, loaded::secure), options.tls().listen(), tls);
-    long millis = options.tls().certificatePoll().toMillis();
-    var _ =
-        group.scheduleWithFixedDelay(
-            () -> handshakes.execute(loaded::reloadIfChanged),
-            millis,
-            millis,
-            TimeUnit.MILLISECONDS);
+    var identity = identity(options.tls(), TlsIdentity.Use.DOT);
+    openStreams(nettyOpener(StreamProtocol.TLS, identity::secure), options.tls().listen(), tls);
   }
 
-  /// When the TLS certificate expires; empty without TLS.
+  private void openHttps(HttpOptions http) throws IOException {
+    Consumer<Channel> secure =
+        http.tls().isPresent() ? identity(http.tls().get(), TlsIdentity.Use.DOH)::secure : _ -> {};
+    openStreams(
+        nettyOpener(
+            StreamProtocol.HTTPS,
+            secure.andThen(channel -> channel.pipeline().addLast(new HttpVersions(http)))),
+        http.listen(),
+        https);
+    LOG.info(
+        "answering at /dns-query, {} TLS, on {}",
+        http.tls().isPresent() ? "with" : "without",
+        AddressText.of(addresses(https)));
+  }
+
+  private void openQuic() throws IOException {
+    var server =
+        new QuicServer(
+            identity(options.tls(), TlsIdentity.Use.DOQ),
+            new ConnectionLimits(options.streams()),
+            options);
+    var services = List.copyOf(services(StreamProtocol.QUIC).entrySet());
+    for (var configured : options.quic()) {
+      for (var address : LocalAddresses.of(configured, IoTransport.NETTY)) {
+        var loop = services.get(quic.size() % services.size());
+        quic.add(server.open(loop.getKey(), loop.getValue(), channels, address));
+      }
+    }
+    LOG.info("answering by QUIC on {}", AddressText.of(addresses(quic)));
+  }
+
+  private TlsIdentity identity(TlsOptions wanted, TlsIdentity.Use use) throws IOException {
+    identities.add(new TlsIdentity(wanted, handshakes, use).watched(group));
+    return identities.getLast();
+  }
+
+  /// When the first TLS certificate expires; empty without TLS.
   public Optional<Instant> certificateEnd() {
-    return Optional.ofNullable(identity).map(TlsIdentity::end);
+    return identities.stream().map(TlsIdentity::end).min(Comparator.naturalOrder());
   }
 
   /// Reads the TLS certificate and key again now; else they are read when their files have changed
@@ -246,7 +282,7 @@ public final class Frontends implements AutoCloseable {
   ///
   /// @throws IOException when they cannot be used; the old ones stay
   public void reloadCertificate() throws IOException {
-    if (identity != null) {
+    for (var identity : identities) {
       identity.reload();
     }
   }
@@ -319,6 +355,8 @@ public final class Frontends implements AutoCloseable {
   private void stopListening() {
     List<Listener> all = new ArrayList<>(tcp);
     all.addAll(tls);
+    all.addAll(https);
+    all.addAll(quic);
     all.addAll(udp);
     all.stream().map(Listener::stop).toList().forEach(stopped -> stopped.awaitUninterruptibly());
   }

@@ -20,12 +20,26 @@ final class NettyStream extends ChannelInboundHandlerAdapter implements StreamSo
   private final StreamService service;
   private final Channel channel;
   private final StreamConnection connection;
+  private long heldBytes;
 
   NettyStream(StreamService service, Channel channel, InetSocketAddress remote) {
     this.service = service;
     this.channel = channel;
     this.connection =
         new StreamConnection(service, this, ClientPrefix.of(remote.getAddress()), remote.getPort());
+  }
+
+  StreamService service() {
+    return service;
+  }
+
+  StreamConnection connection() {
+    return connection;
+  }
+
+  /// Counts memory that handlers before this one keep for the client, or give back.
+  void hold(long bytes) {
+    heldBytes += bytes;
   }
 
   @Override
@@ -85,7 +99,13 @@ final class NettyStream extends ChannelInboundHandlerAdapter implements StreamSo
 
   @Override
   public void write(ByteBuf answers) {
-    var _ = channel.write(answers, channel.voidPromise());
+    // The streams of QUIC have no such promise.
+    var _ =
+        channel.write(
+            answers,
+            service.protocol() == StreamProtocol.QUIC
+                ? channel.newPromise()
+                : channel.voidPromise());
   }
 
   @Override
@@ -101,7 +121,7 @@ final class NettyStream extends ChannelInboundHandlerAdapter implements StreamSo
   @Override
   public long unsentBytes() {
     ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
-    return unsent == null ? 0 : unsent.totalPendingWriteBytes();
+    return heldBytes + (unsent == null ? 0 : unsent.totalPendingWriteBytes());
   }
 
   @Override
@@ -131,6 +151,10 @@ final class NettyStream extends ChannelInboundHandlerAdapter implements StreamSo
 
   @Override
   public void abort() {
+    if (service.protocol() == StreamProtocol.QUIC) {
+      var _ = channel.parent().close();
+      return;
+    }
     channel.config().setOption(ChannelOption.SO_LINGER, 0);
     // Not through the pipeline: TLS would wait for what is unsent.
     channel.unsafe().close(channel.voidPromise());

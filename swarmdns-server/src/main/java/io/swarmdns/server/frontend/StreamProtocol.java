@@ -3,7 +3,8 @@ package io.swarmdns.server.frontend;
 import io.swarmdns.server.frontend.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch;
 
-/// What differs between the two protocols that carry length-prefixed messages.
+/// What differs between the protocols that have connections. To the engine, all that are encrypted
+/// are TLS.
 enum StreamProtocol {
   TCP(
       Batch.Transport.TCP,
@@ -16,7 +17,19 @@ enum StreamProtocol {
       Counter.TLS_ACCEPTED,
       Counter.TLS_CLOSED,
       Counter.TLS_RECEIVED,
-      Counter.TLS_ANSWERED);
+      Counter.TLS_ANSWERED),
+  HTTPS(
+      Batch.Transport.TLS,
+      Counter.HTTPS_ACCEPTED,
+      Counter.HTTPS_CLOSED,
+      Counter.HTTPS_RECEIVED,
+      Counter.HTTPS_ANSWERED),
+  QUIC(
+      Batch.Transport.TLS,
+      Counter.QUIC_ACCEPTED,
+      Counter.QUIC_CLOSED,
+      Counter.QUIC_RECEIVED,
+      Counter.QUIC_ANSWERED);
 
   final Batch.Transport transport;
   final Counter accepted;

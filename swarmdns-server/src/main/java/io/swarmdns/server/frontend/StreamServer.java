@@ -2,13 +2,11 @@ package io.swarmdns.server.frontend;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -42,18 +40,7 @@ final class StreamServer {
     ServerBootstrap bootstrap =
         new ServerBootstrap().group(acceptor, loops).childHandler(new Initializer());
     channels.configureServer(bootstrap, address, options);
-    ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      String message =
-          "cannot listen on "
-              + protocol
-              + " "
-              + AddressText.of(address)
-              + ": "
-              + bound.cause().getMessage();
-      throw (IOException) new BindException(message).initCause(bound.cause());
-    }
-    return new ChannelListener(bound.channel());
+    return ChannelListener.of(bootstrap.bind(address), protocol.toString(), address);
   }
 
   private final class Initializer extends ChannelInitializer<Channel> {

@@ -29,7 +29,7 @@ final class StreamService {
 
   /// Whose queries are in the batch.
   @SuppressWarnings("NullAway.Init") // loaded before it is answered
-  private StreamConnection asking;
+  private WayBack asking;
 
   StreamService(
       ServingLoop loop,
@@ -85,6 +85,13 @@ final class StreamService {
       in.skipBytes(LENGTH_BYTES + length);
     }
     return batch.size();
+  }
+
+  /// Takes a query that has a way back of its own, and comes without its length.
+  void load(ByteBuf query, ClientPrefix client, int port, WayBack wayBack) {
+    asking = wayBack;
+    staged.clear();
+    staged.add(query, query.readerIndex(), query.readableBytes(), client, port);
   }
 
   /// How many queries are loaded.

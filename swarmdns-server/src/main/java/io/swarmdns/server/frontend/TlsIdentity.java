@@ -5,6 +5,7 @@ import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.OpenSslSessionTicketKey;
@@ -21,14 +22,17 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The certificate and key that DNS over TLS presents, read again when their files change.
+/// The certificate and key that a service presents, read again when their files change.
 ///
 /// A change that cannot be used keeps the old ones, and is reported. Connections that are open keep
 /// what they began with. Session tickets resume a session within one identity. Thread-safe.
@@ -57,15 +61,31 @@ final class TlsIdentity {
 
   private final TlsOptions options;
   private final Executor handshakes;
+  private final Use use;
   private volatile SslContext current;
   private volatile Instant end = Instant.MAX;
   private List<SourceFile> files;
   private @Nullable OpenSslSessionTicketKey ticketKey;
   private long ticketsNanos;
 
+  /// What it is for.
+  ///
+  /// @param protocols offered by ALPN, not demanded
+  /// @param clients whose certificates are asked for, not demanded either
+  record Use(List<String> protocols, Optional<TrustManager> clients) {
+    static final Use DOT = new Use(List.of("dot"), Optional.empty());
+    static final Use DOH = new Use(List.of("h2", "http/1.1"), Optional.empty());
+    static final Use DOQ = new Use(List.of("doq"), Optional.empty());
+  }
+
   /// @param handshakes where the signatures of handshakes are made, so that queries do not wait
   /// @throws IOException when the files cannot be read or do not hold what they should
   TlsIdentity(TlsOptions options, Executor handshakes) throws IOException {
+    this(options, handshakes, Use.DOT);
+  }
+
+  TlsIdentity(TlsOptions options, Executor handshakes, Use use) throws IOException {
+    this.use = use;
     this.options = options;
     this.handshakes = handshakes;
     this.files = files();
@@ -77,6 +97,15 @@ final class TlsIdentity {
     SslHandler handler = current.newHandler(channel.alloc(), handshakes);
     handler.setHandshakeTimeoutMillis(options.handshakeTimeout().toMillis());
     channel.pipeline().addLast(handler);
+  }
+
+  /// Looks at the files from now on, for as long as the timer runs.
+  TlsIdentity watched(ScheduledExecutorService timer) {
+    long millis = options.certificatePoll().toMillis();
+    var _ =
+        timer.scheduleWithFixedDelay(
+            () -> handshakes.execute(this::reloadIfChanged), millis, millis, TimeUnit.MILLISECONDS);
+    return this;
   }
 
   /// When the certificate expires that new connections are shown.
@@ -107,7 +136,7 @@ final class TlsIdentity {
     try {
       if (!files.equals(files())) {
         reload();
-        LOG.info("new TLS certificate loaded: {}", options.identity());
+        LOG.info("new TLS certificate loaded: {}, valid until {}", options.identity(), end);
       }
     } catch (IOException e) {
       LOG.error("{}; the old TLS certificate stays in use", e.getMessage());
@@ -137,16 +166,21 @@ final class TlsIdentity {
           case TlsOptions.SelfSigned(String hostName) -> SelfSignedCertificate.make(hostName);
           case TlsOptions.PemFiles(Path chain, Path key) -> PemIdentity.read(chain, key);
         };
-    var context =
-        SslContextBuilder.forServer(identity.key(), identity.chain())
-            .sslProvider(provider(identity.key()))
-            .protocols("TLSv1.3", "TLSv1.2")
-            .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
-            .applicationProtocolConfig(alpn())
-            .build();
+    var context = use.equals(Use.DOQ) ? QuicServer.context(identity) : forTcp(identity);
     end = identity.chain().getFirst().getNotAfter().toInstant();
     renewTickets(context);
     return context;
+  }
+
+  private SslContext forTcp(ServerKey identity) throws IOException {
+    var builder =
+        SslContextBuilder.forServer(identity.key(), identity.chain())
+            .sslProvider(use.clients().isPresent() ? SslProvider.JDK : provider(identity.key()))
+            .protocols("TLSv1.3", "TLSv1.2")
+            .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+            .applicationProtocolConfig(alpn());
+    use.clients().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.OPTIONAL));
+    return builder.build();
   }
 
   private SslProvider provider(PrivateKey key) throws IOException {
@@ -188,12 +222,11 @@ final class TlsIdentity {
     return bytes;
   }
 
-  /// IANA lists `dot` for RFC 7858, which does not ask for it: offered, not demanded.
-  private static ApplicationProtocolConfig alpn() {
+  private ApplicationProtocolConfig alpn() {
     return new ApplicationProtocolConfig(
         Protocol.ALPN,
         SelectorFailureBehavior.NO_ADVERTISE,
         SelectedListenerFailureBehavior.ACCEPT,
-        "dot");
+        use.protocols());
   }
 }

@@ -61,7 +61,12 @@ public record TlsOptions(
   ///
   /// @param certificateChain the server's certificate first, then its issuers
   /// @param privateKey PKCS #8, not encrypted; may be the same file
-  public record PemFiles(Path certificateChain, Path privateKey) implements Identity {}
+  public record PemFiles(Path certificateChain, Path privateKey) implements Identity {
+    @Override
+    public String toString() {
+      return certificateChain + " with " + privateKey;
+    }
+  }
 
   /// A certificate made at start and forgotten at the end, for trying out: clients cannot verify
   /// it.

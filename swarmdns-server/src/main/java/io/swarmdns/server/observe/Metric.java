@@ -205,6 +205,12 @@ public enum Metric {
       "Requests by DNS that are more than a question: zones sent, whole or what has changed in them,"
           + " and refusals.",
       "outcome"),
+  HTTP_REQUESTS(
+      Kind.COUNTER,
+      "swarmdns_http_requests",
+      "Requests to the API and to /nic/update, by the class of their status.",
+      "service",
+      "status"),
   TRAIL_DELAY(
       Kind.GAUGE,
       "swarmdns_trail_delay_microseconds",

@@ -66,7 +66,7 @@ public record RequestDesk(
   @FunctionalInterface
   public interface News {
     /// @return whether the asker is believed
-    boolean of(DomainName zone, Asker asker);
+    boolean of(DomainName zone, Asker asker) throws InterruptedException;
   }
 
   /// What became of a request.

@@ -1,6 +1,7 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.authority.door.GroupParts;
+import io.swarmdns.authority.door.SettingsDoor;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.sign.KeyMaker;
 import io.swarmdns.authority.sign.SwarmSigner;
@@ -67,5 +68,10 @@ public record SwarmParts(
   /// Brings edits to the leader of group 0.
   public LeaderClient leader() {
     return everywhere.leader();
+  }
+
+  /// Changes the swarm's settings.
+  public SettingsDoor settings() {
+    return new SettingsDoor(leader(), state(), log(), random);
   }
 }

@@ -17,15 +17,20 @@ import java.util.stream.Stream;
 /// PowerDNS with a database: it signs by itself, and keeps the serial while it does.
 ///
 /// @param directory of its database
-record PowerDns(Path directory) implements ServerKind {
+/// @param more lines of its configuration
+public record PowerDns(Path directory, String more) implements ServerKind {
   private static final Program SERVER = new Program("pdns_server", "pdns-server");
   private static final Program TOOL = new Program("pdnsutil", "pdns-server");
   private static final Program SQLITE = new Program("sqlite3", "sqlite3");
   private static final Path SCHEMA =
       Path.of("/usr/share/doc/pdns-backend-sqlite3/schema.sqlite3.sql");
 
+  PowerDns(Path directory) {
+    this(directory, "");
+  }
+
   /// Why there is none here, empty when there is.
-  static Optional<String> missing() {
+  public static Optional<String> missing() {
     return Stream.of(SERVER, TOOL, SQLITE)
         .flatMap(program -> program.missing().stream())
         .findFirst()
@@ -61,7 +66,8 @@ record PowerDns(Path directory) implements ServerKind {
         version-string=anonymous
         security-poll-suffix=
         """
-            .formatted(directory, port));
+                .formatted(directory, port)
+            + more);
     run(List.of(SQLITE.path(), directory.resolve("pdns.sqlite3").toString(), ".read " + SCHEMA));
     for (var zone : zones) {
       tool("load-zone", zone.origin(), zone.file().toString());

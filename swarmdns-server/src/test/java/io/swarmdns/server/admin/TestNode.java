@@ -231,6 +231,7 @@ final class TestNode implements AutoCloseable {
                     new PrimaryLine(
                         TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
             () -> clocks,
+            new NodeFacts(Optional.empty(), () -> 0),
             new ZoneTextLoader(hasher, clock),
             directory,
             () -> new AnsweringVaults(vault, () -> Map.of(name, vault), (_, _) -> true),

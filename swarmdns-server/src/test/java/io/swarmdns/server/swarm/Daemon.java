@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,15 @@ final class Daemon implements AutoCloseable {
   /// Where it answers queries.
   InetSocketAddress nameServer() {
     return new InetSocketAddress(address, DNS_PORT);
+  }
+
+  /// Adds sections to its configuration, in which `ADDRESS` stands for its own.
+  void configure(String more) throws IOException {
+    Files.writeString(configuration(), more.replace("ADDRESS", address), StandardOpenOption.APPEND);
+  }
+
+  String address() {
+    return address;
   }
 
   /// Where it keeps what it has.
@@ -198,6 +208,10 @@ final class Daemon implements AutoCloseable {
       throw new IllegalStateException(name + " does not run");
     }
     return now;
+  }
+
+  long pid() {
+    return running().pid();
   }
 
   boolean isAlive() {

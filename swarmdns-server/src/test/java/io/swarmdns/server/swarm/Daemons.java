@@ -30,6 +30,7 @@ final class Daemons implements AutoCloseable {
   private final List<String> vaults;
   private final Path directory;
   private int moves;
+  private String more = "";
   private final String network;
   private final List<Daemon> all = new ArrayList<>();
 
@@ -51,11 +52,17 @@ final class Daemons implements AutoCloseable {
     network = "127." + random.nextInt(1, 255) + "." + random.nextInt(1, 255) + ".";
   }
 
+  /// Has nodes that are added from now on get these sections, as by [Daemon#configure].
+  void configure(String sections) {
+    more = sections;
+  }
+
   /// A node that is none of the swarm yet.
   Daemon add(String name) throws IOException {
     var daemon =
         new Daemon(
             name, regions.apply(name), network + (all.size() + 1), directory.resolve(name), vaults);
+    daemon.configure(more);
     all.add(daemon);
     return daemon;
   }

@@ -92,6 +92,8 @@ class RightsIT {
             "ListZones",
             "GetZone",
             "ExportZone",
+            "ReadZone",
+            "Search",
             "GetHistory",
             "GetDiff",
             "ListDeletedZones",
@@ -126,7 +128,9 @@ class RightsIT {
             "ReleaseZone",
             "FollowZone",
             "NotifyZone",
+            "ChangeMetadata",
             "RefreshZone"));
+    GROUPS.put("`web`", Set.of("CreateLink"));
     GROUPS.put("open backups", Set.of("GetSavedZoneEpochs", "ExportSavedZone"));
     GROUPS.put("drain that node", Set.of("DrainNode", "UndrainNode"));
     GROUPS.put(
@@ -164,6 +168,10 @@ class RightsIT {
             "BackUpNow",
             "DrillBackups",
             "PutKeys",
+            "ChangeAutoPrimary",
+            "CreateApiKey",
+            "ListApiKeys",
+            "RevokeApiKey",
             "ShowKey",
             "DeleteKey",
             "AddGrant",

@@ -9,6 +9,7 @@ import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.UpdatedRRsets;
 import io.swarmdns.zone.store.ZoneBuilder;
 import io.swarmdns.zone.store.ZoneDigest;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
 import io.swarmdns.zone.text.RecordTable;
 import java.io.IOException;
@@ -35,13 +36,13 @@ public final class CanonicalZoneReader {
   private byte[] last = new byte[RDATA_BEGIN_BYTES];
   private int lastLength;
   private long records;
-  private final boolean tellsUpdated;
+  private final int format;
   private UpdatedRRsets updated = UpdatedRRsets.NONE;
 
   private CanonicalZoneReader(
-      StreamSource source, DomainName origin, boolean tellsUpdated, ZoneBuilder builder) {
+      StreamSource source, DomainName origin, int format, ZoneBuilder builder) {
     this.source = source;
-    this.tellsUpdated = tellsUpdated;
+    this.format = format;
     this.builder = builder;
     order = new StreamOrder(origin);
   }
@@ -57,10 +58,10 @@ public final class CanonicalZoneReader {
   public static ZoneVersion read(InputStream from, NameHash hasher, long bytesMax)
       throws IOException {
     var source = new StreamSource(from, bytesMax);
-    boolean tellsUpdated = version(source) == StreamLayout.VERSION_WITH_UPDATED;
+    int format = version(source);
     var origin = origin(source);
     try (var builder = new ZoneBuilder(origin, hasher)) {
-      return new CanonicalZoneReader(source, origin, tellsUpdated, builder).read();
+      return new CanonicalZoneReader(source, origin, format, builder).read(origin);
     }
   }
 
@@ -77,7 +78,7 @@ public final class CanonicalZoneReader {
           "format version "
               + version
               + ", where this node reads up to "
-              + StreamLayout.VERSION_WITH_UPDATED);
+              + StreamLayout.VERSION_WITH_NOTES);
     }
     return version;
   }
@@ -96,13 +97,17 @@ public final class CanonicalZoneReader {
     throw new BadZoneStream(source.offset(), "origin in upper case");
   }
 
-  private ZoneVersion read() throws IOException {
+  private ZoneVersion read(DomainName origin) throws IOException {
     int ownerLength = source.unsignedByte();
     while (ownerLength != StreamLayout.END) {
       rrset(ownerLength);
       ownerLength = source.unsignedByte();
     }
     check(order.end());
+    var notes =
+        format >= StreamLayout.VERSION_WITH_NOTES
+            ? new NotesReader(source, origin).read()
+            : ZoneNotes.NONE;
     var digest = trailer();
     var version = builder.build();
     // What the builder leaves out, such as RRsets that fit into no message.
@@ -112,6 +117,7 @@ public final class CanonicalZoneReader {
     }
     version.rememberDigest(digest);
     version.rememberUpdated(updated);
+    version.rememberNotes(notes);
     return version;
   }
 
@@ -119,7 +125,7 @@ public final class CanonicalZoneReader {
     source.bytes(owner, ownerLength);
     int type = source.unsignedShort();
     int ttlSeconds = source.number();
-    if (tellsUpdated && ttlSeconds < 0) {
+    if (format >= StreamLayout.VERSION_WITH_UPDATED && ttlSeconds < 0) {
       ttlSeconds &= ~StreamLayout.UPDATED;
       updated = updated.with(DomainName.ofWire(owner, 0, ownerLength), type);
     }

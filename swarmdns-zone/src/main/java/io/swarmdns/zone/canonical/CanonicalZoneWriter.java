@@ -4,6 +4,7 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.DigestSum;
 import io.swarmdns.zone.store.NodeRRsets;
 import io.swarmdns.zone.store.UpdatedRRsets;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,11 +41,7 @@ public final class CanonicalZoneWriter {
   private void header(ZoneVersion version) {
     var origin = version.origin();
     buffer.put(StreamLayout.magic());
-    buffer.putShort(
-        (short)
-            (version.updated().isEmpty()
-                ? StreamLayout.VERSION
-                : StreamLayout.VERSION_WITH_UPDATED));
+    buffer.putShort((short) StreamLayout.versionFor(version));
     buffer.put((byte) origin.wireLength());
     buffer.put(origin.wire());
   }
@@ -68,6 +65,9 @@ public final class CanonicalZoneWriter {
     if (known == null) {
       known = sum.digest();
       version.rememberDigest(known);
+    }
+    if (!version.notes().isEmpty()) {
+      write(version.notes());
     }
     room(1 + StreamLayout.TRAILER_BYTES);
     buffer.put((byte) StreamLayout.END);
@@ -97,6 +97,24 @@ public final class CanonicalZoneWriter {
       room(2 + length);
       buffer.putShort((short) length);
       buffer.put(rrsets.written(), rrsets.at(rrset, i), length);
+    }
+  }
+
+  private void write(ZoneNotes notes) throws IOException {
+    room(1);
+    buffer.put((byte) StreamLayout.END);
+    for (var name : notes.byOwner().entrySet()) {
+      byte[] owner = name.getKey().wire();
+      for (var note : name.getValue().entrySet()) {
+        var data = note.getValue();
+        room(1 + owner.length + 3 * Integer.BYTES);
+        buffer.put((byte) owner.length).put(owner);
+        buffer.putInt(note.getKey()).putInt(data.ttlSeconds()).putInt(data.records().size());
+        for (byte[] record : data.records()) {
+          room(2 + record.length);
+          buffer.putShort((short) record.length).put(record);
+        }
+      }
     }
   }
 

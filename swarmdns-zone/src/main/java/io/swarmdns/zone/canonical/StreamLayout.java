@@ -1,5 +1,6 @@
 package io.swarmdns.zone.canonical;
 
+import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.charset.StandardCharsets;
 
 /// The fixed parts of the zone stream, as docs/formats/zone-stream.md has them.
@@ -8,6 +9,9 @@ final class StreamLayout {
 
   /// Of a zone that updates have written to: it tells where.
   static final int VERSION_WITH_UPDATED = 2;
+
+  /// Of a zone with notes: they follow the RRsets.
+  static final int VERSION_WITH_NOTES = 3;
 
   /// In a TTL's place: an update has written the RRset.
   static final int UPDATED = 1 << 31;
@@ -26,7 +30,15 @@ final class StreamLayout {
   private StreamLayout() {}
 
   static boolean isKnown(int version) {
-    return version == VERSION || version == VERSION_WITH_UPDATED;
+    return version >= VERSION && version <= VERSION_WITH_NOTES;
+  }
+
+  /// The lowest that can hold the zone.
+  static int versionFor(ZoneVersion zone) {
+    if (!zone.notes().isEmpty()) {
+      return VERSION_WITH_NOTES;
+    }
+    return zone.updated().isEmpty() ? VERSION : VERSION_WITH_UPDATED;
   }
 
   static byte[] magic() {

@@ -68,7 +68,7 @@ public final class WholeSigner {
     try (var builder = new ZoneBuilder(zone.origin(), hasher)) {
       new WholeSigner(zone, serial, plan, builder, workers).run();
       var signed = builder.build();
-      signed.rememberUpdated(zone.updated());
+      signed.inherit(zone);
       return signed;
     }
   }

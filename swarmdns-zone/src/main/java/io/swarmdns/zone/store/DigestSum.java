@@ -59,7 +59,7 @@ public final class DigestSum {
   /// The digest of the content that changes make of content with digest `before`.
   public static ZoneDigest after(ZoneDigest before, List<RRsetChange> changes) {
     var sum = new DigestSum(before);
-    for (var change : changes) {
+    for (var change : NoteKind.without(changes)) {
       sum.hash(change.owner(), change.type(), change.before());
       sum.subtract();
       sum.hash(change.owner(), change.type(), change.after());

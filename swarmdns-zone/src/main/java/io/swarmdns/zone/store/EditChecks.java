@@ -116,7 +116,7 @@ final class EditChecks {
 
   private static @Nullable String place(DomainName origin, DomainName owner, int type) {
     var error = inZone(origin, owner);
-    if (error == null && !isOfZones(type)) {
+    if (error == null && !isOfZones(NoteKind.recordType(type))) {
       error = owner + ": no zone has records of type " + type;
     }
     return error;

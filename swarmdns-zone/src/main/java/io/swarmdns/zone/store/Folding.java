@@ -29,7 +29,7 @@ final class Folding {
                 builder.record(owner, ownerLength, type, ttl, rdata, 0, rdataLength, 0));
       }
       var folded = builder.build();
-      folded.rememberUpdated(version.updated());
+      folded.inherit(version);
       var digest = version.knownDigest();
       if (digest != null) {
         folded.rememberDigest(digest);
@@ -49,7 +49,7 @@ final class Folding {
     var memory = new EditMemory();
     try {
       var rebased = folded.with(since(then, now, folded, memory));
-      rebased.rememberUpdated(latest.updated());
+      rebased.inherit(latest);
       var digest = latest.knownDigest();
       if (digest != null) {
         rebased.rememberDigest(digest);

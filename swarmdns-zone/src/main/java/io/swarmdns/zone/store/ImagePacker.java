@@ -40,7 +40,7 @@ public final class ImagePacker implements AutoCloseable {
     Memory.copy(version.imageAddress(), address, length);
     region.retain();
     var packed = ZoneVersion.ofImage(region, address, length, version.origin());
-    packed.rememberUpdated(version.updated());
+    packed.inherit(version);
     version.release();
     return packed;
   }

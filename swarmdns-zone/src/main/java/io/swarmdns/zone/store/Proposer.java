@@ -262,7 +262,7 @@ final class Proposer {
     }
     boolean mayBeUnsigned = unsigning == ZoneChange.Unsigning.ALLOWED && !next.isSigned();
     return refusal == null && base.isSigned() && !mayBeUnsigned
-        ? invalid(base.origin(), validator.unsignedBy(base, next, changes))
+        ? invalid(base.origin(), validator.unsignedBy(base, next, NoteKind.without(changes)))
         : refusal;
   }
 
@@ -278,7 +278,7 @@ final class Proposer {
       ZoneVersion base, ZoneDraft draft, List<RRsetChange> changes, ZoneSigner.Signing signing) {
     EditResolver.set(draft, signing.apex(base.origin(), /* begins= */ false));
     complete(base, draft, List.of(), signing);
-    EditResolver.set(draft, signing.finish(base, draft.changes()));
+    EditResolver.set(draft, signing.finish(base, NoteKind.without(draft.changes())));
     var said = Set.copyOf(changes);
     return draft.changes().stream()
         .map(change -> said.contains(change.updated()) ? change.updated() : change)

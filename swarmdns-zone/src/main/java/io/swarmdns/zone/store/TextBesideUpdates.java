@@ -4,7 +4,7 @@ import io.swarmdns.zone.name.NameHash;
 import java.util.List;
 
 /// What a text makes of a zone that updates by DNS have written to: their RRsets stay as they are,
-/// whatever the text says ([UpdatedRRsets]).
+/// whatever the text says ([UpdatedRRsets]). So do notes, which no text has.
 ///
 /// @param version with one count for the caller
 /// @param left what the text says otherwise, and is not changed
@@ -12,6 +12,7 @@ public record TextBesideUpdates(ZoneVersion version, List<RRsetChange> left) {
   /// @param text the zone that the text is; the caller's count passes to this
   /// @param before the zone as it is, held meanwhile
   public static TextBesideUpdates of(ZoneVersion text, ZoneVersion before, NameHash hasher) {
+    text.rememberNotes(before.notes());
     if (before.updated().isEmpty()) {
       return new TextBesideUpdates(text, List.of());
     }

@@ -47,6 +47,7 @@ final class ZoneDraft {
           before.put(rrsets.type(i), rrsets.data(i));
         }
       }
+      before.putAll(base.notes().at(owner));
       name = new Name(before, new TreeMap<>(before));
       names.put(owner, name);
     }
@@ -60,7 +61,7 @@ final class ZoneDraft {
 
   /// The types of the RRsets that are at the name so far.
   List<Integer> types(DomainName owner) {
-    return List.copyOf(at(owner).after.keySet());
+    return at(owner).after.keySet().stream().filter(type -> !NoteKind.isNote(type)).toList();
   }
 
   /// Gives the RRset this content, null for none, and takes its signatures away if that changes it.

@@ -79,7 +79,9 @@ final class ZoneEditor {
     var begin = memory.mark();
     try {
       var editor = new ZoneEditor(base, memory, workbench, touched);
-      var next = base.with(editor.apply(changes, begin));
+      var notes = base.notes().after(changes);
+      var next = base.with(editor.apply(NoteKind.without(changes), begin));
+      next.rememberNotes(notes);
       next.rememberUpdated(base.updated().after(changes));
       var digest = base.knownDigest();
       if (digest != null) {

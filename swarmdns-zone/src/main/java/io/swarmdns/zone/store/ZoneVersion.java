@@ -35,6 +35,7 @@ public final class ZoneVersion extends Counted {
   private final @Nullable Nsec3Parameters nsec3Parameters;
   private volatile @Nullable ZoneDigest digest;
   private volatile UpdatedRRsets updated = UpdatedRRsets.NONE;
+  private volatile ZoneNotes notes = ZoneNotes.NONE;
 
   private ZoneVersion(ZoneImage image, @Nullable Edits edits) {
     this.image = image;
@@ -198,6 +199,21 @@ public final class ZoneVersion extends Counted {
   /// Says which RRsets updates have written. Comes before anybody else has the version.
   public void rememberUpdated(UpdatedRRsets known) {
     updated = known;
+  }
+
+  public ZoneNotes notes() {
+    return notes;
+  }
+
+  /// Comes before anybody else has the version.
+  public void rememberNotes(ZoneNotes known) {
+    notes = known;
+  }
+
+  /// Takes over what a version of the same data has beside it, before anybody else has this one.
+  public void inherit(ZoneVersion other) {
+    updated = other.updated;
+    notes = other.notes;
   }
 
   /// Labels of the deepest name below the apex.

@@ -1,15 +1,26 @@
-package io.swarmdns.ctl.typed;
+package io.swarmdns.zone.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Text as the quoted strings of a zone file, which hold 255 bytes each.
-final class CharacterStrings {
+public final class CharacterStrings {
   private static final int BYTES_MAX = 255;
+
+  private static final Pattern QUOTED = Pattern.compile("\\G\\s*+\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
 
   private CharacterStrings() {}
 
+  /// Quoted strings, with those that are too long cut into several: DKIM keys come in one.
+  static String cut(String quoted) {
+    return QUOTED
+        .matcher(quoted)
+        .replaceAll(found -> Matcher.quoteReplacement(of(found.group(1)) + " "));
+  }
+
   /// @param text without quotes that are not escaped; other escapes count as in a zone file
-  static String of(String text) {
+  public static String of(String text) {
     var strings = new StringBuilder("\"");
     int bytes = 0;
     for (int at = 0; at < text.length(); ) {

@@ -67,6 +67,11 @@ public record Prefix(InetAddress address, int length) {
     return new Prefix(cut(address.getAddress(), length), length);
   }
 
+  public boolean contains(InetAddress other) {
+    return other.getAddress().length == address.getAddress().length
+        && equals(around(other, length));
+  }
+
   private static boolean hasBitsBeyond(byte[] bytes, int length) {
     for (int bit = length; bit < bytes.length * 8; bit++) {
       if ((bytes[bit / 8] & (0x80 >> (bit % 8))) != 0) {

@@ -9,7 +9,10 @@ import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetData;
 import io.swarmdns.zone.store.ZoneBuilder;
+import io.swarmdns.zone.store.ZoneNotes;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -95,6 +98,31 @@ class ZoneStreamTest {
 
   private static ZoneVersion read(byte[] bytes) throws IOException {
     return CanonicalZoneReader.read(new ByteArrayInputStream(bytes), new NameHash(9), MAX);
+  }
+
+  @Test
+  void notesFollowTheRRsetsAndNoDamageToThemPasses() throws IOException {
+    var zone = zone(items());
+    var off = new RRsetData(9, List.of(new byte[] {10, 0, 0, 3}));
+    var notes = ZoneNotes.NONE.with(ORIGIN, NoteKind.DISABLED.on(RrType.A), off);
+    zone.rememberNotes(notes);
+    byte[] bytes = stream(zone);
+    zone.release();
+
+    var hex = HexFormat.of().formatHex(bytes);
+    assertTrue(hex.startsWith("535741524d5a4f4e" + "0003"), hex);
+    assertTrue(
+        hex.contains(
+            "00" + "03016500" + "00010001" + "00000009" + "00000001" + "00040a000003" + "00"),
+        hex);
+    var back = read(bytes);
+    assertEquals(notes, back.notes());
+    back.release();
+    for (int bit = 0; bit < 8 * 80; bit++) {
+      byte[] damaged = bytes.clone();
+      damaged[bytes.length - 1 - bit / 8] ^= (byte) (1 << bit % 8);
+      assertThrows(BadZoneStream.class, () -> read(damaged));
+    }
   }
 
   /// docs/formats/zone-stream.md has this example.
@@ -257,7 +285,7 @@ class ZoneStreamTest {
   @ParameterizedTest
   @CsvSource({
     "origin in upper case, 535741524d5a4f4e000103014500",
-    "format version, 535741524d5a4f4e000303016500",
+    "format version, 535741524d5a4f4e000403016500",
     "no zone stream, 535741524d5a4f4f000103016500",
     "origin:, 535741524d5a4f4e000103026500",
     "not a lower-case name in the zone, 535741524d5a4f4e00010301650005014101650000010000003c00000001",

@@ -1,0 +1,149 @@
+package io.swarmdns.ctl.web;
+
+import io.swarmdns.ctl.command.Durations;
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.proto.NewApiKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `swarmctl api-key create`.
+@Command(
+    name = "create",
+    description = "Makes a key for HTTP. Its secret is shown this one time.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {
+      "",
+      "Examples:",
+      "  swarmctl api-key create octodns --zone example.org --valid 365d",
+      "  swarmctl api-key create lego --acme www.example.org",
+      "  swarmctl api-key create router --dyndns home.example.org"
+    })
+final class ApiKeyCreateCommand extends SwarmCommand {
+
+  /// What a key may do.
+  enum Rights {
+    reader,
+    editor,
+    owner
+  }
+
+  private static final String CHALLENGE = "_acme-challenge.";
+
+  private static final Columns<NewApiKey> COLUMNS =
+      Columns.<NewApiKey>none()
+          .with("SECRET", "secret", NewApiKey::getSecret)
+          .with("URL", "url", made -> Values.orNull(made.getUrl()))
+          .with("FOR", "scope", made -> ApiKeyListCommand.scope(made.getKey()))
+          .with("EXPIRES", "expires", made -> Values.time(made.getKey().getExpiresMillis()));
+
+  @Parameters(paramLabel = "NAME", description = "Stands in the history of zones.")
+  private String name = "";
+
+  @Option(
+      names = "--level",
+      paramLabel = "LEVEL",
+      description = "reader; editor (default); owner: also signing, primaries, keys, secrets.")
+  private Rights rights = Rights.editor;
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      split = ",",
+      description = "Only this zone and all below it; several times. Default: every zone.")
+  private List<String> zones = new ArrayList<>();
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Only records of this name, relative to the zone or in full.")
+  private List<String> names = new ArrayList<>();
+
+  @Option(
+      names = "--below",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Only records of this name and all below it.")
+  private List<String> trees = new ArrayList<>();
+
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      split = ",",
+      description = "Only records of this type.")
+  private List<String> types = new ArrayList<>();
+
+  @Option(
+      names = "--acme",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Only the TXT that gets a certificate for this name, and its wildcard.")
+  private List<String> certified = new ArrayList<>();
+
+  @Option(
+      names = "--dyndns",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Only the addresses of this name.")
+  private List<String> hosts = new ArrayList<>();
+
+  @Option(
+      names = "--valid",
+      paramLabel = "TIME",
+      converter = Durations.class,
+      description = "How long it can be used, such as 90d. Default: until it is revoked.")
+  private @Nullable Duration valid;
+
+  @Override
+  protected void checkArguments() {
+    int limits = names.size() + trees.size() + types.size() + certified.size() + hosts.size();
+    if (Stream.of(certified, hosts).anyMatch(some -> !some.isEmpty() && some.size() < limits)) {
+      throw Failure.usage("--acme and --dyndns each say both names and types: make a key for each");
+    }
+  }
+
+  @Override
+  protected ExitCode run(Session session) throws InterruptedException {
+    var origins = zones.stream().map(ZoneNames::absolute).toList();
+    var key =
+        ApiKey.newBuilder()
+            .setName(name)
+            .setLevel(AdminPolicy.Level.valueOf(rights.name().toUpperCase(Locale.ROOT)))
+            .addAllZones(origins)
+            .addAllTypes(types)
+            .setExpiresMillis(valid == null ? 0 : Instant.now().plus(valid).toEpochMilli());
+    names.forEach(each -> key.addNames(TypedNames.within(each, origins)));
+    trees.forEach(each -> key.addTrees(TypedNames.within(each, origins)));
+    hosts.forEach(
+        each -> key.addNames(TypedNames.within(each, origins)).addTypes("A").addTypes("AAAA"));
+    for (var each : certified) {
+      var host = TypedNames.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
+      key.addNames(CHALLENGE + host).addTypes("TXT");
+    }
+    var made = session.swarm().askOnce(admin -> admin.createApiKey(key.build()));
+    session.show(COLUMNS, made);
+    if (made.getUrl().isEmpty() && hosts.isEmpty()) {
+      session.warn("the key counts at nodes with api.enabled: true; the asked one is none of them");
+    }
+    return ExitCode.DONE;
+  }
+}

@@ -1,0 +1,50 @@
+package io.swarmdns.ctl.web;
+
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Columns;
+import io.swarmdns.ctl.output.Values;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.proto.ListApiKeysRequest;
+import java.util.ArrayList;
+import picocli.CommandLine.Command;
+
+/// `swarmctl api-key list`.
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = "Lists keys, and who is signed in to the page.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {"", "Example:", "  swarmctl api-key list"})
+final class ApiKeyListCommand extends SwarmCommand {
+
+  private static final Columns<ApiKey> COLUMNS =
+      Columns.<ApiKey>none()
+          .with("NAME", "name", ApiKey::getName)
+          .with("LEVEL", "level", key -> Values.plain(key.getLevel()))
+          .with("FOR", "scope", ApiKeyListCommand::scope)
+          .with("CREATED BY", "created_by", ApiKey::getCreatedBy)
+          .with("LAST USED", "last_used", key -> Values.time(key.getUsedMillis()))
+          .with("EXPIRES", "expires", key -> Values.time(key.getExpiresMillis()));
+
+  static String scope(ApiKey key) {
+    var names = new ArrayList<>(key.getNamesList());
+    key.getTreesList().forEach(tree -> names.add(tree + " and below"));
+    var places = names.isEmpty() ? key.getZonesList() : names;
+    return (key.getTypesCount() == 0 ? "" : String.join(", ", key.getTypesList()) + " of ")
+        + (places.isEmpty() ? "every zone" : String.join(", ", places));
+  }
+
+  @Override
+  protected ExitCode run(Session session) throws InterruptedException {
+    var reply =
+        session.swarm().ask(admin -> admin.listApiKeys(ListApiKeysRequest.getDefaultInstance()));
+    var listing = session.listing(COLUMNS, "keys", "no keys");
+    reply.getKeysList().forEach(listing::add);
+    listing.end();
+    return ExitCode.DONE;
+  }
+}

@@ -1,0 +1,30 @@
+package io.swarmdns.ctl.web;
+
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.proto.KeyRequest;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// `swarmctl api-key revoke`.
+@Command(
+    name = "revoke",
+    aliases = "delete",
+    description = "Makes a key useless, or ends a session of the page.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {"", "Example:", "  swarmctl api-key revoke octodns"})
+final class ApiKeyRevokeCommand extends SwarmCommand {
+
+  @Parameters(paramLabel = "NAME", description = "Of api-key list.")
+  private String name = "";
+
+  @Override
+  protected ExitCode run(Session session) throws InterruptedException {
+    session.swarm().ask(admin -> admin.revokeApiKey(KeyRequest.newBuilder().setName(name).build()));
+    session.done("key " + name + " is revoked");
+    return ExitCode.DONE;
+  }
+}

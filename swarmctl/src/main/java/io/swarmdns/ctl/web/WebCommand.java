@@ -1,0 +1,43 @@
+package io.swarmdns.ctl.web;
+
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.output.Values;
+import io.swarmdns.proto.CreateLinkRequest;
+import picocli.CommandLine.Command;
+
+/// `swarmctl web`.
+@Command(
+    name = "web",
+    description = "Prints a link that signs a browser in to the page, as you.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {
+      "",
+      "The link can be used once, within ten minutes.",
+      "",
+      "Example:",
+      "  swarmctl web"
+    })
+public final class WebCommand extends SwarmCommand {
+
+  @Override
+  protected ExitCode run(Session session) throws InterruptedException {
+    var link =
+        session.swarm().ask(admin -> admin.createLink(CreateLinkRequest.getDefaultInstance()));
+    if (session.isJson()) {
+      session
+          .json()
+          .object()
+          .field("url", link.getUrl())
+          .field("expires", Values.time(link.getExpiresMillis()))
+          .endObject()
+          .end();
+    } else {
+      session.say(link.getUrl());
+    }
+    return ExitCode.DONE;
+  }
+}

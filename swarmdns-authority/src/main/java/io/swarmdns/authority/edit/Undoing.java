@@ -1,0 +1,87 @@
+package io.swarmdns.authority.edit;
+
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.UpdatedRRsets;
+import io.swarmdns.zone.text.RecordTypes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Takes one change out of a zone's past, and leaves those that came after it.
+record Undoing(GroupState state, DomainName origin) {
+
+  /// The changes that do it.
+  ///
+  /// @param serial that the change led to
+  /// @throws ChangesetRefused when that would also take back some of a later change
+  List<RRsetChange> of(int serial) throws ChangesetRefused {
+    var later = new HashMap<UpdatedRRsets.Key, HistoryRecord>();
+    var steps = state.history(origin).orElse(List.of());
+    for (var step : steps.stream().takeWhile(HistoryRecord::hasChanges).toList()) {
+      var changes = data(step);
+      if (step.getAfter().getSerial() == serial) {
+        requireUntouched(changes, later);
+        int next = SerialArithmetic.next(steps.getFirst().getAfter().getSerial());
+        return changes.stream()
+            .map(RRsetChange::inverted)
+            .map(change -> change.type() == RrType.SOA ? Soa.withSerial(change, next) : change)
+            .toList();
+      }
+      changes.forEach(change -> later.putIfAbsent(key(change), step));
+    }
+    throw refused(
+        Refused.Kind.NO_SUCH_SERIAL,
+        "no history back to serial "
+            + Integer.toUnsignedString(serial)
+            + ", or the zone was made or signed as a whole since");
+  }
+
+  private List<RRsetChange> data(HistoryRecord step) {
+    return state.dataOf(origin, ZoneMessages.changes(step.getChanges().getChangesList())).stream()
+        .filter(change -> !Soa.isOfSerialAlone(change))
+        .toList();
+  }
+
+  /// @param later the newest step that has touched each RRset
+  private void requireUntouched(
+      List<RRsetChange> changes, Map<UpdatedRRsets.Key, HistoryRecord> later)
+      throws ChangesetRefused {
+    for (var change : changes) {
+      var step = later.get(key(change));
+      if (step != null && data(step).stream().noneMatch(newer -> leadsTo(newer, change))) {
+        throw refused(
+            Refused.Kind.PRECONDITION,
+            "%s %s was changed again by %s, at serial %s: undo that first"
+                .formatted(
+                    change.owner(),
+                    RecordTypes.name(NoteKind.recordType(change.type())),
+                    step.getAuthor(),
+                    Integer.toUnsignedString(step.getAfter().getSerial())));
+      }
+    }
+  }
+
+  /// Whether both leave the RRset the same: what came between was undone.
+  private static boolean leadsTo(RRsetChange newer, RRsetChange older) {
+    return key(newer).equals(key(older)) && Objects.equals(newer.after(), older.after());
+  }
+
+  private static UpdatedRRsets.Key key(RRsetChange change) {
+    return new UpdatedRRsets.Key(change.owner(), change.type());
+  }
+
+  private ChangesetRefused refused(Refused.Kind kind, String why) {
+    return new ChangesetRefused(ZoneMessages.refused(kind, Optional.of(origin), why));
+  }
+}

@@ -1,0 +1,93 @@
+// The node's API. Paths are relative, so that a proxy may put the page anywhere.
+
+const SECRET = "swarmdns-session";
+
+/** Tells of "zone", "swarm", and "connection", whose detail says whether there is one. */
+export const events = new EventTarget();
+
+/** The key that is signed in with. */
+export const me = {};
+
+export const mayEdit = () => me.level !== "READER";
+export const isOwner = () => me.level === "OWNER";
+export const seesAll = () => me.zones.length === 0;
+
+export const secret = () => sessionStorage.getItem(SECRET) ?? localStorage.getItem(SECRET);
+
+/** @param storage which outlasts the tab, or does not */
+export function keep(value, storage = localStorage) {
+  sessionStorage.removeItem(SECRET);
+  localStorage.removeItem(SECRET);
+  if (value) storage.setItem(SECRET, value);
+}
+
+export const zonePath = (origin) =>
+  `zones/${origin.replace(/[^a-z0-9.-]|^\.$/gi, (odd) => `=${odd.charCodeAt(0).toString(16)}`)}`;
+
+export const query = (values) =>
+  `?${new URLSearchParams(Object.entries(values).filter(([, value]) => value !== undefined))}`;
+
+export async function request(method, path, body, accept = "application/json", signal = undefined) {
+  const url = path.startsWith("/") ? `.${path}` : `api/v1/servers/localhost/${path}`;
+  const headers = { "X-API-Key": secret() ?? "", Accept: accept, "Content-Type": "application/json" };
+  const response = await fetch(url, {
+    method,
+    headers,
+    signal,
+    body: body instanceof Blob ? body : JSON.stringify(body),
+  }).catch(() => {
+    throw new Error("The node does not answer. Any other has the same page.");
+  });
+  if (response.ok) return response;
+  const { error } = await response
+    .json()
+    .catch(() => ({ error: `The answer is ${response.status} ${response.statusText}.` }));
+  const hasEnded = response.status === 401 && me.name;
+  throw Object.assign(
+    new Error(hasEnded ? "Your session has ended. Sign in again in another tab, and go on here." : error),
+    { status: response.status },
+  );
+}
+
+export async function send(method, path, body) {
+  const text = await (await request(method, path, body)).text();
+  return text && JSON.parse(text);
+}
+
+export const get = (path) => send("GET", path);
+
+const tell = (name, detail) => events.dispatchEvent(new CustomEvent(name, { detail }));
+
+/** A tab that is not seen lets go: browsers have six connections to a server. */
+async function readEvents() {
+  const stop = new AbortController();
+  let silence = setTimeout(() => stop.abort(), 8000);
+  const response = await request("GET", "events", undefined, "text/event-stream", stop.signal);
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  tell("connection", true);
+  let rest = "";
+  for (let piece = await reader.read(); !piece.done && !document.hidden; piece = await reader.read()) {
+    clearTimeout(silence);
+    silence = setTimeout(() => stop.abort(), 8000);
+    const blocks = (rest + piece.value).split("\n\n");
+    rest = blocks.pop();
+    for (const block of blocks) {
+      const [, name, data] = block.match(/^event: (\w+)\ndata: (.*)$/s) ?? [];
+      if (name) tell(name, JSON.parse(data));
+    }
+  }
+  stop.abort();
+}
+
+export async function listen() {
+  let ended;
+  for (;;) {
+    if (!document.hidden && secret() !== ended) {
+      await readEvents().catch((error) => {
+        if (error.status === 401) ended = secret();
+        tell(error.status === 401 ? "ended" : "connection", false);
+      });
+    }
+    await new Promise((resolve) => setTimeout(resolve, 2000));
+  }
+}

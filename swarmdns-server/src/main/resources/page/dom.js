@@ -1,0 +1,155 @@
+// Elements are made of nodes and texts, never of markup: whatever stands in a zone stays text.
+
+function fill(element, classes, parts) {
+  element.classList.add(...classes.filter(Boolean));
+  const attributes = parts[0]?.constructor === Object ? parts.shift() : {};
+  for (const [name, value] of Object.entries(attributes)) {
+    if (name.startsWith("on")) element.addEventListener(name.slice(2), value);
+    else if (value !== undefined && value !== false) element.setAttribute(name, value);
+  }
+  return put(element, parts);
+}
+
+/** An element such as h("td.name", { title }, "text", child). */
+export function h(selector, ...parts) {
+  const [tag, ...classes] = selector.split(".");
+  return fill(document.createElement(tag), classes, parts);
+}
+
+export function svg(selector, ...parts) {
+  const [tag, ...classes] = selector.split(".");
+  return fill(document.createElementNS("http://www.w3.org/2000/svg", tag), classes, parts);
+}
+
+/** Replaces what is in an element. What is false or missing is left out. */
+export function put(element, ...children) {
+  element.replaceChildren(...children.flat(Infinity).filter((child) => child || child === 0));
+  return element;
+}
+
+/** As put, but leaves the element alone where nothing is new: selections and animations go on. */
+export function update(element, ...children) {
+  const next = put(element.cloneNode(), children);
+  if (!next.isEqualNode(element)) put(element, [...next.childNodes]);
+}
+
+export function button(text, action, kind = "", label = undefined) {
+  const onclick = async (event) => {
+    try {
+      await action(event);
+    } catch (error) {
+      dialog("That did not work", h("p.problem", error.message));
+    }
+  };
+  return h(`button.${kind}`, { type: "button", onclick, "aria-label": label }, text);
+}
+
+export function field(label, name, attributes = {}, tag = "input") {
+  const plain = { name, autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
+  return h("label.ask", label, h(`${tag}.field`, { ...plain, ...attributes }));
+}
+
+/** @param options texts by their values */
+export function choice(label, name, options) {
+  return h(
+    "label.ask",
+    label,
+    h(
+      "select.field",
+      { name },
+      Object.entries(options).map(([value, text]) => h("option", { value }, text)),
+    ),
+  );
+}
+
+/** Gives its values to `submit`, one time at once, and shows what that throws. */
+export function form(kind, submit, ...children) {
+  const problem = h("p.problem", { role: "alert" });
+  let busy = false;
+  const onsubmit = async (event) => {
+    event.preventDefault();
+    if (busy) return;
+    busy = true;
+    put(problem);
+    try {
+      await submit(Object.fromEntries(new FormData(event.target)));
+    } catch (error) {
+      put(problem, error.message);
+    }
+    busy = false;
+  };
+  return h(`form.${kind}`, { onsubmit }, children, problem);
+}
+
+/** Closes once `submit` has succeeded; without a verb there is only something to read. */
+export function dialog(title, content, verb, submit) {
+  const box = h("dialog", { "aria-label": title, onclose: () => box.remove() });
+  const done = async (values) => {
+    await submit(values);
+    box.close();
+  };
+  const buttons = h(
+    "div.push",
+    button(verb ? "Cancel" : "Close", () => box.close()),
+    verb && h("button.main", verb),
+  );
+  document.body.append(put(box, h("h2", title), form("", done, content, buttons)));
+  box.showModal();
+}
+
+/** @param columns such as "Records.num": the heading, and the classes of its cells */
+export function table(columns, rows) {
+  const parts = columns.map((column) => column.split("."));
+  const cell = (tag, i, content) => h([tag, ...parts[i].slice(1)].join("."), content);
+  return h(
+    "table",
+    h(
+      "thead",
+      h(
+        "tr",
+        parts.map(([heading], i) => cell("th", i, heading || h("span.unseen", "Actions"))),
+      ),
+    ),
+    h(
+      "tbody",
+      rows.map((row) =>
+        h(
+          "tr",
+          row.map((content, i) => cell("td", i, content)),
+        ),
+      ),
+    ),
+  );
+}
+
+export const panel = (title, ...content) => h("section.panel", h("h2", title), content);
+
+export const heading = (...content) => h("h1", { tabindex: -1 }, content);
+
+export const dot = (state = "") => h(`i.dot.${state}`);
+
+export const news = (sentences) =>
+  sentences.length > 0 &&
+  h(
+    "ul.news",
+    sentences.map((each) => h("li", each)),
+  );
+
+export function copyable(text) {
+  const code = h("code", text);
+  const copy = async (event) => {
+    getSelection().selectAllChildren(code);
+    await navigator.clipboard?.writeText(text);
+    put(event.target, navigator.clipboard ? "Copied" : "Selected");
+  };
+  return h("p", code, " ", button("Copy", copy, "bare"));
+}
+
+/** Calls once typing has paused. */
+export function patiently(action) {
+  let timer;
+  return () => {
+    clearTimeout(timer);
+    timer = setTimeout(action, 200);
+  };
+}

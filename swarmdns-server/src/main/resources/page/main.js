@@ -1,0 +1,91 @@
+// Shows the view that the address names.
+
+import { events, keep, listen, me, seesAll, send } from "./api.js";
+import { backups } from "./backups.js";
+import { h, heading, patiently, put } from "./dom.js";
+import { keys } from "./keys.js";
+import { resume, signIn } from "./sign-in.js";
+import { swarm } from "./swarm.js";
+import { zone } from "./zone.js";
+import { zones } from "./zones.js";
+
+const VIEWS = new Map(Object.entries({ zones, zone, swarm, keys, backups }));
+const main = document.querySelector("main");
+const find = document.querySelector(".find input");
+const banner = document.querySelector(".banner");
+let shown = new AbortController();
+
+/** A view gets its parameters, a signal that says when it is left, and a way to be made anew. */
+async function show() {
+  const [path, search] = location.hash.slice(2).split("?");
+  const name = VIEWS.has(path) ? path : "zones";
+  const parameters = Object.fromEntries(new URLSearchParams(search));
+  shown.abort();
+  shown = new AbortController();
+  const { signal } = shown;
+  const content = await VIEWS.get(name)({ parameters, signal, again: show }).catch((error) => [
+    heading("That cannot be shown"),
+    h("p.problem", error.message),
+  ]);
+  if (signal.aborted) return;
+  put(main, content);
+  put(
+    document.querySelector("nav"),
+    (seesAll() ? ["Zones", "Swarm", "Keys", "Backups"] : ["Zones"]).map((text) =>
+      h("a", { href: `#/${text.toLowerCase()}`, "aria-current": text.toLowerCase().startsWith(name) && "page" }, text),
+    ),
+  );
+  document.title = `${parameters.name ?? document.querySelector("[aria-current]")?.textContent} · SwarmDNS`;
+  if (document.activeElement !== find) {
+    find.value = parameters.q ?? "";
+    main.querySelector("h1").focus();
+  }
+}
+
+function start() {
+  const signOut = document.querySelector("#sign-out");
+  put(signOut, `Sign out ${me.purpose === "SESSION" ? me.created_by : me.name}`);
+  signOut.addEventListener("click", () =>
+    send("DELETE", "/api/session").finally(() => {
+      keep(null);
+      location.reload();
+    }),
+  );
+  find.addEventListener(
+    "input",
+    patiently(() => {
+      location[location.hash.includes("?q=") ? "replace" : "assign"](
+        `#/zones?${new URLSearchParams({ q: find.value.trim() })}`,
+      );
+    }),
+  );
+  addEventListener("keydown", (event) => {
+    if (event.key === "Enter" && event.target === find) main.querySelector("tbody a")?.focus();
+    if (event.key === "/" && !event.target.closest("input, textarea, dialog")) {
+      event.preventDefault();
+      find.select();
+    }
+  });
+  events.addEventListener("connection", ({ detail }) => {
+    put(banner, "This node does not answer, so what you see may be old. It is asked again every two seconds.").hidden =
+      detail;
+  });
+  events.addEventListener("ended", () => {
+    put(
+      banner,
+      "Your session has ended. Reload the page, or sign in in another tab to keep what you have changed here.",
+    ).hidden = false;
+  });
+  document.querySelector("header").hidden = false;
+  show();
+  listen();
+}
+
+addEventListener("hashchange", () => (location.hash.startsWith("#/link/") ? location.reload() : me.name && show()));
+
+try {
+  if (await resume()) start();
+  else put(main, await signIn());
+} catch (error) {
+  put(main, await signIn(error.message));
+}

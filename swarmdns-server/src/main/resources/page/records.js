@@ -1,0 +1,243 @@
+// A zone's records with the draft in them, and the bar that commits it.
+
+import { me, send } from "./api.js";
+import { button, choice, dialog, dot, field, h, put, table } from "./dom.js";
+import { Draft } from "./draft.js";
+import { editorRow, recordRow, state } from "./record-row.js";
+import * as typed from "./typed.js";
+import { count, warnings } from "./words.js";
+
+export class Records {
+  table = table(["Name", "Type", "TTL.num", "Data", ""], []);
+  bar = h("div.draft", { role: "status" });
+  #draft;
+  #zone;
+  #rrsets = [];
+  #isEditable = false;
+  #editing;
+  #problems = [];
+  #warnings = [];
+  #checks = 0;
+  #isCommitting = false;
+  #reload;
+
+  constructor(origin, reload) {
+    this.#draft = Draft.of(origin);
+    this.#reload = reload;
+    this.table.classList.add("records");
+  }
+
+  show({ zone, rrsets }, isEditable) {
+    this.#zone = zone;
+    this.#rrsets = rrsets;
+    this.#isEditable = isEditable;
+    this.#draw();
+    if (!this.#isCommitting) this.#check();
+  }
+
+  add() {
+    if (this.#isEditable) this.#edit(this.#draft.newRow());
+  }
+
+  #rows() {
+    return this.#draft.rows(this.#rrsets);
+  }
+
+  #changeset() {
+    return this.#draft.changeset(this.#zone, me.purpose === "SESSION" ? me.created_by : me.name);
+  }
+
+  /** Takes what stands in an open editor, and says whether that has worked. */
+  #settle() {
+    const open = this.#editing?.querySelector("form");
+    if (open?.elements.data.value) open.requestSubmit();
+    else if (open) this.#leave();
+    return !this.#editing;
+  }
+
+  #edit(row) {
+    if (!this.#settle()) return;
+    this.#editing = editorRow(
+      row,
+      this.#zone.origin,
+      (now) => this.#set(row, now),
+      () => this.#leave(row.id),
+    );
+    const place = this.#element(row.id);
+    if (place) place.replaceWith(this.#editing);
+    else this.table.tBodies[0].prepend(this.#editing);
+    this.#editing.querySelector(place ? "[name=data]" : "input").select();
+  }
+
+  #element(id) {
+    return id && [...this.table.tBodies[0].rows].find((each) => each.dataset.id === id);
+  }
+
+  #leave(id) {
+    this.#editing = undefined;
+    this.#draw(id);
+  }
+
+  #set(row, now) {
+    this.#draft.set(row, now, this.#rows());
+    this.#leave(row.id);
+    this.#check();
+  }
+
+  /** Has the node say what is wrong with the draft. */
+  async #check() {
+    const turn = ++this.#checks;
+    if (this.#draft.changes.size === 0) return;
+    const answer = await send("POST", "changesets?dry_run", this.#changeset()).catch((error) => error);
+    if (turn === this.#checks) this.#heard(answer);
+  }
+
+  #heard(answer) {
+    const advice =
+      answer.status === 412
+        ? ". Somebody has changed it meanwhile, or it is there already: revert yours, and look."
+        : "";
+    this.#problems = answer instanceof Error ? (answer.message + advice).split("\n") : [];
+    this.#warnings = answer instanceof Error ? [] : warnings(answer[0].summary);
+    this.#draw();
+  }
+
+  /** The table stays as it is while somebody types in it. */
+  #draw(focused = document.activeElement.closest("tr")?.dataset.id) {
+    const changed = [...this.#draft.changes.values()];
+    const about = (text) => {
+      const named = changed.filter(({ was, now }) => text.split(/:? /, 1)[0] === (now ?? was).owner);
+      return named.findLast(({ was, now }) => text.includes(` ${(now ?? was).type}`)) ?? named.at(-1);
+    };
+    const hints = (row) => [
+      this.#problems.filter((text) => about(text) === row).map((text) => h("div.hint.problem", text)),
+      this.#warnings.filter((text) => about(text) === row).map((text) => h("div.hint", text)),
+    ];
+    this.#drawBar(changed, hints(undefined));
+    if (this.#editing) return;
+    put(
+      this.table.tBodies[0],
+      this.#rows().map((row) => {
+        const actions = { edit: () => this.#edit(row), set: (now) => this.#settle() && this.#set(row, now) };
+        return recordRow(row, this.#zone.origin, state(row) && hints(row), this.#isEditable ? actions : undefined);
+      }),
+    );
+    this.#element(focused)?.querySelector(".actions button")?.focus();
+  }
+
+  #drawBar(changed, hints) {
+    if (changed.length === 0) {
+      if (this.bar.querySelector("button")) put(this.bar);
+      return;
+    }
+    const sums = [
+      ["added", "new", "plus"],
+      ["changed", "changed", "tilde"],
+      ["gone", "gone", "minus"],
+    ]
+      .map(([kind, word, colour]) => [changed.filter((row) => state(row) === kind).length, word, colour])
+      .filter(([sum]) => sum > 0)
+      .map(([sum, word, colour], i) => [i > 0 && ", ", h(`b.${colour}`, `${sum} ${word}`)]);
+    if (!this.bar.querySelector("button")) {
+      put(
+        this.bar,
+        h("div"),
+        h(
+          "span.push",
+          button("Discard", () => this.#clear(this.#draft.changes)),
+          button("Commit", () => this.commit(), "main"),
+        ),
+      );
+    }
+    put(
+      this.bar.firstChild,
+      sums,
+      this.#problems.length > 0 && h("b.minus", `; ${count(this.#problems.length, "problem")}`),
+      hints,
+    );
+  }
+
+  #clear(changes) {
+    for (const [id, row] of changes) if (this.#draft.changes.get(id) === row) this.#draft.changes.delete(id);
+    this.#problems = [];
+    this.#warnings = [];
+    this.#draw();
+  }
+
+  async commit() {
+    if (this.#isCommitting || !this.#settle() || this.#draft.changes.size === 0) return;
+    this.#isCommitting = true;
+    this.#checks++;
+    const sent = new Map(this.#draft.changes);
+    const began = performance.now();
+    const answer = await send("POST", "changesets", this.#changeset()).catch((error) => error);
+    const millis = performance.now() - began;
+    if (answer instanceof Error) {
+      this.#heard(answer);
+    } else {
+      await this.#reload();
+      this.#clear(sent);
+      this.committed(answer, millis);
+    }
+    this.#isCommitting = false;
+  }
+
+  /** Shows for a while which nodes answer with a change. */
+  committed({ live }, millis) {
+    if (this.#draft.changes.size > 0) return;
+    const nodes = live.nodes.map((each) => [
+      " ",
+      dot(each.live ? "" : "waits"),
+      each.node,
+      !each.live && ` (${each.reason})`,
+    ]);
+    const outcome = h(
+      "span",
+      h(
+        "b",
+        live.nodes.every((each) => each.live)
+          ? `Live everywhere${millis ? ` after ${Math.round(millis)} ms` : ""}`
+          : "Committed",
+      ),
+      " ",
+      nodes,
+    );
+    put(this.bar, outcome);
+    setTimeout(() => outcome.remove(), 5000);
+  }
+
+  changeAll() {
+    if (!this.#settle()) return;
+    const rows = this.#rows().filter(({ now }) => now && now.type !== "SOA");
+    const fields = [
+      field("Replace in the data", "old"),
+      field("By", "by"),
+      field("Set the TTL to", "ttl"),
+      choice("And", "fate", {
+        "": "nothing else",
+        disable: "disable them",
+        enable: "enable them",
+        delete: "delete them",
+      }),
+    ];
+    dialog(
+      `Change the ${count(rows.length, "record")} shown`,
+      fields,
+      "Show the difference",
+      ({ old, by, ttl, fate }) => {
+        // Whole words alone: 192.0.2.1 is not in 192.0.2.10.
+        const escaped = old.replace(/\W/g, "\\$&").replace(/^\w/, "\\b$&").replace(/\w$/, "$&\\b");
+        for (const row of rows) {
+          const data = old ? row.now.data.replace(new RegExp(escaped, "g"), () => by) : row.now.data;
+          const disabled = fate ? fate === "disable" : row.now.disabled;
+          this.#draft.set(
+            row,
+            fate === "delete" ? undefined : { ...row.now, data, disabled, ttl: typed.ttl(ttl) ?? row.now.ttl },
+          );
+        }
+        this.#draw();
+        this.#check();
+      },
+    );
+  }
+}

@@ -1,0 +1,59 @@
+// Changes that are shown as lines before they are made: imports, undoing, deleting.
+
+import { query, send, zonePath } from "./api.js";
+import { dialog, field, h, news } from "./dom.js";
+import { bare, count, warnings } from "./words.js";
+
+const LINES_MAX = 1000;
+
+/** Without the SOA where nothing but its serial is new. */
+export function linesOf(plan) {
+  const lines = plan.lines.map((line) => line.replace(/ +(\d+) +IN (\S+) +/, " $1 $2 "));
+  const soa = lines.filter((line) => /^\S+ \d+ SOA /.test(line));
+  const rest = new Set(soa.map((line) => line.slice(1).split(" ").toSpliced(5, 1).join(" ")));
+  return soa.length === 2 && rest.size === 1 ? lines.filter((line) => !soa.includes(line)) : lines;
+}
+
+export function difference(plan) {
+  const lines = linesOf(plan);
+  if (lines.length === 0) return h("p", "Nothing changes.");
+  const serial = (plan.lines.length - lines.length) / 2;
+  const { records_added, records_removed, lines_left_out } = plan.summary;
+  return [
+    h(
+      "p",
+      `${count(records_added - serial, "record")} new, ${count(records_removed - serial, "record")} gone.`,
+      (lines_left_out || lines.length > LINES_MAX) && " These are the first:",
+    ),
+    h(
+      "div.lines.data",
+      { tabindex: 0, role: "group", "aria-label": "Difference" },
+      lines
+        .slice(0, LINES_MAX)
+        .map((line) => h(line.startsWith("+") ? "div.plus" : "div.minus", `${line[0]} ${line.slice(1)}`)),
+    ),
+    news(warnings(plan.summary)),
+  ];
+}
+
+export function review(title, [plan], commit) {
+  dialog(title, difference(plan), linesOf(plan).length > 0 && "Commit", commit);
+}
+
+export const textFields = () => [
+  field("A zone file", "file", { type: "file" }),
+  field("Or its text", "text", { rows: 7 }, "textarea"),
+];
+
+/** A file goes to the node as its bytes, which knows their encodings. */
+export async function importText(origin, { file, text }, done) {
+  if (!file.name && !text.trim()) throw new Error("Choose a file, or paste its text.");
+  const body = file.name ? file : new Blob([text, "\n"]);
+  const path = `${zonePath(origin)}/import`;
+  const plans = await send("PUT", `${path}?dry_run`, body);
+  const { zone_is_new, from_serial } = plans[0].summary;
+  const unchanged = zone_is_new ? { must_be_new: true } : { expected_serial: from_serial };
+  review(`${zone_is_new ? "Make" : "Replace"} ${bare(origin)}`, plans, async () =>
+    done(await send("PUT", path + query({ ...unchanged, comment: `from ${file.name || "a pasted text"}` }), body)),
+  );
+}

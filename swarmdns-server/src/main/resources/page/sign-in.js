@@ -1,0 +1,88 @@
+// The ways to a session.
+
+import { get, keep, me, secret, send } from "./api.js";
+import { button, copyable, field, form, h, heading } from "./dom.js";
+
+const FLOW = "swarmdns-openid";
+
+const base64 = (bytes) =>
+  btoa(String.fromCharCode(...bytes)).replace(/[+/=]/g, (odd) => ({ "+": "-", "/": "_" })[odd] ?? "");
+const random = () => base64(crypto.getRandomValues(new Uint8Array(32)));
+const begin = async (proof) => keep((await send("POST", "/api/session", proof)).secret);
+
+/** Takes what a link or a provider has brought, and says whether somebody is signed in. */
+export async function resume() {
+  const link = location.hash.match(/^#\/link\/(\w+)/)?.[1];
+  const answer = new URLSearchParams(location.search);
+  if (link) {
+    history.replaceState(null, "", "#/zones");
+    await begin({ link }).catch((error) => {
+      if (error.status !== 401) throw error;
+      if (!secret()) throw new Error("That link was used already, or is older than ten minutes.");
+    });
+  } else if (answer.has("state")) {
+    await returnFromProvider(answer);
+  }
+  if (secret()) Object.assign(me, await get("/api/session").catch(forget));
+  return Boolean(me.name);
+}
+
+function forget(error) {
+  if (error.status !== 401) throw error;
+  keep(null);
+  throw new Error("Your session has ended, or that key is not known.");
+}
+
+async function goToProvider() {
+  const { url, client_id, scope } = await get("/api/sign-in/openid");
+  const [state, nonce, code_verifier] = [random(), random(), random()];
+  const redirect_uri = location.origin + location.pathname;
+  sessionStorage.setItem(FLOW, JSON.stringify({ state, nonce, code_verifier, redirect_uri, hash: location.hash }));
+  const code_challenge = base64(
+    new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(code_verifier))),
+  );
+  const asked = new URLSearchParams({
+    response_type: "code",
+    client_id,
+    scope,
+    state,
+    nonce,
+    redirect_uri,
+    code_challenge,
+    code_challenge_method: "S256",
+  });
+  location.assign(`${url}${url.includes("?") ? "&" : "?"}${asked}`);
+}
+
+async function returnFromProvider(answer) {
+  const flow = JSON.parse(sessionStorage.getItem(FLOW));
+  sessionStorage.removeItem(FLOW);
+  history.replaceState(null, "", location.pathname + (flow?.hash ?? ""));
+  if (flow?.state !== answer.get("state")) throw new Error("That sign-in was not begun in this tab.");
+  if (answer.has("error"))
+    throw new Error(`The provider says: ${answer.get("error_description") ?? answer.get("error")}`);
+  await begin({ ...flow, code: answer.get("code") });
+}
+
+export async function signIn(problem) {
+  const ways = await get("/api/sign-in");
+  const byKey = ({ key }) => {
+    if (!/^\w+$/.test(key.trim())) throw new Error("A key has letters and digits, and begins with swk.");
+    keep(key.trim(), sessionStorage);
+    location.reload();
+  };
+  return h(
+    "div.narrow",
+    heading("Sign in to SwarmDNS"),
+    h("p.problem", { role: "alert" }, problem),
+    ways.openid && h("p", button("Sign in with your provider", goToProvider, "main")),
+    ways.certificate &&
+      h(
+        "p",
+        button("Sign in with your certificate", () => begin({}).then(() => location.reload())),
+      ),
+    h("p", "This command prints a link that signs you in:"),
+    copyable("swarmctl web"),
+    form("more", byKey, field("Or an API key", "key", { type: "password", required: true }), h("button", "Sign in")),
+  );
+}

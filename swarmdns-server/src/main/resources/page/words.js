@@ -1,0 +1,52 @@
+// Numbers, times and names as people read them.
+
+const UNITS = [
+  [86400, "day", "d"],
+  [3600, "hour", "h"],
+  [60, "minute", "min"],
+  [1, "second", "s"],
+];
+
+export const number = (value) => Math.round(Number(value)).toLocaleString("en");
+
+export const count = (value, one, many = `${one}s`) => `${number(value)} ${Number(value) === 1 ? one : many}`;
+
+export const bare = (name) => name.replace(/(.)\.$/, "$1");
+
+export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+
+export function relative(owner, origin) {
+  if (owner === origin) return "@";
+  return owner.endsWith(`.${origin}`) ? owner.slice(0, -origin.length - 1) : owner;
+}
+
+export function when(millis) {
+  const seconds = (Number(millis) - Date.now()) / 1000;
+  if (Math.abs(seconds) < 45) return seconds > 5 ? "in a moment" : "just now";
+  if (Math.abs(seconds) > 14 * 86400)
+    return `on ${new Date(Number(millis)).toLocaleDateString("en-GB", { dateStyle: "long" })}`;
+  const [size, unit] = UNITS.find(([each]) => Math.abs(seconds) >= each);
+  return new Intl.RelativeTimeFormat("en").format(Math.round(seconds / size), unit);
+}
+
+export function ttl(seconds) {
+  if (seconds === undefined) return "";
+  const [size, , unit] = UNITS.find(([each]) => seconds >= each && seconds % each === 0) ?? UNITS.at(-1);
+  return `${seconds / size} ${unit}`;
+}
+
+/** What a key or a grant is for. */
+export function scope({ zones, names, trees, types, key_name, key_tree }) {
+  const records = [...names.map(bare), ...trees.map((tree) => `${bare(tree)} and below`)];
+  if (key_name || key_tree) records.push(`the key's own name${key_tree ? " and below" : ""}`);
+  const places = (records.length > 0 ? records : zones.map(bare)).join(", ") || "every zone";
+  return types.length > 0 ? `${types.join(", ")} of ${places}` : places;
+}
+
+export const warnings = (summary) =>
+  [
+    summary.warning,
+    ...summary.warnings.map(
+      ({ line, message, advice }) => `${line ? `line ${line}: ` : ""}${message}${advice && `; ${advice}`}`,
+    ),
+  ].filter(Boolean);

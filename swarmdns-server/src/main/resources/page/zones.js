@@ -1,0 +1,145 @@
+// Which zone, and is any in trouble?
+
+import { get, isOwner, mayEdit, query, seesAll, send } from "./api.js";
+import { button, dialog, dot, field, h, heading, panel, put, table } from "./dom.js";
+import { importText, textFields } from "./review.js";
+import * as typed from "./typed.js";
+import { bare, number, when } from "./words.js";
+
+const FILTERS = {
+  "": "All",
+  changed: "Changed within a day",
+  unsigned: "Not signed",
+  secondary: "From a primary",
+  troubled: "Need a look",
+};
+
+const address = (name, filter) => `#/zone${query({ name, filter })}`;
+const open = (origin) => location.assign(address(origin));
+
+export function trouble(zone) {
+  if (zone.unreachable) return `No node that holds it answers. Start one of placement group ${zone.group}.`;
+  if (zone.failure) return `It cannot be had from its primary, who is asked again: ${zone.failure}`;
+  return zone.awaited ? "It has not come from its primary yet." : "";
+}
+
+export const source = (zone) => zone.primaries.join(", ") || (zone.follows_node && `a file at ${zone.follows_node}`);
+
+const row = (zone) => [
+  [dot(trouble(zone) && "wrong"), h("a", { href: address(zone.origin) }, bare(zone.origin))],
+  number(zone.records),
+  trouble(zone) || (zone.changed_by && h("span.soft", `${zone.changed_by}, ${when(zone.changed_millis)}`)),
+  source(zone) || "here",
+  zone.is_signed ? "yes" : "no",
+];
+
+function create() {
+  const fields = [
+    field("Name", "name", { required: true, placeholder: "example.org" }),
+    field("Name servers; none: those of swarmctl zone defaults", "servers", {
+      placeholder: "ns1.example.net, ns2.example.net",
+    }),
+  ];
+  dialog("New zone", fields, "Create", async ({ name, servers }) => {
+    await send("POST", "zones", {
+      name: typed.name(name),
+      kind: "Native",
+      nameservers: typed.list(servers).map(typed.name),
+    });
+    open(typed.name(name));
+  });
+}
+
+function bringIn() {
+  const fields = [
+    field("Name", "name", { required: true, placeholder: "example.org" }),
+    textFields(),
+    isOwner() && [
+      field("Or the addresses of its primaries", "primaries"),
+      field("And the TSIG key that they want", "key"),
+    ],
+    h("p.soft", "For all zones of a server: ", h("code", "swarmctl import-config")),
+  ];
+  dialog("Bring in a zone", fields, "Continue", async (values) => {
+    const name = typed.name(values.name);
+    if (!values.primaries) return importText(name, values, () => open(name));
+    await send("POST", "zones?rrsets=false", {
+      name,
+      kind: "Slave",
+      masters: typed.list(values.primaries),
+      slave_tsig_key_ids: typed.list(values.key),
+    });
+    return open(name);
+  });
+}
+
+async function found(text) {
+  const hits = await get(`search-data${query({ q: `*${text}*`, object_type: "record", max: 50 })}`);
+  const rows = hits.map((hit) => [h("a", { href: address(hit.zone, text) }, bare(hit.name)), hit.type, hit.content]);
+  return panel(
+    hits.length === 50 ? "The first 50 records" : "Records",
+    hits.length > 0 ? table(["Name.name", "Type.type", "Data.data"], rows) : h("p.soft", "No record has that."),
+  );
+}
+
+async function deleted(contains) {
+  const undelete = ({ origin, group }) =>
+    send("POST", "changesets", { zones: [{ origin, group, undelete: true }] }).then(() => open(origin));
+  const rows = (await get(`deleted-zones${query({ contains })}`)).zones
+    .slice(0, 100)
+    .map((zone) => [
+      bare(zone.origin),
+      `${zone.deleted_by}, ${when(zone.deleted_millis)}`,
+      zone.recoverable ? mayEdit() && button("Undelete", () => undelete(zone), "bare") : "only in backups",
+    ]);
+  return rows.length > 0 ? table(["Zone.name", "Deleted by", ".actions"], rows) : h("p.soft", "None.");
+}
+
+async function listed(q, only, after) {
+  const page = await get(`overview${query({ contains: q, only, after })}`);
+  const next = () => location.assign(`#/zones${query({ q, only, after: page.zones.at(-1).origin })}`);
+  return page.zones.length === 0
+    ? h("p.soft", q || only ? "No such zone." : "There is no zone yet. Make one, or bring one in.")
+    : [
+        table(
+          ["Zone.name", "Records.num.wide", "Last change", "Comes from.wide.soft", "Signed.wide.soft"],
+          page.zones.map(row),
+        ),
+        page.more && button("Next 100", next, "more"),
+      ];
+}
+
+export async function zones({ parameters: { q = "", only = "", after } }) {
+  const text = typed.ascii(q);
+  const [list, status] = await Promise.all([
+    only === "deleted" ? deleted(text) : listed(text, only, after),
+    seesAll() && get("swarm"),
+  ]);
+  // Searching reads every zone, so among many it waits to be asked.
+  const records = h("div.more");
+  const search = () =>
+    found(text).then(
+      (hits) => put(records, hits),
+      (error) => put(records, error.message),
+    );
+  if (q.length > 2 && !(status.records > 100_000)) search();
+  else if (q) put(records, button("Search in records, too", search));
+  const chips = Object.entries({ ...FILTERS, ...(seesAll() && { deleted: "Deleted" }) }).map(([value, label]) =>
+    h(
+      "button",
+      { "aria-pressed": String(value === only), onclick: () => location.assign(`#/zones${query({ q, only: value })}`) },
+      label,
+    ),
+  );
+  return [
+    h(
+      "div.head",
+      heading("Zones"),
+      status && h("span.soft", number(status.zones)),
+      mayEdit() && h("div.push", button("Bring in a zone", bringIn), button("New zone", create, "main")),
+    ),
+    h("div.chips", chips),
+    list,
+    records,
+  ];
+}

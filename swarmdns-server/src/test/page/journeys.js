@@ -1,0 +1,324 @@
+// What people do with the page, one after the other. PageIT makes the swarm, and runs this.
+
+import assert from "node:assert/strict";
+import { Resolver } from "node:dns/promises";
+import { readFile } from "node:fs/promises";
+import { after, test } from "node:test";
+import axe from "axe-core";
+import { chromium } from "playwright-core";
+import { startProvider } from "./provider.js";
+
+const { URL: NODE, KEY, LINK, PROVIDER_PORT, VICTIM, CHROMIUM } = process.env;
+const ZONE = `$TTL 1h
+@ SOA ns1.example.net. hostmaster 2026122001 7200 900 1209600 300
+@ NS ns1.example.net.
+@ NS ns2.example.net.
+@ TXT "v=spf1 mx -all"
+blog CNAME www
+mail A 192.0.2.25
+old A 192.0.2.8
+www 5m A 192.0.2.80
+www 5m AAAA 2001:db8::80
+*.dev A 192.0.2.8
+`;
+
+const provider = startProvider(PROVIDER_PORT);
+const browser = await chromium.launch({ executablePath: CHROMIUM, args: ["--no-proxy-server"] });
+const context = await browser.newContext({
+  viewport: { width: 1280, height: 900 },
+  permissions: ["clipboard-read", "clipboard-write"],
+});
+context.setDefaultTimeout(20_000);
+const page = await context.newPage();
+const faults = [];
+page.on("pageerror", (error) => faults.push(error.stack));
+page.on("console", (line) => /Content Security|Trusted/.test(line.text()) && faults.push(line.text()));
+after(() => browser.close());
+
+const dns = new Resolver();
+dns.setServers([`${new URL(NODE).hostname}:5300`]);
+
+async function api(method, path, body) {
+  const response = await fetch(`${NODE}/api/v1/servers/localhost/${path}`, {
+    method,
+    headers: { "X-API-Key": KEY },
+    body: JSON.stringify(body),
+  });
+  assert.ok(response.ok, await response.text());
+}
+
+const replace = (zone, name, type, content, more) =>
+  api("PATCH", `zones/${zone}`, {
+    rrsets: [{ name, type, ttl: 60, changetype: "REPLACE", records: [{ content }], ...more }],
+  });
+const click = (name) => page.getByRole("button", { name }).first().click();
+const confirm = (name) => page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
+const type = (label, text) => page.getByLabel(label).first().fill(text);
+const see = (text, at = page) => at.getByText(text).first().waitFor();
+const visit = (place) => page.goto(`${NODE}/#/${place}`);
+
+async function commit() {
+  await page.keyboard.press("Control+Enter");
+  await see("Live everywhere after");
+}
+
+/** Keeps a picture, and holds that everybody can read what it shows, in dark and light. */
+async function look(name, at = page) {
+  await at.screenshot({ path: `target/page/${name}.png` });
+  await at.evaluate(axe.source);
+  for (const colorScheme of ["dark", "light"]) {
+    await at.emulateMedia({ colorScheme });
+    const { violations } = await at.evaluate("axe.run()");
+    faults.push(
+      ...violations.map(
+        ({ id, nodes }) => `${name}, ${colorScheme}, ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`,
+      ),
+    );
+  }
+}
+
+test("a link signs in, and the first view is small", async (t) => {
+  const names = [
+    "shop.example",
+    "example.com",
+    "2.0.192.in-addr.arpa",
+    ...Array.from({ length: 120 }, (_, i) => `customer-${i}.test`),
+  ];
+  await api("POST", "changesets", {
+    zones: names.map((origin) => ({ origin, create: { text: ZONE.replaceAll("192.0.2", "198.51.100") } })),
+  });
+  await api("POST", "zones", { name: "branch.example.", kind: "Slave", masters: ["127.0.0.1:1"] });
+  await page.goto(LINK);
+  await see("shop.example");
+  const [millis, bytes] = await page.evaluate(() => [
+    performance.now(),
+    performance.getEntries().reduce((sum, each) => sum + (each.transferSize ?? 0), 0),
+  ]);
+  t.diagnostic(`first view, with signing in: ${bytes} bytes, ${Math.round(millis)} ms`);
+  assert.ok(bytes < 200_000);
+  assert.ok(!page.url().includes("swk"));
+  await look("zones");
+  await click("Next 100");
+  await see("customer-99.test");
+  await api("DELETE", "zones/branch.example.");
+});
+
+test("a zone is moved in, and out", async () => {
+  await click("Bring in a zone");
+  await type(/^Name/, " Example.ORG ");
+  await type("Or its text", `${ZONE}bad A 1.2.3\n`);
+  await confirm("Continue");
+  await see("line 12");
+  await page
+    .getByLabel("A zone file")
+    .setInputFiles({
+      name: "example.org.zone",
+      mimeType: "text/plain",
+      buffer: Buffer.from(`\ufeff${ZONE.replaceAll("\n", "\r\n")}`),
+    });
+  await confirm("Continue");
+  await see("10 records new");
+  await look("import");
+  await confirm("Commit");
+  await see("serial 2026122001");
+  const [download] = await Promise.all([page.waitForEvent("download"), click("Export")]);
+  assert.match(await readFile(await download.path(), "utf8"), /^www.example.org.\t300\tIN\tA\t192.0.2.80$/m);
+});
+
+test("records are edited by keyboard, and nothing counts before the commit", async () => {
+  await replace("example.org", "_acme-challenge.example.org.", "TXT", '"gfj9XqRg85nM"', {
+    comments: [{ content: "for the certificate" }],
+  });
+  await see("gfj9XqRg85nM");
+  await page.keyboard.press("n");
+  for (const text of ["example.org", "mx", "1h"]) {
+    await page.keyboard.type(text);
+    await page.keyboard.press("Tab");
+  }
+  await page.keyboard.type("10 mail.example.org");
+  await look("editor");
+  await page.keyboard.press("Enter");
+  await see("I mean 10 mail.example.org.example.org.");
+  await page.getByRole("button", { name: "Edit www A " }).first().press("Enter");
+  await page.keyboard.type("192.0.2.999\n");
+  await page.locator("tr.changed .hint.problem").waitFor();
+  await look("problem");
+  await page.keyboard.type("\n192.0.2.99\n");
+  await click("Delete old");
+  await page.locator(".hint.problem").waitFor({ state: "detached" });
+  await look("zone");
+  assert.deepEqual(await dns.resolve4("www.example.org"), ["192.0.2.80"]);
+  await commit();
+  assert.deepEqual(await dns.resolve4("www.example.org"), ["192.0.2.99"]);
+  assert.equal((await dns.resolveMx("example.org"))[0].exchange, "mail.example.org");
+});
+
+test("an edit is undone, and a later one stays", async () => {
+  await replace("example.org", "later.example.org.", "A", "192.0.2.5");
+  await see("later A");
+  await click("Undo serial 2026122003");
+  await see("2 records new, 2 records gone");
+  await look("undo");
+  await confirm("Commit");
+  await see("undoes 2026122003");
+  assert.deepEqual(await dns.resolve4("www.example.org"), ["192.0.2.80"]);
+  assert.deepEqual(await dns.resolve4("later.example.org"), ["192.0.2.5"]);
+});
+
+test("many records are changed at once, but not over somebody else's change", async () => {
+  await click("Change all shown");
+  await type("Replace in the data", "192.0.2.8");
+  await type(/^By/, "192.0.2.9");
+  await confirm("Show the difference");
+  await see("2 changed");
+  await replace("example.org", "old.example.org.", "A", "192.0.2.44");
+  await see("Somebody has changed it meanwhile");
+  await look("conflict");
+  await click("Revert old");
+  await click("Edit @ SOA");
+  await type(/^Data/, "ns1.example.net. kim.example.org. 1 7200 900 1209600 60");
+  await commit();
+  assert.deepEqual(await dns.resolve4("a.dev.example.org"), ["192.0.2.9"]);
+  assert.deepEqual(await dns.resolve4("old.example.org"), ["192.0.2.44"]);
+  assert.equal((await dns.resolveSoa("example.org")).minttl, 60);
+});
+
+test("a zone is signed, and its DS copied", async () => {
+  await click(/^Sign$/);
+  await confirm("Sign");
+  await click("Copy");
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^\d+ 13 2 [0-9a-f]{64}$/i);
+  await look("signed");
+});
+
+test("an address is found on a phone, in the dark", async () => {
+  await page.setViewportSize({ width: 375, height: 760 });
+  await page.keyboard.type("/192.0.2.25");
+  await page.getByRole("link", { name: "mail.example.org" }).click();
+  await see("What happened");
+  await page.emulateMedia({ colorScheme: "dark" });
+  await look("phone");
+  for (const [place, text] of [
+    ["zone?name=example.org", "blog"],
+    ["zones", "shop.example"],
+    ["swarm", "Worth a look"],
+    ["keys", "API keys"],
+    ["backups", "Newest"],
+  ]) {
+    await visit(place);
+    await see(text);
+    if ((await page.evaluate(() => document.documentElement.scrollWidth)) > 375)
+      faults.push(`${place} scrolls sideways`);
+  }
+  await page.setViewportSize({ width: 1280, height: 900 });
+});
+
+test("a backup is made, and keys and rights come and go", async () => {
+  await click("Back up now");
+  await see("Saved just now");
+  await look("backups");
+  await visit("keys");
+  await click("New grant");
+  await type("And from", "192.0.2.0/24");
+  await confirm("Grant");
+  await click("New API key");
+  await type(/^Name/, "lego");
+  await page.getByLabel("It may").selectOption("acme");
+  await type("Zones or names", "*.example.org");
+  await confirm("Create");
+  const headers = { "X-API-Key": await page.locator("dialog code").textContent() };
+  await confirm("Close");
+  await see("TXT of _acme-challenge.example.org");
+  await look("keys");
+  assert.equal((await fetch(`${NODE}/api`, { headers })).status, 200);
+  await click("Revoke lego");
+  await confirm("Revoke");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  assert.equal((await fetch(`${NODE}/api`, { headers })).status, 401);
+});
+
+test("a zone full of markup and formulas stays text, also when it is deleted and had back", async () => {
+  const [origin, markup] = ["<svg/onload=hit=1>.example.", "=1+1<img src=x onerror=hit=1></td><script>hit=1</script>"];
+  const rrset = {
+    owner: "<b>",
+    type: "TXT",
+    records: [`"${markup}"`],
+    comments: [{ content: markup, account: markup }],
+  };
+  await api("POST", "zones", { name: origin, kind: "Native", nameservers: ["<i>.example."], account: markup });
+  await api("POST", "changesets", {
+    comment: markup,
+    zones: [{ origin, operations: { operations: [{ patch: { rrset, records: "REPLACE", replace_comments: true } }] } }],
+  });
+  await visit("zones?q=onerror");
+  await page.getByRole("link", { name: "<b>." }).click();
+  await click("Show serial");
+  await see(`TXT: ${markup}`);
+  await look("markup");
+  assert.equal(await page.locator(":is(main, dialog) :is(img, script, svg, b)").count(), 0);
+  await confirm("Close");
+  await click("Delete zone");
+  await confirm("Delete zone");
+  await click("Deleted");
+  await click("Undelete");
+  await see(`"${markup}"`);
+  assert.equal(await page.evaluate("typeof hit"), "undefined");
+});
+
+test("a page of another origin gets nothing of the session", async () => {
+  const other = await context.newPage();
+  await other.goto(provider.issuer);
+  const url = `${NODE}/api/v1/servers/localhost/zones`;
+  const [sent] = await Promise.all([
+    other.waitForResponse(url),
+    other.evaluate(
+      (to) => fetch(to, { method: "POST", mode: "no-cors", credentials: "include", body: "{}" }).then(() => {}),
+      url,
+    ),
+  ]);
+  assert.equal(sent.status(), 401);
+  await assert.rejects(other.evaluate((to) => fetch(to, { headers: { "X-API-Key": "any" } }), url));
+  await other.setContent(`<iframe src="${NODE}"></iframe>`);
+  assert.notEqual(await other.frames()[1].title(), "SwarmDNS");
+  assert.deepEqual(await context.cookies(), []);
+  await other.close();
+});
+
+test("OpenID Connect signs in those whom the provider vouches for", async () => {
+  const guest = await (await browser.newContext()).newPage();
+  await guest.goto(LINK);
+  await see("That link was used already", guest);
+  await look("sign-in", guest);
+  const boss = { email: "boss@example.org", email_verified: true };
+  for (const [claims, outcome] of [
+    [{ ...boss, forged: true }, "Invalid signature"],
+    [{ ...boss, aud: "other" }, "aud"],
+    [{ ...boss, nonce: "old" }, "nonce"],
+    [{ ...boss, exp: 1 }, "Expired"],
+    [{ ...boss, email_verified: false }, "is among openid.owners"],
+    [{ ...boss, email: "kim@example.org", groups: ["ops"] }, "shop.example"],
+  ]) {
+    provider.claims = claims;
+    await guest.getByRole("button", { name: "Sign in with your provider" }).click();
+    await see(outcome, guest);
+  }
+  assert.equal(await guest.getByRole("button", { name: "New zone" }).count(), 0);
+  await guest.getByRole("button", { name: "Sign out kim@example.org" }).click();
+  await see("Sign in to SwarmDNS", guest);
+});
+
+test("a node is killed while one looks on", async (t) => {
+  const asking = setInterval(() => dns.resolve4("www.example.org").catch(() => {}), 5);
+  t.after(() => clearInterval(asking));
+  await visit("swarm");
+  await see("3 nodes, all edits possible");
+  await see(/[1-9]\d+ queries a second/);
+  await look("swarm-whole");
+  process.kill(Number(VICTIM), "SIGKILL");
+  const killed = performance.now();
+  await see("n3 is silent, all edits possible");
+  t.diagnostic(`shown after ${Math.round(performance.now() - killed)} ms`);
+  await look("swarm");
+});
+
+test("no view had an error, or anything that axe-core finds", () => assert.deepEqual(faults, []));

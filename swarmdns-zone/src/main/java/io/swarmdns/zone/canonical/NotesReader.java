@@ -1,0 +1,60 @@
+package io.swarmdns.zone.canonical;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneNotes;
+import java.io.IOException;
+import java.util.ArrayList;
+
+/// Reads the notes that follow the RRsets of a zone stream.
+record NotesReader(StreamSource source, DomainName origin) {
+
+  ZoneNotes read() throws IOException {
+    var notes = ZoneNotes.NONE;
+    for (int length = source.unsignedByte();
+        length != StreamLayout.END;
+        length = source.unsignedByte()) {
+      var owner = owner(length);
+      int type = source.number();
+      require(NoteKind.isNote(type) && owner.isAtOrBelow(origin), "a note on no RRset of the zone");
+      notes = notes.with(owner, type, data(type));
+      require(notes.bytes() <= ZoneNotes.BYTES_MAX, "too many notes");
+    }
+    return notes;
+  }
+
+  private DomainName owner(int length) throws IOException {
+    try {
+      return DomainName.ofWire(bytes(length), 0, length);
+    } catch (IllegalArgumentException e) {
+      throw new BadZoneStream(source.offset(), "the owner of a note: " + e.getMessage());
+    }
+  }
+
+  private RRsetData data(int type) throws IOException {
+    int ttlSeconds = source.number();
+    int count = source.number();
+    require(ttlSeconds >= 0 && count > 0, "a note without a TTL, or without content");
+    var records = new ArrayList<byte[]>();
+    int left = RRsetData.BYTES_MAX;
+    while (records.size() < count) {
+      records.add(bytes(source.unsignedShort()));
+      left -= RRsetData.HEADER_BYTES + records.getLast().length;
+      require(left >= 0, "a note larger than an RRset");
+    }
+    return RRsetData.of(type, ttlSeconds, records);
+  }
+
+  private byte[] bytes(int length) throws IOException {
+    byte[] bytes = new byte[length];
+    source.bytes(bytes, length);
+    return bytes;
+  }
+
+  private void require(boolean holds, String otherwise) throws BadZoneStream {
+    if (!holds) {
+      throw new BadZoneStream(source.offset(), otherwise);
+    }
+  }
+}
