@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
       CatalogBench.class,
       SignBench.class,
       SignedBench.class,
+      HttpBench.class,
       LoadBench.class,
       WarmupBench.class,
       EditBench.class,

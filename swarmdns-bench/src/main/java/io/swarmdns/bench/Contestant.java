@@ -102,7 +102,7 @@ enum Contestant {
     @Override
     List<String> command(Path install, Path configuration) {
       return List.of(
-          PowerDnsEdits.SERVER.path(),
+          PowerDnsServer.SERVER.path(),
           "--config-dir=" + configuration.resolveSibling("").toString());
     }
 
@@ -118,7 +118,7 @@ enum Contestant {
 
     @Override
     List<String> versionCommand(Path install) {
-      return List.of(PowerDnsEdits.UTILITY.path(), "--version");
+      return List.of(PowerDnsServer.UTILITY.path(), "--version");
     }
   };
 

@@ -30,13 +30,15 @@ record PeerRates(Map<Integer, Double> byWriters) {
   /// PowerDNS by its HTTP API over SQLite, with its defaults.
   static PeerRates powerDns(Path home, Bench bench, List<Integer> counts, double seconds)
       throws IOException, InterruptedException {
-    for (var program : PowerDnsEdits.PROGRAMS) {
+    for (var program : PowerDnsServer.PROGRAMS) {
       if (isMissing(program)) {
         return NONE;
       }
     }
-    try (var peer = PowerDnsEdits.start(home.resolve("powerdns"), bench.firstPort + 20)) {
-      return measure("PowerDNS", peer::writer, counts, seconds);
+    try (var peer =
+        PowerDnsServer.start(
+            home.resolve("powerdns"), bench.firstPort + 20, PowerDnsServer.Backend.SQLITE, 0)) {
+      return measure("PowerDNS", peer.edits()::writer, counts, seconds);
     }
   }
 

@@ -222,7 +222,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /// A query for the zone's SOA, without EDNS, its id 0.
-  static byte[] soaQuery(String origin) {
+  public static byte[] soaQuery(String origin) {
     byte[] wire = DomainName.parse(origin).wire();
     return ByteBuffer.allocate(HEADER_BYTES + wire.length + 4)
         .putShort(4, (short) 1)

@@ -1,0 +1,163 @@
+package io.swarmdns.bench;
+
+import io.swarmdns.bench.swarm.ClosedLoop;
+import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.ApiKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/// One node by HTTP: its API beside PowerDNS, and DNS over HTTPS beside BIND.
+@Command(
+    name = "http",
+    description = "PATCHes and the list of zones beside PowerDNS; DNS over HTTPS beside BIND.",
+    mixinStandardHelpOptions = true,
+    footer = "%nExample:%n  scripts/bench http --zones 20000")
+final class HttpBench implements Callable<Integer> {
+
+  private static final List<Integer> WRITERS = List.of(32, 1);
+  private static final int SECONDS = 6;
+  private static final int WARM_UP_SECONDS = 20;
+
+  @ParentCommand
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  Bench bench;
+
+  @Mixin SwarmBed bed = new SwarmBed();
+
+  @Option(names = "--zones", description = "in the list; default: ${DEFAULT-VALUE}")
+  int zones = 200_000;
+
+  private final Map<String, String> results = new LinkedHashMap<>();
+
+  @Override
+  public Integer call() throws Exception {
+    Quiet.warnUnless();
+    Path home = bench.freshDirectory("http").toAbsolutePath();
+    int port = bench.firstPort + 20;
+    var hosted = new HostedZones(zones, 0);
+    var configuration =
+        """
+        api: {enabled: true, addresses: ["127.0.0.1:%d"], requests-per-second: 1000000}
+        doh: {enabled: true, addresses: ["127.0.0.1:%d"], tls: always}
+        """
+            .formatted(port, port + 1);
+    try (var swarm =
+        SwarmProcesses.found(
+            bed.program(bench, "-Xmx1g"),
+            List.of(bed.homes(bench, home, 1).getFirst().withMore(configuration)))) {
+      hosted.create(swarm);
+      var key =
+          swarm
+              .node(0)
+              .admin()
+              .soon()
+              .createApiKey(
+                  ApiKey.newBuilder().setName("bench").setLevel(AdminPolicy.Level.EDITOR).build());
+      try (var edits = new ApiEdits(port, key.getSecret())) {
+        edits.begin();
+        var _ = patches(edits, WRITERS.getFirst(), WARM_UP_SECONDS);
+        measure("ours", edits, home);
+      }
+      var _ = queries(port + 1, hosted.origin(0), WARM_UP_SECONDS);
+      swarm.node(0).pin("0");
+      note("doh", "ours_qps", queries(port + 1, hosted.origin(0), SECONDS));
+    }
+    measureBind(home, port + 2, hosted);
+    for (var backend : PowerDnsServer.Backend.values()) {
+      var name = backend.name().toLowerCase(Locale.ROOT);
+      try (var peer = PowerDnsServer.start(home.resolve(name), port + 4, backend, zones)) {
+        measure(name, peer.edits(), home);
+      }
+    }
+    results.forEach((name, figures) -> System.out.println("RESULT http case=" + name + figures));
+    return 0;
+  }
+
+  private void measure(String server, ApiEdits edits, Path home)
+      throws IOException, InterruptedException {
+    for (int writers : WRITERS) {
+      note("patch-" + writers, server + "_eps", patches(edits, writers, SECONDS));
+    }
+    for (var turn : List.of("list-", "list-again-")) {
+      note(turn + zones, server + "_s", edits.listSeconds(zones, home.resolve("list")));
+    }
+  }
+
+  private static double patches(ApiEdits edits, int writers, int seconds)
+      throws IOException, InterruptedException {
+    return ClosedLoop.run(IntStream.range(0, writers).mapToObj(edits::writer).toList(), seconds)
+        .perSecond();
+  }
+
+  private void measureBind(Path home, int port, HostedZones hosted)
+      throws IOException, InterruptedException {
+    Files.writeString(home.resolve("zone"), hosted.text(0, 0));
+    var configuration =
+        Files.writeString(
+            home.resolve("named.conf"),
+            """
+            options {
+              directory "%s"; pid-file none; session-keyfile none; listen-on-v6 { none; };
+              listen-on port %d tls ephemeral http default { 127.0.0.1; };
+              recursion no; minimal-responses yes; notify no; dnssec-validation no;
+            };
+            controls { };
+            zone "%s" { type primary; file "zone"; };
+            """
+                .formatted(home, port, hosted.origin(0)));
+    var named = new io.swarmdns.testkit.peer.Program("named", "bind9").path();
+    try (var bind =
+        PeerProcess.start(
+            home.resolve("named.log"),
+            List.of("taskset", "-c", "0", named, "-g", "-n1", "-c" + configuration))) {
+      bind.await(() -> queries(port, hosted.origin(0), 1));
+      note("doh", "bind_qps", queries(port, hosted.origin(0), SECONDS));
+    }
+  }
+
+  /// Eight connections with eight queries at once on each, from the second core.
+  private static double queries(int port, String origin, int seconds)
+      throws IOException, InterruptedException {
+    var query =
+        Base64.getUrlEncoder().withoutPadding().encodeToString(NodeProcess.soaQuery(origin));
+    var printed =
+        Tool.run(
+            Path.of("."),
+            "taskset",
+            "-c",
+            "1",
+            "h2load",
+            "-c8",
+            "-m8",
+            "-D" + seconds,
+            "https://127.0.0.1:%d/dns-query?dns=%s".formatted(port, query));
+    var answered = Pattern.compile("([1-9]\\d*) succeeded, 0 failed").matcher(printed);
+    if (!answered.find()) {
+      throw new IOException(printed);
+    }
+    return Double.parseDouble(answered.group(1)) / seconds;
+  }
+
+  private void note(String name, String figure, double value) {
+    var text = String.format(Locale.ROOT, " %s=%.2f", figure, value);
+    System.out.println(name + ":" + text);
+    results.merge(name, text, String::concat);
+  }
+}
