@@ -93,6 +93,10 @@
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
+      <artifactId>netty-codec-classes-quic</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
       <artifactId>netty-codec-native-quic</artifactId>
       <classifier>linux-x86_64</classifier>
     </dependency>
