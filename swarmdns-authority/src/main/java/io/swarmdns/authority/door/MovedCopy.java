@@ -184,6 +184,7 @@ record MovedCopy(ZoneMove.Doors doors) {
         .setAllZonesAllowed(true)
         .setMove(move.getMove())
         .setLive(true)
+        .setBulk(true)
         .setChangeset(
             Changeset.newBuilder()
                 .setRequestId(EditRequest.newId(doors.random()))

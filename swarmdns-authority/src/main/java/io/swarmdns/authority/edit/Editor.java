@@ -199,6 +199,18 @@ public final class Editor {
     return enqueue(ByteString.EMPTY, new Task.Part(part, outcome)).orElse(outcome);
   }
 
+  /// Runs a task between two entries: all that it submits can go into one.
+  public void inOneTurn(Runnable task) {
+    serial.execute(task);
+  }
+
+  /// Whether a request is done or under way: it must not be refused when it comes again.
+  public boolean knows(ByteString request) {
+    synchronized (lock) {
+      return waiting.containsKey(request) || state.outcome(request).isPresent();
+    }
+  }
+
   /// Whether this node is the one that takes edits.
   public boolean leads() {
     return leads;

@@ -60,6 +60,7 @@ public final class LeaderClient {
   private final Set<Attempt> onTheirWay = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean looking = new AtomicBoolean();
   private final EditCounts counts = new EditCounts();
+  private final PlaceChanges places = new PlaceChanges(this::send);
   private final Object streamLock = new Object();
   private @Nullable SubmitStream stream;
   private String streamTo = "";
@@ -169,6 +170,10 @@ public final class LeaderClient {
 
   /// Changes settings.
   public CompletableFuture<EditOutcome> change(SettingsChange change) {
+    return places.submit(change);
+  }
+
+  private CompletableFuture<EditOutcome> send(SettingsChange change) {
     var taken = change.toBuilder().setNode(self).build();
     return new Attempt(
             EDIT_MAX,

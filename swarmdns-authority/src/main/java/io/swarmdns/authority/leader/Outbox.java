@@ -4,7 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -14,6 +16,8 @@ import java.util.function.ToIntFunction;
 final class Outbox<T> {
   /// Bytes of a message, but for its last part.
   private static final int MESSAGE_BYTES = 1 << 20;
+
+  private static final long GATHER_MILLIS = 10;
 
   private final Executor sender;
   private final BooleanSupplier ready;
@@ -43,6 +47,18 @@ final class Outbox<T> {
       queue.addLast(part);
     }
     ready();
+  }
+
+  /// Sends it with the next that is in a hurry, or with all that come within a moment.
+  synchronized void addToMore(T part) {
+    if (ended) {
+      return;
+    }
+    queue.addLast(part);
+    if (queue.size() == 1) {
+      CompletableFuture.delayedExecutor(GATHER_MILLIS, TimeUnit.MILLISECONDS, sender)
+          .execute(this::ready);
+    }
   }
 
   /// The stream takes more.

@@ -59,6 +59,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private final Executor sender;
   private final Supplier<Optional<SwarmAuthority>> authority;
   private final CommitSpreading spreading;
+  private final BulkLane lane;
+  private final HeapRoom heap = new HeapRoom();
 
   /// @param authority empty where this node has no issuer's key
   /// @param sender runs the sending of replies, which does not block
@@ -80,6 +82,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     this.authority = authority;
     this.sender = sender;
     spreading = new CommitSpreading(log);
+    lane = new BulkLane(this::edit, editor::inOneTurn);
   }
 
   @Override
@@ -141,8 +144,19 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Takes an edit, from here or from another node.
   CompletableFuture<EditOutcome> submit(SubmitRequest request) {
+    if (request.getLive()) {
+      progress.hurry();
+    }
+    return lane.submit(request);
+  }
+
+  private CompletableFuture<EditOutcome> edit(SubmitRequest request) {
     if (!editor.leads()) {
       return CompletableFuture.completedFuture(notLeader());
+    }
+    var full = heap.obstacle(request);
+    if (full.isPresent() && !editor.knows(request.getChangeset().getRequestId())) {
+      return CompletableFuture.completedFuture(new EditOutcome.NotMade(full.get()));
     }
     if (!request.getStream().isEmpty()) {
       return uploader.submitWhole(request);

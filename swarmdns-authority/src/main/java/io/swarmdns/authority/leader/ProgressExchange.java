@@ -20,6 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +29,9 @@ import org.slf4j.LoggerFactory;
 /// Tells the leader how far this node has applied the log, the moment it has, and hears from the
 /// leader how far all are. On the leader: hears all, tells all.
 ///
-/// One thread sends; what changes while it does goes with the next message.
+/// One thread sends; what changes while it does goes with the next message. While nobody waits for
+/// an edit to be live, a pause follows each: these messages would else be half of all that an edit
+/// costs.
 public final class ProgressExchange implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProgressExchange.class);
 
@@ -38,6 +41,11 @@ public final class ProgressExchange implements AutoCloseable {
   /// How often it looks whether there is anything that nobody has told it.
   private static final long LOOK_MILLIS = 2_000;
 
+  private static final long PAUSE_MILLIS = 50;
+
+  /// For how many looks another edit is expected that somebody waits for.
+  private static final int HURRIED_LOOKS = 2;
+
   private final String self;
   private final ReplicatedLog log;
   private final GroupState state;
@@ -45,6 +53,9 @@ public final class ProgressExchange implements AutoCloseable {
   private final Function<String, Optional<PeerGrpc.PeerStub>> peers;
   private final ScheduledExecutorService thread;
   private final AtomicBoolean sending = new AtomicBoolean();
+  private final AtomicInteger hurriedLooks = new AtomicInteger();
+  private volatile boolean leaderUnhurried;
+  private volatile boolean news;
   private final Map<String, Follower> listening = new ConcurrentHashMap<>();
 
   // Of the thread alone.
@@ -107,7 +118,14 @@ public final class ProgressExchange implements AutoCloseable {
           }
         });
     var _ =
-        thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+            () -> {
+              hurriedLooks.updateAndGet(left -> Math.max(0, left - 1));
+              look();
+            },
+            LOOK_MILLIS,
+            LOOK_MILLIS,
+            TimeUnit.MILLISECONDS);
   }
 
   /// What a leader has said last to be committed, -1 when none has said anything to this node.
@@ -124,9 +142,34 @@ public final class ProgressExchange implements AutoCloseable {
         .build();
   }
 
+  /// Somebody will wait until an edit is live.
+  void hurry() {
+    if (hurriedLooks.getAndSet(HURRIED_LOOKS) == 0) {
+      execute(this::turn);
+    }
+  }
+
   private void soon() {
+    news = true;
     if (sending.compareAndSet(false, true)) {
-      execute(this::look);
+      execute(this::turn);
+    }
+  }
+
+  private void turn() {
+    news = false;
+    look();
+    if (log.status().leads() ? hurriedLooks.get() == 0 : leaderUnhurried) {
+      var _ = thread.schedule(this::endTurn, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    } else {
+      endTurn();
+    }
+  }
+
+  private void endTurn() {
+    sending.set(false);
+    if (news) {
+      soon();
     }
   }
 
@@ -148,7 +191,6 @@ public final class ProgressExchange implements AutoCloseable {
   }
 
   private void send() {
-    sending.set(false);
     var status = log.status();
     if (status.leads()) {
       disconnect();
@@ -192,6 +234,7 @@ public final class ProgressExchange implements AutoCloseable {
             .setCommittedIndex(committed)
             .setTerm(term)
             .setLeader(self)
+            .setUnhurried(hurriedLooks.get() == 0)
             .addAllNodes(board.all())
             .build();
     listening.forEach((_, follower) -> follower.tell(progress));
@@ -249,6 +292,10 @@ public final class ProgressExchange implements AutoCloseable {
     @Override
     public void onNext(SwarmProgress progress) {
       committedAtLeader = progress.getCommittedIndex();
+      if (leaderUnhurried != progress.getUnhurried()) {
+        leaderUnhurried = progress.getUnhurried();
+        execute(ProgressExchange.this::turn);
+      }
       for (var report : progress.getNodesList()) {
         if (!report.getNode().equals(self)) {
           board.heard(report);

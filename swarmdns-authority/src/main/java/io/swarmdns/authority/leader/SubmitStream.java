@@ -56,7 +56,12 @@ final class SubmitStream {
       number = next++;
       waiting.put(number, outcome);
     }
-    outbox.add(NumberedSubmit.newBuilder().setNumber(number).setRequest(request).build());
+    var numbered = NumberedSubmit.newBuilder().setNumber(number).setRequest(request).build();
+    if (request.getBulk()) {
+      outbox.addToMore(numbered);
+    } else {
+      outbox.add(numbered);
+    }
     return outcome;
   }
 

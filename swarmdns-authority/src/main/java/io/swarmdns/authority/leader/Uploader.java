@@ -162,7 +162,7 @@ public final class Uploader {
     }
     return CompletableFuture.supplyAsync(
             () -> read(request, () -> zone(request.getStream().newInput()), ByteString.EMPTY),
-            workers)
+            request.getBulk() ? Runnable::run : workers)
         .thenCompose(upload ->
             switch (upload) {
               case Refusal(var refused) -> CompletableFuture.completedFuture(refused);

@@ -440,7 +440,7 @@ public final class Settings {
   }
 
   /// What the change sets and removes.
-  static Stream<SettingKey> keys(SettingsChange change) {
+  public static Stream<SettingKey> keys(SettingsChange change) {
     return Stream.concat(
         change.getRemoveList().stream(), change.getSetList().stream().map(Setting::getKey));
   }

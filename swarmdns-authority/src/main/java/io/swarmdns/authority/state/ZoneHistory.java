@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// How a zone became what it is: who, when and what, the newest steps of it. Bounded in number and
 /// bytes, alike on every node. A deletion is a step that changes nothing: the zone may come back.
@@ -23,11 +22,10 @@ public final class ZoneHistory {
   /// Bytes of all steps kept at most; the newest is kept whatever its size.
   public static final long BYTES_MAX = 4L << 20;
 
-  /// All but the newest, the oldest first, as bytes: as objects they would take five times the
-  /// memory.
-  private final Deque<byte[]> earlier = new ArrayDeque<>();
+  /// The oldest first, as bytes: as objects they would take five times the memory. Most zones have
+  /// few.
+  private final Deque<byte[]> steps = new ArrayDeque<>(1);
 
-  private @Nullable HistoryRecord newest;
   private long bytes;
 
   void add(HistoryRecord record) {
@@ -36,13 +34,10 @@ public final class ZoneHistory {
 
   /// @param dropped takes the steps that there is no more room for, the oldest first
   void add(HistoryRecord record, Consumer<byte[]> dropped) {
-    if (newest != null) {
-      earlier.addLast(newest.toByteArray());
-    }
-    newest = record;
-    bytes += record.getSerializedSize();
-    while (earlier.size() >= COUNT_MAX || (bytes > BYTES_MAX && !earlier.isEmpty())) {
-      byte[] oldest = earlier.removeFirst();
+    steps.addLast(record.toByteArray());
+    bytes += steps.getLast().length;
+    while (steps.size() > COUNT_MAX || (bytes > BYTES_MAX && steps.size() > 1)) {
+      byte[] oldest = steps.removeFirst();
       bytes -= oldest.length;
       dropped.accept(oldest);
     }
@@ -56,36 +51,33 @@ public final class ZoneHistory {
   /// The steps as they are now, the newest first. Each is read when it is wanted: most callers want
   /// the first few, and edits wait for the lock that is held here.
   public List<HistoryRecord> newestFirst() {
-    var before = List.copyOf(earlier).reversed();
-    var steps = new HistoryRecord[newest == null ? 0 : before.size() + 1];
-    newest().ifPresent(last -> steps[0] = last);
+    var packed = packed().reversed();
+    var records = new HistoryRecord[packed.size()];
     return new AbstractList<>() {
       @Override
       public HistoryRecord get(int index) {
-        if (steps[index] == null) {
-          steps[index] = read(before.get(index - 1));
+        if (records[index] == null) {
+          records[index] = read(packed.get(index));
         }
-        return steps[index];
+        return records[index];
       }
 
       @Override
       public int size() {
-        return steps.length;
+        return records.length;
       }
     };
   }
 
   /// The steps as they are now, the oldest first. Another thread can go through them later.
   Iterable<HistoryRecord> frozen() {
-    var before = List.copyOf(earlier);
-    var last = newest();
-    return () -> Stream.concat(before.stream().map(ZoneHistory::read), last.stream()).iterator();
+    var packed = packed();
+    return () -> packed.stream().map(ZoneHistory::read).iterator();
   }
 
   /// The steps as bytes, the oldest first.
   List<byte[]> packed() {
-    return Stream.concat(earlier.stream(), newest().stream().map(HistoryRecord::toByteArray))
-        .toList();
+    return List.copyOf(steps);
   }
 
   /// The steps as they are now, the newest first, and others before them. Another thread can go
@@ -93,13 +85,9 @@ public final class ZoneHistory {
   ///
   /// @param before the oldest first
   Iterable<HistoryRecord> frozenBackwards(List<byte[]> before) {
-    var last = newest();
-    var kept = List.copyOf(earlier).reversed();
+    var kept = packed().reversed();
     return () ->
-        Stream.concat(
-                last.stream(),
-                Stream.concat(kept.stream(), before.reversed().stream()).map(ZoneHistory::read))
-            .iterator();
+        Stream.concat(kept.stream(), before.reversed().stream()).map(ZoneHistory::read).iterator();
   }
 
   private static HistoryRecord read(byte[] step) {
@@ -114,7 +102,7 @@ public final class ZoneHistory {
   ///
   /// @param before the oldest first
   List<byte[]> leadingHere(List<byte[]> before) {
-    var oldest = earlier.isEmpty() ? newest() : Optional.of(read(earlier.getFirst()));
+    var oldest = Optional.ofNullable(steps.peekFirst()).map(ZoneHistory::read);
     var wanted = oldest.filter(HistoryRecord::hasBefore).map(HistoryRecord::getBefore);
     int end = wanted.isPresent() ? before.size() : 0;
     while (end > 0 && !wanted.equals(Optional.of(read(before.get(end - 1)).getAfter()))) {
@@ -124,7 +112,7 @@ public final class ZoneHistory {
   }
 
   Optional<HistoryRecord> newest() {
-    return Optional.ofNullable(newest);
+    return Optional.ofNullable(steps.peekLast()).map(ZoneHistory::read);
   }
 
   /// The changes that lead from the newest version back to this serial, in the order to make them;

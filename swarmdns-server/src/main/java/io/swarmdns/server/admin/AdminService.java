@@ -21,6 +21,8 @@ import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.BackupHistory;
 import io.swarmdns.proto.BackupsReply;
 import io.swarmdns.proto.BackupsRequest;
+import io.swarmdns.proto.BatchRequest;
+import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.CatalogTemplateSetting;
 import io.swarmdns.proto.CreateAdminReply;
 import io.swarmdns.proto.CreateAdminRequest;
@@ -149,6 +151,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final PrimaryCalls primaries;
   private final CatalogCalls catalogs;
   private final MoveCalls moving;
+  private final BatchCalls batches;
   private final GroupCare care;
   private final ImportCalls imports;
   private final NodeCalls nodes;
@@ -176,8 +179,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     this.parts = parts;
     var settings = parts.settings();
     var table = new NodeTable(parts.sightings());
-    calls = new Calls(parts.workers(), Calls.CONCURRENT_MAX);
-    exports = new Calls(parts.workers(), Calls.CONCURRENT_MAX);
+    calls = new Calls(parts.workers(), Calls.CONCURRENT_MAX, Calls.WAITING_MAX);
+    exports = new Calls(parts.workers(), Calls.CONCURRENT_MAX, 0);
     access = new Access(parts.state()::settings);
     gate = new RoleGate(parts.node(), parts.state()::settings, parts.log()::status, table);
     places = new ZonePlaces(parts.state()::settings, parts.store());
@@ -192,6 +195,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     primaries = new PrimaryCalls(places, settings);
     catalogs = new CatalogCalls(places, settings, primaries);
     moving = new MoveCalls(parts, desks, holders);
+    batches =
+        new BatchCalls(
+            desks,
+            holders,
+            places,
+            new BatchItems(access, parts.loader(), moving),
+            parts.workers());
     care = new GroupCare(parts, desks, moving.moves());
     care.start();
     status =
@@ -341,6 +351,17 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
       }
     } catch (RuntimeException e) {
       Replies.fail(outlet, Calls.status(e));
+    }
+  }
+
+  @Override
+  public void batch(BatchRequest request, StreamObserver<BatchResult> observer) {
+    var outlet = new Outlet<>(observer);
+    try {
+      access.require(Level.READER);
+      batches.take(request, outlet);
+    } catch (RuntimeException e) {
+      outlet.fail(Calls.status(e));
     }
   }
 

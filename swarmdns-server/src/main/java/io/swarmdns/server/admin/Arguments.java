@@ -2,8 +2,11 @@ package io.swarmdns.server.admin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.identity.NodeName;
+import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RecordTypes;
@@ -74,5 +77,16 @@ final class Arguments {
   static String shown(String text) {
     var start = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "..." : text;
     return start.replaceAll("[^\\x20-\\x7e]", "?");
+  }
+
+  /// The zone of an import whose header is sound.
+  static DomainName origin(ImportHeader header) {
+    if (header.getRequestId().size() != EditRequest.REQUEST_ID_BYTES) {
+      throw invalid("a request id of " + header.getRequestId().size() + " bytes; it has 16");
+    }
+    if (header.getComment().length() > ChangesetParser.COMMENT_LENGTH_MAX) {
+      throw invalid("a comment longer than " + ChangesetParser.COMMENT_LENGTH_MAX + " characters");
+    }
+    return origin(header.getOrigin());
   }
 }

@@ -17,14 +17,19 @@ final class Calls {
   /// Calls that are worked on at once.
   static final int CONCURRENT_MAX = 64;
 
+  /// Calls that may wait for their turn, where each ends by itself.
+  static final int WAITING_MAX = 1_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(Calls.class);
 
   private final Executor workers;
   private final Semaphore places;
+  private final Semaphore turns;
 
-  Calls(Executor workers, int concurrentMax) {
+  Calls(Executor workers, int concurrentMax, int waitingMax) {
     this.workers = workers;
-    places = new Semaphore(concurrentMax);
+    places = new Semaphore(concurrentMax + waitingMax);
+    turns = new Semaphore(concurrentMax, true);
   }
 
   /// Work that sends its answers itself.
@@ -50,11 +55,13 @@ final class Calls {
       workers.execute(
           Context.current()
               .wrap(() -> {
+                turns.acquireUninterruptibly();
                 try {
                   work.run();
                 } catch (Exception e) {
                   outlet.fail(status(e));
                 } finally {
+                  turns.release();
                   places.release();
                 }
               }));
@@ -66,7 +73,7 @@ final class Calls {
     }
   }
 
-  private static Status tooBusy() {
+  static Status tooBusy() {
     return Status.RESOURCE_EXHAUSTED.withDescription(
         "this node works on as many requests as it may; ask again, or another node");
   }

@@ -8,6 +8,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.LiveOutcome;
+import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,18 +33,8 @@ record EditCalls(
       return;
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
-    var obsolete = metadata.ofDeleted(request.getChangeset());
-    boolean needsNames = names.concern(submission);
-    if (needsNames || !obsolete.isEmpty()) {
-      var _ =
-          calls.run(
-              outlet,
-              () -> {
-                var outcome =
-                    needsNames ? names.submit(submission) : group.leader().submit(submission).get();
-                metadata.forget(actor, obsolete, outcome);
-                conclude(outcome, request, outlet);
-              });
+    if (names.concern(submission) || !metadata.ofDeleted(request.getChangeset()).isEmpty()) {
+      var _ = calls.run(outlet, () -> conclude(make(actor, submission), request, outlet));
       return;
     }
     var caller = Context.current();
@@ -59,6 +50,26 @@ record EditCalls(
                             : outcome,
                         request,
                         outlet)));
+  }
+
+  /// The same for an edit that is one of many. Blocks.
+  void editInBulk(Actor actor, EditRequest request, Outlet<EditProgress> outlet)
+      throws InterruptedException {
+    var obstacle = places.obstacle(request.getChangeset(), group.number());
+    var submission = actor.submission(request.getChangeset(), request.getWait()).setBulk(true);
+    conclude(
+        obstacle.isPresent()
+            ? new EditOutcome.NotMade(obstacle.get())
+            : make(actor, submission.build()),
+        request,
+        outlet);
+  }
+
+  private EditOutcome make(Actor actor, SubmitRequest submission) throws InterruptedException {
+    var obsolete = metadata.ofDeleted(submission.getChangeset());
+    var outcome = names.submit(submission);
+    metadata.forget(actor, obsolete, outcome);
+    return outcome;
   }
 
   /// In the editor's thread, which must not look for the name that somebody may have meant.

@@ -6,8 +6,6 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.door.ImportStage;
 import io.swarmdns.authority.door.Refusals;
-import io.swarmdns.authority.edit.ChangesetParser;
-import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.ImportRequest;
@@ -136,15 +134,7 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
     if (header != null) {
       throw Arguments.invalid("a second header");
     }
-    if (first.getRequestId().size() != EditRequest.REQUEST_ID_BYTES) {
-      throw Arguments.invalid(
-          "a request id of " + first.getRequestId().size() + " bytes; it has 16");
-    }
-    if (first.getComment().length() > ChangesetParser.COMMENT_LENGTH_MAX) {
-      throw Arguments.invalid(
-          "a comment longer than " + ChangesetParser.COMMENT_LENGTH_MAX + " characters");
-    }
-    ends.check(first, Arguments.origin(first.getOrigin()));
+    ends.check(first, Arguments.origin(first));
     text = ImportText.create(directory);
     header = first;
   }

@@ -106,7 +106,7 @@ final class ImportText implements AutoCloseable {
 
   /// The whole text. Nothing is appended afterwards.
   TextSource source() {
-    return new TextSource("text", BYTES_MAX, () -> Files.newInputStream(file));
+    return new TextSource("text", bytes(), () -> Files.newInputStream(file));
   }
 
   @Override

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class AuditLines {
   static final int LINES_PER_SECOND_MAX = 100;
   private static final int ZONES_NAMED_MAX = 5;
+  private static final int SETTINGS_NAMED_MAX = 10;
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final Logger LOG = LoggerFactory.getLogger(AuditLines.class);
 
@@ -57,13 +58,14 @@ public final class AuditLines {
     var what =
         Stream.concat(
                 change.getZonesList().stream().limit(ZONES_NAMED_MAX).map(AuditLines::text),
-                change.getSettingsList().stream())
+                change.getSettingsList().stream().limit(SETTINGS_NAMED_MAX))
             .collect(Collectors.joining(", "));
     int more = change.getZonesCount() - ZONES_NAMED_MAX;
     return change.getAuthor()
         + ": "
         + what
         + (more > 0 ? " and " + more + " more zones" : "")
+        + (change.getSettingsCount() > SETTINGS_NAMED_MAX ? " and more: see swarmctl audit" : "")
         + (change.getComment().isEmpty() ? "" : " (" + change.getComment() + ")");
   }
 

@@ -60,7 +60,7 @@ public final class ForwardedCalls implements ServerInterceptor {
   }
 
   /// The current context, with calls in it being about this group.
-  static Context about(int group) {
+  public static Context about(int group) {
     return Context.current().withValue(ABOUT, group);
   }
 

@@ -21,6 +21,7 @@ import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.WholeImport;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class ZoneRouting implements ServerInterceptor {
               names(
                   AdminGrpc.getListZonesMethod(),
                   AdminGrpc.getSearchMethod(),
+                  AdminGrpc.getBatchMethod(),
                   AdminGrpc.getListDeletedZonesMethod(),
                   AdminGrpc.getListSecondariesMethod(),
                   AdminGrpc.getGetAuditMethod())
@@ -112,7 +114,7 @@ public final class ZoneRouting implements ServerInterceptor {
 
   /// The group that the first message of a call is about; 0 where it says nothing that could be
   /// one.
-  private int group(Object message) {
+  public static int group(ZonePlaces places, Object message) {
     return switch (message) {
       case ZoneRequest zone -> places.groupOrNone(zone.getOrigin());
       case SignZoneRequest zone -> places.groupOrNone(zone.getOrigin());
@@ -123,13 +125,14 @@ public final class ZoneRouting implements ServerInterceptor {
       case MoveZoneRequest zone -> places.groupOrNone(zone.getOrigin());
       case DiffRequest zone -> places.groupOrNone(zone.getOrigin());
       case EditRequest edit when edit.getChangeset().getZonesCount() > 0 ->
-          group(edit.getChangeset().getZones(0));
-      case ImportRequest part when part.hasHeader() -> group(part.getHeader());
+          group(places, edit.getChangeset().getZones(0));
+      case ImportRequest part when part.hasHeader() -> group(places, part.getHeader());
+      case WholeImport whole -> group(places, whole.getHeader());
       default -> 0;
     };
   }
 
-  private int group(ZoneEdit edit) {
+  private static int group(ZonePlaces places, ZoneEdit edit) {
     return edit.hasCreate() || edit.hasReplace() || edit.getUndelete()
         ? places.groupForNew(
             edit.getOrigin(),
@@ -137,7 +140,7 @@ public final class ZoneRouting implements ServerInterceptor {
         : places.groupOrNone(edit.getOrigin());
   }
 
-  private int group(ImportHeader header) {
+  private static int group(ZonePlaces places, ImportHeader header) {
     return places.groupForNew(
         header.getOrigin(),
         header.hasGroup() ? OptionalInt.of(header.getGroup()) : OptionalInt.empty());
@@ -164,7 +167,7 @@ public final class ZoneRouting implements ServerInterceptor {
         known.onMessage(message);
         return;
       }
-      int group = group(message);
+      int group = group(places, message);
       var nodes = isHere.test(group) ? List.<Channel>of() : holders.of(group);
       if (nodes.isEmpty()) {
         here(group).onMessage(message);

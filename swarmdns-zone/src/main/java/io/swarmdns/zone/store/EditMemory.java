@@ -14,7 +14,7 @@ import java.util.Map;
 /// Written by the one committing thread; what it has published does not change. What was added last
 /// is the first to be taken back ([#rewind]): versions that nobody will see go newest first.
 final class EditMemory extends Counted {
-  private static final long CHUNK_MIN_BYTES = 4 << 10;
+  private static final long CHUNK_MIN_BYTES = 1 << 10;
   private static final long CHUNK_MAX_BYTES = 1 << 20;
 
   private final List<Region> chunks = new ArrayList<>();

@@ -67,9 +67,9 @@ final class ZoneLoad {
   /// Reads a stream to its end and closes it.
   ///
   /// @param name what messages call it
-  void read(String name, ReadableByteChannel stream) {
+  void read(String name, ReadableByteChannel stream, long bytesMax) {
     file = name;
-    try (var text = new FileText(stream, FileText.CHUNK_BYTES)) {
+    try (var text = new FileText(stream, bytesMax)) {
       readEntries(name, text);
     } catch (IOException e) {
       problems.error(name, 0, "cannot read: " + SourceDirectory.reason(e), "");

@@ -29,7 +29,7 @@ public final class ZoneTextReader {
       LongConsumer progress) {
     var load = new ZoneLoad(Optional.empty(), new Rdata(), origin, sink, problems, progress);
     try (var stream = new BoundedStream(text.opener().open(), text.bytesMax())) {
-      load.read(text.name(), stream);
+      load.read(text.name(), stream, text.bytesMax());
     } catch (IOException e) {
       problems.error(text.name(), 0, "cannot read: " + SourceDirectory.reason(e), "");
     }

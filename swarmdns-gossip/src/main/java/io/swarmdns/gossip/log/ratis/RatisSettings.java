@@ -34,7 +34,11 @@ final class RatisSettings {
   /// Small enough that a member with a small heap can receive a large snapshot.
   private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
 
-  private static final int SEGMENT_BYTES = 16 << 20;
+  /// The open segment and two others are on the heap, of each group.
+  private static final int SEGMENT_BYTES = 4 << 20;
+
+  /// Room for two segments, also of the 16 MiB that released versions write.
+  private static final int CACHE_BYTES = 32 << 20;
 
   /// After how many entries Ratis asks whether a snapshot has been finished.
   private static final int SNAPSHOT_POLL_ENTRIES = 16;
@@ -125,8 +129,7 @@ final class RatisSettings {
         properties, SizeInBytes.valueOf(Math.max(options.bounds().bytes(), APPEND_BYTES_MAX)));
     RaftServerConfigKeys.Log.setQueueElementLimit(properties, 4096);
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
-    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
-        properties, SizeInBytes.valueOf(2L * SEGMENT_BYTES));
+    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(CACHE_BYTES));
     // RatisLog bounds what is in flight; Ratis' own bounds are only its second line.
     RaftServerConfigKeys.Write.setElementLimit(properties, 2 * options.bounds().entries());
     RaftServerConfigKeys.Write.setByteLimit(

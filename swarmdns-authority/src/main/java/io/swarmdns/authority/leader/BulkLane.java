@@ -1,0 +1,103 @@
+package io.swarmdns.authority.leader;
+
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.proto.SubmitRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// Where edits that come by the thousand wait at the leader. They go on to the editor a portion at
+/// a time, so that any other edit has one portion before it at most. While there are such others,
+/// portions are small and have pauses between them. Thread-safe.
+final class BulkLane {
+  static final int PORTION_ALONE = 256;
+  static final int PORTION_BESIDE_OTHERS = 48;
+
+  /// How long after one edit another is expected.
+  private static final long OTHERS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /// A pause is so many times as long as the portion took: followers apply it, and the next is
+  /// prepared, only then.
+  private static final int PAUSE_FACTOR = 3;
+
+  /// How long a portion waits to be filled: an entry of the log costs more than many edits in it.
+  private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
+
+  /// Who waits here must not take the leader for dead.
+  private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final Function<SubmitRequest, CompletableFuture<EditOutcome>> editor;
+  private final Executor workers;
+  private final Deque<Waiting> queue = new ArrayDeque<>();
+  private boolean working;
+  private volatile long otherNanos = System.nanoTime() - OTHERS_NANOS;
+
+  private record Waiting(SubmitRequest request, CompletableFuture<EditOutcome> outcome) {}
+
+  BulkLane(Function<SubmitRequest, CompletableFuture<EditOutcome>> editor, Executor workers) {
+    this.editor = editor;
+    this.workers = workers;
+  }
+
+  /// Hands an edit to the editor: at once, unless it is one of many.
+  CompletableFuture<EditOutcome> submit(SubmitRequest request) {
+    if (!request.getBulk()) {
+      otherNanos = System.nanoTime();
+      return editor.apply(request);
+    }
+    var waiting = new Waiting(request, new CompletableFuture<>());
+    synchronized (this) {
+      queue.addLast(waiting);
+      if (working) {
+        return waiting.outcome;
+      }
+      working = true;
+    }
+    workAfter(0);
+    return waiting.outcome;
+  }
+
+  private void work() {
+    long begun = System.nanoTime();
+    boolean others = begun - otherNanos < OTHERS_NANOS;
+    var portion = take(others ? PORTION_BESIDE_OTHERS : PORTION_ALONE);
+    if (portion.isEmpty()) {
+      return;
+    }
+    var _ =
+        CompletableFuture.allOf(
+                portion.stream().map(this::make).toArray(CompletableFuture<?>[]::new))
+            .thenRun(() ->
+                workAfter(
+                    others
+                        ? Math.min(PAUSE_NANOS_MAX, PAUSE_FACTOR * (System.nanoTime() - begun))
+                        : 0));
+  }
+
+  private synchronized void workAfter(long pauseNanos) {
+    long nanos = Math.max(pauseNanos, queue.size() < PORTION_ALONE ? GATHER_NANOS : 0);
+    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, workers).execute(this::work);
+  }
+
+  private synchronized List<Waiting> take(int count) {
+    var portion = new ArrayList<Waiting>();
+    while (portion.size() < count && !queue.isEmpty()) {
+      portion.add(queue.removeFirst());
+    }
+    working = !portion.isEmpty();
+    return portion;
+  }
+
+  /// Never fails: one edit must not stop the lane.
+  private CompletableFuture<?> make(Waiting waiting) {
+    return CompletableFuture.completedFuture(waiting.request)
+        .thenCompose(editor)
+        .exceptionally(failure -> new EditOutcome.Unknown(failure.toString()))
+        .thenAccept(waiting.outcome::complete);
+  }
+}

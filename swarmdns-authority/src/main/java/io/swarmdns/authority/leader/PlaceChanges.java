@@ -1,0 +1,113 @@
+package io.swarmdns.authority.leader;
+
+import io.grpc.Context;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingsChange;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/// Makes one change of settings of all that say where zones are and have come while the one before
+/// was under way. Each takes an entry of the log during which no zone is edited, and a move needs
+/// seven: so zones that are made or moved at the same time go through their steps together.
+/// Thread-safe.
+final class PlaceChanges {
+  /// Well within an entry of the log.
+  private static final int BYTES_MAX = 128 << 10;
+
+  private final Function<SettingsChange, CompletableFuture<EditOutcome>> leader;
+  private final List<Waiting> waiting = new ArrayList<>();
+  private boolean underWay;
+
+  private record Waiting(SettingsChange change, CompletableFuture<EditOutcome> outcome) {}
+
+  PlaceChanges(Function<SettingsChange, CompletableFuture<EditOutcome>> leader) {
+    this.leader = leader;
+  }
+
+  /// Brings a change to the leader; one about anything else at once.
+  CompletableFuture<EditOutcome> submit(SettingsChange change) {
+    if (!Settings.keys(change).allMatch(key -> key.getKind() == SettingKey.Kind.PLACED_ZONE)) {
+      return leader.apply(change);
+    }
+    var outcome = new CompletableFuture<EditOutcome>();
+    synchronized (this) {
+      waiting.add(new Waiting(change, outcome));
+      if (underWay) {
+        return outcome;
+      }
+      underWay = true;
+    }
+    // What is sent for many must not end with the call of one.
+    Context.ROOT.run(this::sendAll);
+    return outcome;
+  }
+
+  private void sendAll() {
+    var sent = takeBundles().stream().map(this::send).toArray(CompletableFuture<?>[]::new);
+    if (sent.length > 0) {
+      var _ = CompletableFuture.allOf(sent).thenRun(Context.ROOT.wrap(this::sendAll));
+    }
+  }
+
+  /// In a bundle all have one author, and no two are about one zone.
+  private synchronized List<List<Waiting>> takeBundles() {
+    var bundles = new ArrayList<List<Waiting>>();
+    var keys = new HashSet<SettingKey>();
+    int bytes = 0;
+    waiting.sort(Comparator.comparing(each -> each.change.getAuthor()));
+    for (var next : waiting) {
+      var own = Settings.keys(next.change).toList();
+      if (bundles.isEmpty()
+          || bytes + next.change.getSerializedSize() > BYTES_MAX
+          || !bundles.getLast().getFirst().change.getAuthor().equals(next.change.getAuthor())
+          || !Collections.disjoint(keys, own)) {
+        bundles.add(new ArrayList<>());
+        keys.clear();
+        bytes = 0;
+      }
+      bundles.getLast().add(next);
+      keys.addAll(own);
+      bytes += next.change.getSerializedSize();
+    }
+    waiting.clear();
+    underWay = !bundles.isEmpty();
+    return bundles;
+  }
+
+  /// Where a condition of one does not hold, halves are tried until it stands alone.
+  private CompletableFuture<Void> send(List<Waiting> bundle) {
+    return CompletableFuture.completedFuture(merged(bundle))
+        .thenCompose(leader)
+        .exceptionally(failure -> new EditOutcome.Unknown(failure.toString()))
+        .thenCompose(outcome -> {
+          int half = bundle.size() / 2;
+          if (half > 0
+              && outcome instanceof EditOutcome.NotMade(var refused)
+              && refused.getKind() == Refused.Kind.PRECONDITION) {
+            return CompletableFuture.allOf(
+                send(bundle.subList(0, half)), send(bundle.subList(half, bundle.size())));
+          }
+          bundle.forEach(each -> each.outcome.complete(outcome));
+          return CompletableFuture.allOf();
+        });
+  }
+
+  private static SettingsChange merged(List<Waiting> bundle) {
+    var all = SettingsChange.newBuilder();
+    bundle.forEach(each -> all.mergeFrom(each.change));
+    if (bundle.size() > 1) {
+      all.setRequestId(EditRequest.newId(new SecureRandom())); // a refusal is remembered by it
+    }
+    return all.build();
+  }
+}

@@ -1,0 +1,69 @@
+package io.swarmdns.authority.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingsChange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+final class PlaceChangesTest {
+  private static final EditOutcome MADE = new EditOutcome.Committed(1, List.of(), false);
+  private static final EditOutcome REFUSED =
+      new EditOutcome.NotMade(Refused.newBuilder().setKind(Refused.Kind.PRECONDITION).build());
+
+  private final CompletableFuture<EditOutcome> first = new CompletableFuture<>();
+  private final List<String> sent = new ArrayList<>();
+  private final Set<ByteString> ids = new HashSet<>();
+  private final PlaceChanges changes = new PlaceChanges(this::lead);
+
+  private CompletableFuture<EditOutcome> lead(SettingsChange change) {
+    var zones =
+        change.getRemoveList().stream().map(SettingKey::getName).collect(Collectors.joining());
+    sent.add(change.getAuthor() + ":" + zones);
+    assertTrue(ids.add(change.getRequestId()));
+    return sent.size() == 1
+        ? first
+        : CompletableFuture.completedFuture(zones.contains("x") ? REFUSED : MADE);
+  }
+
+  /// All come while the first is under way.
+  private List<EditOutcome> submit(String... authorsAndZones) {
+    var outcomes = new ArrayList<CompletableFuture<EditOutcome>>();
+    for (var each : authorsAndZones) {
+      outcomes.add(
+          changes.submit(
+              SettingsChange.newBuilder()
+                  .setRequestId(ByteString.copyFromUtf8("" + outcomes.size()))
+                  .setAuthor(each.substring(0, 1))
+                  .addRemove(Settings.key(SettingKey.Kind.PLACED_ZONE, each.substring(2)))
+                  .build()));
+    }
+    first.complete(MADE);
+    return outcomes.stream().map(CompletableFuture::resultNow).toList();
+  }
+
+  @Test
+  void thoseOfOneAuthorAndOtherZonesGoTogether() {
+    assertEquals(Collections.nCopies(5, MADE), submit("1:a", "1:b", "2:c", "1:d", "1:b"));
+    assertEquals(List.of("1:a", "1:bd", "1:b", "2:c"), sent);
+  }
+
+  @Test
+  void oneThatIsRefusedTakesNoOtherAlong() {
+    assertEquals(
+        List.of(MADE, MADE, MADE, MADE, REFUSED), submit("1:a", "1:b", "1:c", "1:d", "1:x"));
+    assertEquals(List.of("1:a", "1:bcdx", "1:bc", "1:dx", "1:d", "1:x"), sent);
+  }
+}
