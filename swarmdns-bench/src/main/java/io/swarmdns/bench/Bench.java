@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
       SignBench.class,
       SignedBench.class,
       HttpBench.class,
+      HosterBench.class,
       LoadBench.class,
       WarmupBench.class,
       EditBench.class,

@@ -54,6 +54,9 @@ final class CommitBench implements Callable<Integer> {
       description = "of the zone that is brought in; 0: none; default: 1000000")
   int records = -1;
 
+  @Option(names = "--nodes", description = "of the swarm; default: ${DEFAULT-VALUE}")
+  int nodes = 3;
+
   @Option(names = "--no-peers", description = "without PowerDNS and Knot DNS")
   boolean noPeers;
 
@@ -68,7 +71,7 @@ final class CommitBench implements Callable<Integer> {
         Locale.ROOT, "the disk: 4 KiB appended and synced in %.2f ms (median)%n", sync);
     var powerDns = noPeers ? PeerRates.NONE : PeerRates.powerDns(home, bench, writers, seconds);
     var knot = noPeers ? PeerRates.NONE : PeerRates.knot(home, bench, writers, seconds);
-    try (var swarm = bed.found(bench, home, 3)) {
+    try (var swarm = bed.found(bench, home, nodes)) {
       swarm.edit(RecordEdits.create(ORIGIN));
       measure(swarm, 8, Wait.COMMITTED, seconds); // compiles the code
       for (int count : writers) {
@@ -88,8 +91,8 @@ final class CommitBench implements Callable<Integer> {
   private static ClosedLoop.Outcome measure(
       SwarmProcesses swarm, int count, Wait wait, double seconds)
       throws IOException, InterruptedException {
-    var third = swarm.nodes().getLast();
-    try (var edits = new EditsAtNode(third, ORIGIN, count, wait)) {
+
+    try (var edits = new EditsAtNode(swarm.nodes().getLast(), ORIGIN, count, wait)) {
       return ClosedLoop.run(edits.writers(), seconds);
     }
   }
@@ -104,7 +107,7 @@ final class CommitBench implements Callable<Integer> {
     System.out.printf(
         Locale.ROOT,
         "%d writers: %.0f edits a second, durable on a majority in %.1f ms (99 %%: %.1f),"
-            + " live on all three in %.1f ms (99 %%: %.1f); PowerDNS alone %.0f, Knot alone %.0f%n",
+            + " live on all in %.1f ms (99 %%: %.1f); PowerDNS alone %.0f, Knot alone %.0f%n",
         count,
         committed.perSecond(),
         committed.p50Millis(),
@@ -138,7 +141,7 @@ final class CommitBench implements Callable<Integer> {
     swarm.nodes().getLast().admin().importZone(origin, file);
     double seconds = (System.nanoTime() - begun) / 1e9;
     System.out.printf(
-        Locale.ROOT, "a zone of %d records is live on all three after %.1f s%n", records, seconds);
+        Locale.ROOT, "a zone of %d records is live on all after %.1f s%n", records, seconds);
     System.out.printf(
         Locale.ROOT, "RESULT commit case=%s-%d live_s=%.2f%n", name, records, seconds);
     swarm.awaitEqual(origin);

@@ -40,7 +40,7 @@ public final class RecordEdits {
   }
 
   /// Zones with these texts, by origin.
-  static EditRequest create(Map<String, String> texts) {
+  public static EditRequest create(Map<String, String> texts) {
     var changeset = Changeset.newBuilder();
     texts.forEach((origin, text) ->
         changeset.addZones(

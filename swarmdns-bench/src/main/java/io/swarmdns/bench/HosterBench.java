@@ -1,0 +1,81 @@
+package io.swarmdns.bench;
+
+import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/// Work on all zones of a hoster, at three nodes with small heaps and at other servers alone.
+@Command(
+    name = "hoster",
+    description =
+        "Thousands of small zones made, changed, exported and moved, beside Knot DNS and PowerDNS.",
+    mixinStandardHelpOptions = true,
+    footer = "%nExample:%n  scripts/bench hoster --zones 5000 --seconds 60")
+final class HosterBench implements Callable<Integer> {
+  private static final int RECORDS = 12;
+
+  @ParentCommand
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  Bench bench;
+
+  @Mixin SwarmBed bed = new SwarmBed();
+
+  @Option(
+      names = "--zones",
+      split = ",",
+      paramLabel = "COUNT",
+      description = "default: 500,5000,50000")
+  List<Integer> counts = List.of(500, 5_000, 50_000);
+
+  @Option(
+      names = "--seconds",
+      description =
+          "for which customers come and go; 0: nothing after the export; default: ${DEFAULT-VALUE}")
+  int seconds = 600;
+
+  @Option(
+      names = "--java",
+      paramLabel = "FLAGS",
+      description = "of each node; default: ${DEFAULT-VALUE}")
+  String java = "-Xmx256m";
+
+  @Option(names = "--by-calls", description = "zones are made by 64 calls at once, not by apply")
+  boolean byCalls;
+
+  @Option(names = "--no-peers", description = "without PowerDNS and Knot DNS")
+  boolean noPeers;
+
+  @Override
+  public Integer call() throws Exception {
+    Quiet.warnUnless();
+    for (int count : counts) {
+      Path home = bench.freshDirectory("hoster").toAbsolutePath();
+      var zones = new HostedZones(count, RECORDS);
+      zones.write(Files.createDirectory(home.resolve("zones")));
+      var program = bed.program(bench, java);
+      var homes = bed.homes(bench, home, 4);
+      try (var swarm = SwarmProcesses.found(program, homes.subList(0, 3))) {
+        var day = new HosterDay(swarm, zones, home, bench.home().install().resolve("bin/swarmctl"));
+        day.allZones(byCalls);
+        if (seconds > 0) {
+          day.smallBesideBulk();
+          day.customers(seconds, () -> swarm.add(program, homes.getLast()));
+          day.spread();
+        }
+      }
+      if (!noPeers) {
+        var peers = new HosterPeers(zones, home, bench.firstPort + 20);
+        peers.knot();
+        peers.powerDns();
+      }
+    }
+    return 0;
+  }
+}

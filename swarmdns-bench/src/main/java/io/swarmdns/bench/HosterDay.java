@@ -1,0 +1,221 @@
+package io.swarmdns.bench;
+
+import io.swarmdns.bench.swarm.Attempt;
+import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.bench.swarm.NodeAdmin;
+import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.Outcome;
+import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.SteadyEdits;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.proto.EditRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// What a hoster does with a swarm, by `swarmctl` at a node that does not lead. Prints figures of
+/// each step.
+///
+/// @param home has the zones' files in `zones`
+record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmctl) {
+  private static final String SMALL = "small.test.";
+  private static final int NEW_ZONES = 5_000;
+  private static final int PER_SECOND = 20;
+  private static final long ALONE_MILLIS = 8_000;
+  private static final long PATIENCE_MILLIS = 30_000;
+
+  /// What is timed.
+  @FunctionalInterface
+  interface Step {
+    void run() throws Exception;
+
+    static double seconds(Step step) throws Exception {
+      long begun = System.nanoTime();
+      step.run();
+      return (System.nanoTime() - begun) / 1e9;
+    }
+  }
+
+  void allZones(boolean byCalls) throws Exception {
+    measure(
+        byCalls ? "calls" : "apply",
+        byCalls ? this::createByCalls : () -> ctl("apply zones --yes"));
+    measure("apply-again", () -> ctl("apply zones --yes"));
+    measure("mx", () -> ctl("record set --zones * @ MX 10 mail.example.net. --yes"));
+    measure("export", () -> ctl("zone export --all exported"));
+    for (var origin : zones.origins()) {
+      if (!Files.readString(home.resolve("exported/" + origin + "zone"))
+          .contains("mail.example.net.")) {
+        throw new IOException(origin + " lacks its MX");
+      }
+    }
+  }
+
+  private void createByCalls() {
+    var next = new AtomicInteger();
+    var refused = new AtomicInteger();
+    try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < NodeAdmin.CALLS_MAX; i++) {
+        callers.execute(() -> {
+          for (int zone = next.getAndIncrement();
+              zone < zones.count();
+              zone = next.getAndIncrement()) {
+            once(creation(zone), refused);
+          }
+        });
+      }
+    }
+    print("calls-edits", "refused=%d".formatted(refused.get()));
+  }
+
+  /// One customer's edits alone, and while the zones of another come in.
+  void smallBesideBulk() throws Exception {
+    Path more = Files.createDirectory(home.resolve("more"));
+    for (int i = 0; i < NEW_ZONES; i++) {
+      Files.writeString(more.resolve("z" + i + ".more.test.zone"), zones.text(i, 0));
+    }
+    swarm.edit(RecordEdits.create(SMALL));
+    var _ = smallDuring(() -> Thread.sleep(ALONE_MILLIS)); // compiles the code
+    var alone = smallDuring(() -> Thread.sleep(ALONE_MILLIS));
+    var beside = smallDuring(() -> measure("more", () -> ctl("apply more --yes")));
+    print(
+        "small",
+        String.format(
+            Locale.ROOT,
+            "alone_p50_ms=%.1f beside_p50_ms=%.1f beside_p99_ms=%.1f ratio=%.2f refused=%d",
+            alone.p50Millis(),
+            beside.p50Millis(),
+            beside.p99Millis(),
+            beside.p50Millis() / alone.p50Millis(),
+            beside.failed()));
+    measure("delete-more", () -> ctl("zone delete --zones *.more.test --yes"));
+  }
+
+  private SteadyEdits.Figures smallDuring(Step step) throws Exception {
+    try (var edits = SteadyEdits.start(door(), SMALL, PER_SECOND)) {
+      step.run();
+      return edits.end();
+    }
+  }
+
+  /// Customers come and go, while a node restarts, one is added and one removed.
+  void customers(int seconds, Step addNode) throws Exception {
+    var next = new AtomicInteger(zones.count());
+    var refused = new AtomicInteger();
+    var third = swarm.node(2);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    try (var customers = Executors.newVirtualThreadPerTaskExecutor();
+        var timer = Executors.newSingleThreadScheduledExecutor()) {
+      Runnable customer =
+          () -> {
+            int zone = next.getAndIncrement();
+            once(creation(zone), refused);
+            once(RecordEdits.remove(zones.origin(zone)), refused);
+          };
+      var _ =
+          timer.scheduleAtFixedRate(
+              () -> customers.execute(customer), 0, 1_000 / PER_SECOND, TimeUnit.MILLISECONDS);
+      measure(
+          "restart",
+          () -> {
+            var _ = third.stop();
+            third.start();
+            swarm.awaitWhole();
+          });
+      measure("add-node", addNode);
+      measure(
+          "remove-node",
+          () -> {
+            ctl("node drain --timeout 2m " + third.name());
+            swarm.forget(third);
+            ctl("node remove --yes " + third.name());
+          });
+      measure("customers", () -> TimeUnit.NANOSECONDS.sleep(end - System.nanoTime()));
+    }
+    print(
+        "customers-edits",
+        "customers=%d refused=%d".formatted(next.get() - zones.count(), refused.get()));
+  }
+
+  /// Groups are made, and a tenth of the zones is moved to one.
+  void spread() throws Exception {
+    measure("spread", () -> ctl("group spread 2"));
+    measure("move-tenth", () -> ctl("zone move --zones *0.hosted.test 1"));
+    var asked = zones.some(Math.min(zones.count(), 500));
+    for (var node : swarm.nodes()) {
+      Await.until(
+          node.name() + " answers",
+          SwarmProcesses.PATIENCE,
+          () -> zones.answered(node.home().dns(), asked) == asked.size());
+    }
+  }
+
+  private EditRequest creation(int zone) {
+    return RecordEdits.create(Map.of(zones.origin(zone), zones.text(zone, 0))).toBuilder()
+        .clearWait()
+        .build();
+  }
+
+  private void once(EditRequest edit, AtomicInteger refused) {
+    try {
+      if (!(Attempt.at(door().admin(), edit, PATIENCE_MILLIS) instanceof Outcome.Done)) {
+        refused.incrementAndGet();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private NodeProcess door() {
+    return swarm.node(1);
+  }
+
+  private void ctl(String words) throws IOException, InterruptedException {
+    var command =
+        new ArrayList<>(
+            List.of(
+                swarmctl.toAbsolutePath().toString(),
+                "--socket",
+                door().home().adminSocket().toAbsolutePath().toString()));
+    command.addAll(List.of(words.split(" ", -1)));
+    var _ = Tool.run(home, command.toArray(String[]::new));
+  }
+
+  private void measure(String name, Step step) throws Exception {
+    var before = new HashMap<Long, Long>();
+    for (var node : swarm.nodes()) {
+      before.put(node.pid(), node.cpuMicros());
+    }
+    long term = door().admin().status().getTerm();
+    double seconds = Step.seconds(step);
+    long micros = 0;
+    long kibibytes = 0;
+    for (var node : swarm.nodes()) {
+      micros += node.cpuMicros() - before.getOrDefault(node.pid(), 0L);
+      kibibytes = Math.max(kibibytes, ProcessMemory.kibibytes(node.pid(), "status", "VmRSS"));
+    }
+    print(
+        name,
+        String.format(
+            Locale.ROOT,
+            "seconds=%.1f nodes_cpu_s=%.1f rss_mib=%d elections=%d",
+            seconds,
+            micros / 1e6,
+            kibibytes >> 10,
+            door().admin().status().getTerm() - term));
+  }
+
+  private void print(String name, String figures) {
+    System.out.println("RESULT hoster case=" + name + "-" + zones.count() + " " + figures);
+  }
+}
