@@ -35,12 +35,16 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
   @Override
   public BlockingClientCall<?, EditProgress> send(
       AdminBlockingV2Stub admin, long madeMillis, Duration liveWait) {
-    return admin.edit(
-        EditRequest.newBuilder()
-            .setChangeset(
-                changeset.toBuilder().setRequestId(requestId.bytes()).setMadeMillis(madeMillis))
-            .setWait(level)
-            .setWaitMillis(Math.max(1, (int) liveWait.toMillis()))
-            .build());
+    return admin.edit(request(madeMillis, liveWait));
+  }
+
+  /// What [#send] sends.
+  public EditRequest request(long madeMillis, Duration liveWait) {
+    return EditRequest.newBuilder()
+        .setChangeset(
+            changeset.toBuilder().setRequestId(requestId.bytes()).setMadeMillis(madeMillis))
+        .setWait(level)
+        .setWaitMillis(Math.max(1, (int) liveWait.toMillis()))
+        .build();
   }
 }

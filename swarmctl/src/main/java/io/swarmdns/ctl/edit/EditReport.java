@@ -5,7 +5,9 @@ import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Json;
 import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.Committed;
+import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.LiveOutcome;
 import io.swarmdns.proto.NodeLive;
@@ -15,6 +17,7 @@ import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneSerial;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Makes one edit and tells how it gets on and how it has ended: people as it happens, programs by
@@ -29,6 +32,7 @@ public final class EditReport implements EditListener {
   private int retries;
   private boolean warned;
   private boolean changedNothing;
+  private String oneOfMany = "";
 
   /// @param file that the edit's text is from, for problems with lines; empty: none
   public EditReport(Session session, EditOptions options, String file) {
@@ -77,6 +81,36 @@ public final class EditReport implements EditListener {
     return Submission.of(session.swarm(), call, this);
   }
 
+  /// The same for one edit of many, which a batch may have made.
+  ///
+  /// @param zone for lines that would not name it
+  public EditOutcome submit(EditCall call, String zone, Optional<BatchResult> ofBatch)
+      throws InterruptedException {
+    oneOfMany = zone;
+    var messages = ofBatch.map(BatchResult::getProgressList).orElse(List.of());
+    for (var message : messages) {
+      if (message.hasCommitted()) {
+        committed(message.getCommitted());
+        return new EditOutcome.Done(
+            message.getCommitted(),
+            Optional.of(messages.getLast())
+                .filter(EditProgress::hasLive)
+                .map(EditProgress::getLive));
+      }
+      var refused = message.getRefused();
+      if (message.hasRefused()
+          && !Submission.passes(refused)
+          && refused.getKind() != Refused.Kind.EXPIRED) {
+        return new EditOutcome.Declined(refused);
+      }
+    }
+    var outcome = submit(call);
+    // The batch may have arrived.
+    return outcome instanceof EditOutcome.NotSent(var why)
+        ? new EditOutcome.Unknown(String.join("; ", why))
+        : outcome;
+  }
+
   @Override
   public void committed(Committed committed) {
     for (ZoneSerial zone : committed.getZonesList()) {
@@ -91,12 +125,14 @@ public final class EditReport implements EditListener {
     }
     changedNothing = committed.getZonesCount() == 0;
     if (changedNothing) {
-      session.say("nothing had to change");
+      session.say((Printable.of(oneOfMany) + " nothing had to change").strip());
     }
     if (committed.getRepeated()) {
       session.say("(it had been done already, by the same request before)");
     }
-    session.terminal().flush();
+    if (oneOfMany.isEmpty()) {
+      session.terminal().flush();
+    }
   }
 
   /// Whether all was already as the edit wants it.
@@ -163,11 +199,13 @@ public final class EditReport implements EditListener {
       }
       case EditOutcome.Unknown(String why) -> {
         complain(
-            List.of(
-                "it is not known whether the edit was made: " + why,
-                "  ask again with the same command and --request-id "
-                    + id
-                    + ": it is done once at most"));
+            !oneOfMany.isEmpty()
+                ? List.of("it is not known whether " + oneOfMany + " was changed: " + why)
+                : List.of(
+                    "it is not known whether the edit was made: " + why,
+                    "  ask again with the same command and --request-id "
+                        + id
+                        + ": it is done once at most"));
         yield ExitCode.UNREACHABLE;
       }
       case EditOutcome.NotSent(List<String> why) -> {

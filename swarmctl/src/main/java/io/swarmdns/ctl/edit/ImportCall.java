@@ -5,7 +5,9 @@ import io.swarmdns.ctl.command.Session;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.WholeImport;
 import java.time.Duration;
+import java.util.Optional;
 
 /// A whole zone from text of any size.
 ///
@@ -31,13 +33,25 @@ public record ImportCall(ImportHeader header, ZoneTextSource text, RequestId req
       AdminBlockingV2Stub admin, long madeMillis, Duration liveWait) {
     text.refuseWhenChanged();
     var call = admin.import_();
-    text.upload(
-        call,
-        header.toBuilder()
-            .setRequestId(requestId.bytes())
-            .setMadeMillis(madeMillis)
-            .setWaitMillis(Math.max(1, (int) liveWait.toMillis()))
-            .build());
+    text.upload(call, header(madeMillis, liveWait));
     return call;
+  }
+
+  private ImportHeader header(long madeMillis, Duration liveWait) {
+    return header.toBuilder()
+        .setRequestId(requestId.bytes())
+        .setMadeMillis(madeMillis)
+        .setWaitMillis(Math.max(1, (int) liveWait.toMillis()))
+        .build();
+  }
+
+  /// As a part of a batch; empty when the text is too large for that.
+  public Optional<WholeImport> whole(Duration liveWait) {
+    return text.ifSmall()
+        .map(bytes ->
+            WholeImport.newBuilder()
+                .setHeader(header(requestId.madeMillis(), liveWait))
+                .setText(bytes)
+                .build());
   }
 }

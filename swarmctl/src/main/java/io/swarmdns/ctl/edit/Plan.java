@@ -6,9 +6,11 @@ import io.swarmdns.ctl.connect.Incoming;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Json;
+import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.proto.Refused;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,24 +32,41 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   /// @param file that the text is from, for warnings with lines; empty: none
   public static Plan show(Session session, Incoming<PlanPiece> pieces, String file)
       throws InterruptedException {
+    try (pieces) {
+      return read(session, pieces::next, file);
+    }
+  }
+
+  /// The same for a plan that has come in a batch.
+  public static Plan show(Session session, BatchResult result, String file)
+      throws InterruptedException {
+    return read(session, new ArrayDeque<>(result.getPlanList())::poll, file);
+  }
+
+  @FunctionalInterface
+  private interface Pieces {
+    /// Null after the last.
+    @Nullable PlanPiece next() throws InterruptedException;
+  }
+
+  private static Plan read(Session session, Pieces pieces, String file)
+      throws InterruptedException {
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
-    try (pieces) {
-      for (PlanPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
-        switch (piece.getPieceCase()) {
-          case SUMMARY -> {
-            summary = piece.getSummary();
-            session.say(sentence(summary));
-            session.warn(summary.getWarning());
-            session.warn(summary.getWarningsList(), file);
-          }
-          case LINES -> add(session, piece.getLines(), lines);
-          case REFUSED -> {
-            return new Plan(summary, piece.getRefused(), List.of());
-          }
-          case PIECE_NOT_SET -> {
-            // of a newer version, which tells more
-          }
+    for (PlanPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
+      switch (piece.getPieceCase()) {
+        case SUMMARY -> {
+          summary = piece.getSummary();
+          session.say(sentence(summary));
+          session.warn(summary.getWarning());
+          session.warn(summary.getWarningsList(), file);
+        }
+        case LINES -> add(session, piece.getLines(), lines);
+        case REFUSED -> {
+          return new Plan(summary, piece.getRefused(), List.of());
+        }
+        case PIECE_NOT_SET -> {
+          // of a newer version, which tells more
         }
       }
     }

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 public record RequestId(ByteString bytes) {
   private static final int BYTES = 16;
   private static final int TIME_BYTES = 6;
+  private static final SecureRandom RANDOM = new SecureRandom();
 
   public RequestId {
     if (bytes.size() != BYTES) {
@@ -23,7 +24,7 @@ public record RequestId(ByteString bytes) {
   /// @param madeMillis when the request is made
   public static RequestId of(long madeMillis) {
     byte[] bytes = new byte[BYTES];
-    new SecureRandom().nextBytes(bytes);
+    RANDOM.nextBytes(bytes);
     for (int i = 0; i < TIME_BYTES; i++) {
       bytes[i] = (byte) (madeMillis >>> (8 * (TIME_BYTES - 1 - i)));
     }

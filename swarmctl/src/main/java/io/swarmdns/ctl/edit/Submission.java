@@ -200,7 +200,7 @@ final class Submission {
   }
 
   /// What passes by itself is waited for.
-  private static boolean passes(Refused refused) {
+  static boolean passes(Refused refused) {
     return switch (refused.getKind()) {
       case NO_LEADER, OVERLOADED, MOVING -> true;
       default -> false;

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Optional;
 
 /// Text of a zone in a file, sent in pieces: once for a plan and then for the import, which must be
 /// of the same text.
@@ -68,6 +69,21 @@ public record ZoneTextSource(Path file, String name, long bytes, FileTime change
     } catch (InterruptedException e) {
       call.cancel("interrupted", e);
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /// All of a text that is one piece. One that cannot be read is left to [#upload], which tells
+  /// why.
+  Optional<ByteString> ifSmall() {
+    if (bytes > PIECE_BYTES) {
+      return Optional.empty();
+    }
+    try {
+      var text = ByteString.copyFrom(Files.readAllBytes(file));
+      refuseWhenChanged();
+      return Optional.of(text);
+    } catch (IOException | Failure e) {
+      return Optional.empty();
     }
   }
 

@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.outcome;
 
+import java.util.List;
+
 /// What the shell is told. The numbers are promised to scripts and never change their meaning.
 public enum ExitCode {
   DONE(0),
@@ -22,5 +24,11 @@ public enum ExitCode {
 
   public int number() {
     return number;
+  }
+
+  /// An outcome that is not known is worse than a refusal, which is worse than a delay.
+  public ExitCode orWorse(ExitCode other) {
+    var order = List.of(DONE, NOT_LIVE, REFUSED, FAILED, USAGE, UNREACHABLE);
+    return order.indexOf(this) >= order.indexOf(other) ? this : other;
   }
 }

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.record;
 
+import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Version;
 import io.swarmdns.ctl.typed.TypedRecords;
 import io.swarmdns.proto.Operation;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "add",
     description = "Adds records to a name. Those that are there stay.",
+    preprocessor = ZonesOption.InPlaceOfZone.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {

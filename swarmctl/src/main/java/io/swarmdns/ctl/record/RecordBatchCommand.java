@@ -107,6 +107,9 @@ final class RecordBatchCommand extends SwarmCommand {
     try {
       new CommandLine(command).setExpandAtFiles(false).parseArgs(arguments.toArray(new String[0]));
       command.checkArguments();
+      if (command.isForMany()) {
+        throw Failure.usage("a batch is of one zone: --zones is not possible");
+      }
       return command.operation(command.there(session, changeset));
     } catch (ParameterException | Failure e) {
       throw Failure.usage("line " + line + ": " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.record;
 
+import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Version;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Option;
     name = "delete",
     aliases = "rm",
     description = "Deletes records: some, all of a type, or all of a name.",
+    preprocessor = ZonesOption.InPlaceOfZone.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {
@@ -31,6 +33,13 @@ final class RecordDeleteCommand extends RecordEdit {
       names = "--must-exist",
       description = "End with exit code 3 when there is nothing to delete.")
   private boolean mustExist;
+
+  @Override
+  protected void checkArguments() {
+    if (mustExist && isForMany()) {
+      throw Failure.usage("--must-exist is for one zone");
+    }
+  }
 
   @Override
   Operation operation(TypedRecords typed, There there) throws InterruptedException {

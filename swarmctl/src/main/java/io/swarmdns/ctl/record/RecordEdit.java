@@ -1,5 +1,8 @@
 package io.swarmdns.ctl.record;
 
+import io.swarmdns.ctl.bulk.ManyEdits;
+import io.swarmdns.ctl.bulk.ZonesOption;
+import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.SessionDoubts;
 import io.swarmdns.ctl.command.SwarmCommand;
@@ -17,6 +20,8 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Precondition;
 import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ZoneEdit;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -24,7 +29,9 @@ import picocli.CommandLine.Parameters;
 /// A command that makes one operation on the records of a name.
 abstract class RecordEdit extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
+  @Mixin private ZonesOption many = new ZonesOption();
   @Mixin private EditOptions edit = new EditOptions();
+  @Mixin private Confirmation yes = new Confirmation();
 
   @Parameters(
       index = "1",
@@ -84,6 +91,10 @@ abstract class RecordEdit extends SwarmCommand {
     return code;
   }
 
+  final boolean isForMany() {
+    return many.isGiven();
+  }
+
   final boolean dryRun() {
     return edit.dryRun();
   }
@@ -116,13 +127,33 @@ abstract class RecordEdit extends SwarmCommand {
   }
 
   @Override
-  protected final ExitCode run(Session session) throws InterruptedException {
-    var changeset = edit.changeset(zone.origin());
-    var there = there(session, changeset);
-    var operations = Operations.newBuilder().addOperations(operation(there));
-    changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setOperations(operations));
+  protected final ExitCode run(Session session) throws InterruptedException, IOException {
+    if (many.isGiven()) {
+      return new ManyEdits(session, edit, yes).make("Change", changesets(session));
+    }
+    var there = there(session, edit.changeset(zone.origin()));
     var report = new EditReport(session, edit, "");
-    var code = report.make(new ChangesetCall(changeset.build(), edit.level()));
+    var code = report.make(new ChangesetCall(changeset(there), edit.level()));
     return conclude(there, report.changedNothing(), code);
+  }
+
+  private Changeset changeset(There there) throws InterruptedException {
+    var operations = Operations.newBuilder().addOperations(operation(there));
+    return there
+        .changeset
+        .addZones(ZoneEdit.newBuilder().setOrigin(there.origin()).setOperations(operations))
+        .build();
+  }
+
+  /// All before the first is sent: what was typed wrongly changes no zone.
+  private List<Changeset> changesets(Session session) throws InterruptedException, IOException {
+    var doubts = new DoubtsOfMany(session);
+    var changesets = new ArrayList<Changeset>();
+    for (var origin : many.zones(session)) {
+      var names = new TypedNames(origin, doubts);
+      changesets.add(
+          changeset(new There(session, names, names.owner(owner), edit.changeset(origin))));
+    }
+    return changesets;
   }
 }

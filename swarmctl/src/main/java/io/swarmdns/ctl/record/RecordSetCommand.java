@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.record;
 
+import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Version;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedRecords;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "set",
     description = "Makes the records of a name and type exactly these, or changes their TTL alone.",
+    preprocessor = ZonesOption.InPlaceOfZone.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {
@@ -19,6 +21,7 @@ import picocli.CommandLine.Command;
       "Examples:",
       "  swarmctl record set example.org www A 192.0.2.1 192.0.2.2 --ttl 300",
       "  swarmctl record set example.org www --ttl 5m",
+      "  swarmctl record set --zones '*' @ MX 10 mail.example.net.",
       "  swarmctl record set example.org @ TXT \"v=spf1 mx -all\" --wait live"
     })
 final class RecordSetCommand extends RRsetEdit {

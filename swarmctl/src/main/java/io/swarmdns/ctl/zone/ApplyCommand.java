@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.ctl.bulk.Batches;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Serials;
 import io.swarmdns.ctl.command.Session;
@@ -11,6 +12,8 @@ import io.swarmdns.ctl.edit.EditOutcome;
 import io.swarmdns.ctl.edit.EditReport;
 import io.swarmdns.ctl.edit.ImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
+import io.swarmdns.ctl.edit.Plan;
+import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -18,10 +21,13 @@ import io.swarmdns.ctl.output.Json;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
+import io.swarmdns.proto.BatchItem;
+import io.swarmdns.proto.WholeImport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +45,7 @@ import picocli.CommandLine.Parameters;
       "A file NAME.zone is the zone NAME, any other the zone whose SOA it has; of directories, every",
       "NAME.zone in them and below. Nothing is committed when one of the files has a mistake. Each",
       "zone is committed by itself, and only if it is still what it was when its changes were shown.",
-      "$INCLUDE is not possible.",
+      "When it is cut off, the same command does what is left. $INCLUDE is not possible.",
       "",
       "Examples:",
       "  swarmctl apply example.org.zone",
@@ -110,14 +116,33 @@ public final class ApplyCommand extends SwarmCommand {
   private List<ZoneFilePlan> plans(Session session, List<ZoneFile> files)
       throws InterruptedException {
     var plans = new ArrayList<ZoneFilePlan>();
-    for (ZoneFile file : files) {
-      var text = file.text();
-      var header = placement.on(edit.header(file.origin(), text.name())).build();
-      var plan = ZoneFilePlan.ask(session, header, text);
-      plan.plan().complain(session, text.name());
-      plans.add(plan);
-    }
+    var calls =
+        files.stream()
+            .map(file ->
+                new ImportCall(
+                    placement.on(edit.header(file.origin(), file.name())).build(), file.text()));
+    Batches.run(
+        session,
+        "planned",
+        files.size(),
+        calls.iterator(),
+        call -> item(session, call, BatchItem.Builder::setPlanImport),
+        (call, result) -> {
+          var name = call.text().name();
+          var plan =
+              result.isPresent() ? Plan.show(session, result.get(), name) : call.plan(session);
+          plan.complain(session, name);
+          plans.add(new ZoneFilePlan(call.header(), call.text(), plan));
+          return true;
+        });
     return plans;
+  }
+
+  private static BatchItem item(
+      Session session, ImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
+    var item = BatchItem.newBuilder();
+    call.whole(session.swarm().timeout().dividedBy(2)).ifPresent(whole -> as.accept(item, whole));
+    return item.build();
   }
 
   private static ExitCode stopped(Session session, List<ZoneFilePlan> plans, int broken) {
@@ -126,55 +151,57 @@ public final class ApplyCommand extends SwarmCommand {
     throw new Failure(ExitCode.REFUSED, "nothing was changed" + of);
   }
 
-  /// One zone after another; the worst outcome is the command's. Where the swarm cannot be reached
-  /// the rest is not tried.
+  /// The worst outcome is the command's. Where the swarm cannot be reached the rest is not tried.
   private ExitCode commit(Session session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
       throws InterruptedException {
     var results = new ArrayList<Result>();
-    var worst = ExitCode.DONE;
-    for (ZoneFilePlan plan : wanted) {
-      ImportCall call = plan.toImport();
-      var report = new EditReport(session, edit, plan.text().name());
-      EditOutcome outcome = report.submit(call);
-      results.add(new Result(plan, call, outcome));
-      ExitCode code = report.conclude(outcome, call.requestId());
-      worst = worse(worst, code);
-      if (code == ExitCode.DONE && !plan.plan().summary().getZoneIsNew()) {
-        session
-            .terminal()
-            .err()
-            .printf(
-                "to undo: swarmctl zone rollback %s %d%n",
-                Printable.of(plan.plan().summary().getOrigin()),
-                Serials.number(plan.plan().summary().getFromSerial()));
-      }
-      if (code == ExitCode.UNREACHABLE) {
-        break;
-      }
-    }
+    Batches.run(
+        session,
+        "committed",
+        wanted.size(),
+        wanted.stream().map(ZoneFilePlan::toImport).iterator(),
+        call -> item(session, call, BatchItem.Builder::setImport),
+        (call, ofBatch) -> {
+          var summary = wanted.get(results.size()).plan().summary();
+          var report = new EditReport(session, edit, call.text().name());
+          var outcome =
+              wanted.size() == 1
+                  ? report.submit(call)
+                  : report.submit(call, summary.getOrigin(), ofBatch);
+          var code = report.conclude(outcome, call.requestId());
+          results.add(new Result(call.requestId(), outcome, code));
+          if (code == ExitCode.DONE && !summary.getZoneIsNew()) {
+            session.terminal().out().flush();
+            session
+                .terminal()
+                .err()
+                .printf(
+                    "to undo: swarmctl zone rollback %s %d%n",
+                    Printable.of(summary.getOrigin()), Serials.number(summary.getFromSerial()));
+          }
+          return code != ExitCode.UNREACHABLE;
+        });
     write(session, plans, results);
-    return worst;
+    return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::orWorse);
   }
 
-  private record Result(ZoneFilePlan plan, ImportCall call, EditOutcome outcome) {}
+  private record Result(RequestId request, EditOutcome outcome, ExitCode code) {}
 
-  /// An outcome that is not known is worse than a refusal, which is worse than a delay.
-  private static ExitCode worse(ExitCode a, ExitCode b) {
-    var order = List.of(ExitCode.DONE, ExitCode.NOT_LIVE, ExitCode.REFUSED, ExitCode.UNREACHABLE);
-    return order.indexOf(a) >= order.indexOf(b) ? a : b;
-  }
-
+  /// @param results of the plans that change something, in their order, as far as they were tried
   private static void write(Session session, List<ZoneFilePlan> plans, List<Result> results) {
     if (!session.isJson()) {
       return;
     }
     var json = session.json().object().array("zones");
+    var tried = results.iterator();
     for (ZoneFilePlan plan : plans) {
       json.object().field("file", plan.text().name());
       json.object("plan");
       plan.plan().fields(json);
       json.endObject();
-      results.stream().filter(result -> result.plan().equals(plan)).forEach(r -> result(json, r));
+      if (!plan.plan().changesNothing() && tried.hasNext()) {
+        result(json, tried.next());
+      }
       json.endObject();
     }
     json.endArray().endObject().end();
@@ -182,7 +209,7 @@ public final class ApplyCommand extends SwarmCommand {
 
   private static void result(Json json, Result result) {
     json.object("result");
-    EditReport.fields(json, result.outcome(), result.call().requestId());
+    EditReport.fields(json, result.outcome(), result.request());
     json.endObject();
   }
 }

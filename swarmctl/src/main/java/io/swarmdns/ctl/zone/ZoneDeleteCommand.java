@@ -1,5 +1,7 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.ctl.bulk.ManyEdits;
+import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Serials;
 import io.swarmdns.ctl.command.Session;
@@ -11,9 +13,11 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditReport;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -22,34 +26,44 @@ import picocli.CommandLine.Mixin;
     name = "delete",
     aliases = "rm",
     description = "Deletes a zone at every node; asks before.",
+    preprocessor = ZonesOption.InPlaceOfZone.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {
       "",
       "Examples:",
       "  swarmctl zone delete example.org",
+      "  swarmctl zone delete --zones cancelled.txt",
       "  swarmctl zone delete example.org --if-serial 2026112401 --yes"
     })
 final class ZoneDeleteCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
+  @Mixin private ZonesOption many = new ZonesOption();
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private Confirmation yes = new Confirmation();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(Session session) throws InterruptedException, IOException {
+    if (many.isGiven()) {
+      return new ManyEdits(session, edit, yes)
+          .make("Delete", many.zones(session).stream().map(this::deletion).toList());
+    }
     if (!yes.given() && !edit.dryRun() && !session.confirmed(question(session), yes)) {
       return ExitCode.FAILED;
     }
-    var changeset =
-        edit.changeset(zone.origin())
-            .addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setRemove(true))
-            .build();
+
     var report = new EditReport(session, edit, "");
-    var code = report.make(new ChangesetCall(changeset, edit.level()));
+    var code = report.make(new ChangesetCall(deletion(zone.origin()), edit.level()));
     if (code == ExitCode.DONE && report.changedNothing()) {
       session.warn(whyNot(session));
     }
     return code;
+  }
+
+  private Changeset deletion(String origin) {
+    return edit.changeset(origin)
+        .addZones(ZoneEdit.newBuilder().setOrigin(origin).setRemove(true))
+        .build();
   }
 
   /// The node knows names like the one that was typed.

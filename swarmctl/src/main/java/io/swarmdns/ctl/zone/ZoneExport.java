@@ -1,7 +1,12 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.ctl.bulk.Batches;
+import io.swarmdns.ctl.bulk.Tally;
+import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.connect.Swarm;
+import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import java.io.BufferedWriter;
@@ -10,8 +15,10 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 
-/// Zones as text, written as it arrives.
+/// Zones as text, written as it arrives. A file is written beside the wanted one, whose place it
+/// takes when it is complete.
 final class ZoneExport {
   private ZoneExport() {}
 
@@ -24,11 +31,9 @@ final class ZoneExport {
     }
   }
 
-  /// Writes to a file beside the wanted one, which takes its place when it is complete.
   static void toFile(Swarm swarm, ExportRequest request, Path file)
       throws InterruptedException, IOException {
-    Path absolute = file.toAbsolutePath();
-    Path directory = absolute.getParent();
+    Path directory = file.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
       throw Failure.failed(file + ": there is no such directory");
     }
@@ -37,9 +42,50 @@ final class ZoneExport {
       try (BufferedWriter out = Files.newBufferedWriter(partial)) {
         write(swarm, request, out);
       }
-      Files.move(partial, absolute, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(partial);
     }
+  }
+
+  /// A file for each zone. Other files stay.
+  static ExitCode toDirectory(Session session, List<String> zones, Path directory)
+      throws InterruptedException, IOException {
+    if (Files.exists(directory) && !Files.isDirectory(directory)) {
+      throw Failure.failed(directory + ": is no directory");
+    }
+    Path partial = Files.createTempFile(Files.createDirectories(directory), ".swarmctl", ".part");
+    Files.delete(partial); // the name alone is wanted, without the narrow permissions
+    var tally = new Tally(session);
+    try {
+      Batches.run(
+          session,
+          "written",
+          zones.size(),
+          zones.stream().map(zone -> ExportRequest.newBuilder().setOrigin(zone).build()).iterator(),
+          request -> BatchItem.newBuilder().setExportZone(request).build(),
+          (request, result) ->
+              tally.add(
+                  request.getOrigin(),
+                  () -> {
+                    try (var out = Files.newBufferedWriter(partial)) {
+                      if (result.isEmpty()) {
+                        write(session.swarm(), request, out);
+                      } else {
+                        for (var piece : result.get().getTextList()) {
+                          out.write(piece.getText());
+                        }
+                      }
+                    }
+                    Files.move(
+                        partial,
+                        directory.resolve(ZoneFiles.nameFor(request.getOrigin())),
+                        StandardCopyOption.ATOMIC_MOVE);
+                    return Tally.End.DONE;
+                  }));
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+    return tally.end("written to " + directory);
   }
 }

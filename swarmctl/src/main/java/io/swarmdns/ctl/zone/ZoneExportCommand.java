@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Serials;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.SwarmCommand;
@@ -7,6 +8,7 @@ import io.swarmdns.ctl.command.Version;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ZoneRecord;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "export",
     description = "Writes a zone as text of a zone file, in canonical order.",
+    preprocessor = ZonesOption.InPlaceOfZone.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {
@@ -29,10 +32,12 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  swarmctl zone export example.org > example.org.zone",
+      "  swarmctl zone export --all zones/",
       "  swarmctl zone export example.org --serial 2026112401 --file old.zone"
     })
 final class ZoneExportCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
+  @Mixin private ZonesOption many = new ZonesOption();
 
   @Option(
       names = "--serial",
@@ -47,8 +52,28 @@ final class ZoneExportCommand extends SwarmCommand {
       description = "Where to. Default: standard output.")
   private @Nullable Path file;
 
+  @Option(
+      names = "--all",
+      paramLabel = "DIR",
+      description =
+          "Every zone, or those of --zones, as DIR/NAME.zone, which swarmctl apply reads.")
+  private @Nullable Path directory;
+
+  @Override
+  protected void checkArguments() {
+    if (directory == null && many.isGiven()) {
+      throw Failure.usage("say where the zones are to go: --all DIR");
+    }
+    if (directory != null && (file != null || serial != null)) {
+      throw Failure.usage("--file and --serial are for one zone");
+    }
+  }
+
   @Override
   protected ExitCode run(Session session) throws InterruptedException, IOException {
+    if (directory != null) {
+      return ZoneExport.toDirectory(session, many.zones(session), directory);
+    }
     var request = ExportRequest.newBuilder().setOrigin(zone.origin());
     if (serial != null) {
       request.setSerial(serial);

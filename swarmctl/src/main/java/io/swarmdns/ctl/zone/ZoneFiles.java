@@ -31,6 +31,7 @@ final class ZoneFiles {
   }
 
   private static final String SUFFIX = ".zone";
+  private static final String ROOT = "@" + SUFFIX;
   private static final int DEPTH_MAX = 16;
   private static final int FILES_MAX = 1_000_000;
 
@@ -111,6 +112,13 @@ final class ZoneFiles {
                     + " say which zone it is"));
   }
 
+  /// What a zone's file is called. Reverse zones may have a slash (RFC 2317).
+  static String nameFor(String origin) {
+    return origin.equals(".")
+        ? ROOT
+        : origin.substring(0, origin.length() - 1).replace("/", "\\047") + SUFFIX;
+  }
+
   private static boolean isNamed(Path path) {
     String name = String.valueOf(path.getFileName());
     return name.endsWith(SUFFIX) && name.length() > SUFFIX.length();
@@ -119,7 +127,7 @@ final class ZoneFiles {
   private static ZoneFile named(Path path) {
     String name = String.valueOf(path.getFileName());
     String origin = name.substring(0, name.length() - SUFFIX.length());
-    return ZoneFile.of(path, ZoneNames.absolute(origin));
+    return ZoneFile.of(path, name.equals(ROOT) ? "." : ZoneNames.absolute(origin));
   }
 
   private static void refuseTwice(List<ZoneFile> files) {

@@ -1,11 +1,16 @@
 package io.swarmdns.ctl.zone;
 
+import io.swarmdns.ctl.bulk.Batches;
+import io.swarmdns.ctl.bulk.Tally;
+import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.Version;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.MoveZoneRequest;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,6 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "move",
     description = "Brings a zone to another placement group.",
+    preprocessor = ZonesOption.InPlaceOfZone.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {
@@ -26,6 +32,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  swarmctl zone move example.org 3",
+      "  swarmctl zone move --zones '*.example' 3",
       "  swarmctl zone move example.org 0   # to every node"
     })
 final class ZoneMoveCommand extends SwarmCommand {
@@ -33,6 +40,7 @@ final class ZoneMoveCommand extends SwarmCommand {
   private static final long PATIENCE_MINUTES = 10;
 
   @Mixin private ZoneArgument zone = new ZoneArgument();
+  @Mixin private ZonesOption many = new ZonesOption();
 
   @Parameters(
       index = "1",
@@ -41,13 +49,41 @@ final class ZoneMoveCommand extends SwarmCommand {
   private int group;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
-    var request = MoveZoneRequest.newBuilder().setOrigin(zone.origin()).setGroup(group).build();
+  protected ExitCode run(Session session) throws InterruptedException, IOException {
+    var there = "in placement group " + Integer.toUnsignedString(group);
+    if (!many.isGiven()) {
+      move(session, zone.origin());
+      session.done(zone.origin() + " is " + there);
+      return ExitCode.DONE;
+    }
+    var zones = many.zones(session);
+    var tally = new Tally(session);
+    Batches.run(
+        session,
+        "moved",
+        zones.size(),
+        zones.iterator(),
+        origin -> BatchItem.newBuilder().setMoveZone(request(origin)).build(),
+        (origin, result) ->
+            tally.add(
+                origin,
+                () -> {
+                  if (result.isEmpty()) {
+                    move(session, origin);
+                  }
+                  return Tally.End.DONE;
+                }));
+    return tally.end(there);
+  }
+
+  private MoveZoneRequest request(String origin) {
+    return MoveZoneRequest.newBuilder().setOrigin(origin).setGroup(group).build();
+  }
+
+  private void move(Session session, String origin) throws InterruptedException {
     session
         .swarm()
-        .ask(
-            admin -> admin.withDeadlineAfter(PATIENCE_MINUTES, TimeUnit.MINUTES).moveZone(request));
-    session.done(zone.origin() + " is in placement group " + Integer.toUnsignedString(group));
-    return ExitCode.DONE;
+        .ask(admin ->
+            admin.withDeadlineAfter(PATIENCE_MINUTES, TimeUnit.MINUTES).moveZone(request(origin)));
   }
 }

@@ -1,0 +1,80 @@
+package io.swarmdns.ctl.bulk;
+
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.Printable;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/// How the work on many zones has ended, zone by zone and in all. The worst end is the command's.
+public final class Tally {
+  private final Session session;
+  private final Json json;
+  private ExitCode worst = ExitCode.DONE;
+  private int done;
+  private int failed;
+
+  /// The work on one zone.
+  @FunctionalInterface
+  public interface Work {
+    /// @return what programs are told, and how it has ended
+    End run() throws InterruptedException, IOException;
+  }
+
+  /// @param fields of the zone's object, beside its name
+  public record End(ExitCode code, Consumer<Json> fields) {
+    public static final End DONE = new End(ExitCode.DONE, json -> json.field("outcome", "done"));
+  }
+
+  public Tally(Session session) {
+    this.session = session;
+    json = session.json();
+    if (session.isJson()) {
+      json.object().array("zones");
+    }
+  }
+
+  /// Does the work, and tells if it fails.
+  ///
+  /// @return whether others are worth trying
+  public boolean add(String zone, Work work) throws InterruptedException {
+    End end;
+    try {
+      end = work.run();
+    } catch (Failure e) {
+      end = failed(zone, e.exitCode(), String.join(" ", e.lines()));
+    } catch (IOException e) {
+      end = failed(zone, ExitCode.FAILED, String.valueOf(e.getMessage()));
+    }
+    if (session.isJson()) {
+      json.object().field("zone", zone);
+      end.fields.accept(json);
+      json.endObject();
+    }
+    if (end.code == ExitCode.DONE || end.code == ExitCode.NOT_LIVE) {
+      done++;
+    } else {
+      failed++;
+    }
+    worst = worst.orWorse(end.code);
+    return end.code != ExitCode.UNREACHABLE;
+  }
+
+  private End failed(String zone, ExitCode code, String why) {
+    session.terminal().err().println(Printable.of("swarmctl: " + zone + " " + why));
+    return new End(code, fields -> fields.field("outcome", "failed").field("reason", why));
+  }
+
+  /// @param what has become of the zones
+  public ExitCode end(String what) {
+    if (session.isJson()) {
+      json.endArray().endObject().end();
+    }
+    session.say(
+        "%,d %s %s".formatted(done, done == 1 ? "zone" : "zones", what)
+            + (failed == 0 ? "" : ", %,d not".formatted(failed)));
+    return worst;
+  }
+}

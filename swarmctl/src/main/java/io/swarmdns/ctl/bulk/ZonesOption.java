@@ -1,0 +1,125 @@
+package io.swarmdns.ctl.bulk;
+
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.StandardInput;
+import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.output.Printable;
+import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.ZoneInfo;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/// `--zones`: many zones in the place of a command's ZONE.
+public final class ZonesOption {
+  private static final int PAGE_SIZE = 5_000;
+  private static final Pattern NAME = Pattern.compile("[^\\s,;\"'*?\\x00\\uFFFD]+");
+
+  @Option(
+      names = "--zones",
+      paramLabel = "FILE|PATTERN",
+      description =
+          "In the place of ZONE: those of a file with a name on each line (-: standard input), or of a pattern such as '*.example' or '*'.")
+  private @Nullable String wanted;
+
+  /// Fills the place of ZONE, so that the arguments behind it keep theirs.
+  public static final class InPlaceOfZone implements IParameterPreprocessor {
+    @Override
+    @SuppressWarnings("JdkObsolete") // picocli's signature
+    public boolean preprocess(
+        Stack<String> arguments,
+        CommandSpec command,
+        @Nullable ArgSpec none,
+        Map<String, Object> info) {
+      if (arguments.reversed().stream()
+          .takeWhile(word -> !word.equals("--"))
+          .anyMatch(word -> word.matches("--(zones|all)(=.*)?"))) {
+        arguments.push("*");
+      }
+      return false;
+    }
+  }
+
+  public boolean isGiven() {
+    return wanted != null;
+  }
+
+  /// Absolute, each once; without the option all that there are.
+  public List<String> zones(Session session) throws InterruptedException, IOException {
+    if (wanted == null) {
+      return matching(session, "*");
+    }
+    boolean isPattern = wanted.contains("*") || wanted.contains("?");
+    var zones = isPattern ? matching(session, wanted) : listed(wanted);
+    if (zones.isEmpty()) {
+      throw Failure.refused(isPattern ? "no zone matches " + wanted : wanted + " names no zone");
+    }
+    return zones;
+  }
+
+  private static List<String> matching(Session session, String pattern)
+      throws InterruptedException {
+    var matches =
+        Pattern.compile(
+                Pattern.quote(ZoneNames.kept(pattern))
+                    .replaceAll("\\*+", "\\\\E.*\\\\Q")
+                    .replace("?", "\\E.\\Q"),
+                Pattern.CASE_INSENSITIVE)
+            .asMatchPredicate();
+    var zones = new ArrayList<String>();
+    var request = ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE);
+    while (true) {
+      var page = session.swarm().ask(admin -> admin.listZones(request.build()));
+      page.getZonesList().stream().map(ZoneInfo::getOrigin).filter(matches).forEach(zones::add);
+      if (!page.getMore()) {
+        return zones;
+      }
+      request.setAfter(page.getZonesList().getLast().getOrigin());
+    }
+  }
+
+  private static List<String> listed(String file) throws IOException {
+    var zones = new LinkedHashSet<String>();
+    var lines = text(file).lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      var name =
+          lines.get(i).replaceAll("[\\h\\uFEFF]", " ").replaceFirst("(^| )[#;].*", "").strip();
+      if (NAME.matcher(name).matches()) {
+        zones.add(ZoneNames.kept(name));
+      } else if (!name.isEmpty()) {
+        throw Failure.usage(
+            "%s:%d: '%s' is not one zone's name, in UTF-8"
+                .formatted(file, i + 1, Printable.of(name)));
+      }
+    }
+    return List.copyOf(zones);
+  }
+
+  private static String text(String file) throws IOException {
+    if (!file.equals(StandardInput.SIGN)
+        && (!Files.exists(Path.of(file)) || Files.isDirectory(Path.of(file)))) {
+      throw Failure.usage(
+          "--zones " + file + ": no such file; a pattern has * or ?, and stands in quotes");
+    }
+    byte[] bytes =
+        file.equals(StandardInput.SIGN)
+            ? System.in.readAllBytes()
+            : Files.readAllBytes(Path.of(file));
+    // As PowerShell writes it: the mark is FF FE or FE FF.
+    boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
+    return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+  }
+}

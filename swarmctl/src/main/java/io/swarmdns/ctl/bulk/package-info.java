@@ -1,0 +1,5 @@
+/// Work on many zones at once.
+@NullMarked
+package io.swarmdns.ctl.bulk;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package io.swarmdns.ctl.record;
+
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.typed.TypedNames;
+import java.util.HashSet;
+import java.util.Set;
+
+/// Doubts about what is typed for many zones: nothing is guessed, and nothing told a thousand
+/// times.
+final class DoubtsOfMany implements TypedNames.Doubts {
+  private static final int WARNINGS_MAX = 3;
+
+  private final Session session;
+  private final Set<String> told = new HashSet<>();
+
+  DoubtsOfMany(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public boolean isAbsolute(String name, String inZone) {
+    throw Failure.usage(
+        "this would be "
+            + inZone
+            + " in its zone; if "
+            + name
+            + " is meant, write the dot at its end");
+  }
+
+  @Override
+  public void warn(String text) {
+    if (told.size() < WARNINGS_MAX && told.add(text)) {
+      session.warn(text);
+    }
+  }
+}
