@@ -3,6 +3,8 @@ package io.swarmdns.authority.leader;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TextProblem;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
@@ -15,10 +17,10 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 final class HeapRoom {
   /// From this share on the JVM is about to collect the whole heap anyhow.
-  private static final double TIGHT = 0.85;
+  private static final double TIGHT = 0.88;
 
   /// What is left after that.
-  private static final double FULL = 0.80;
+  private static final double FULL = 0.84;
 
   /// Mere garbage is gone sooner.
   static final long TIGHT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -45,9 +47,15 @@ final class HeapRoom {
     this.nanos = nanos;
   }
 
+  /// Without the young objects, which are mostly garbage: only the pool of old ones has thresholds.
   private static double usedShare() {
-    var jvm = Runtime.getRuntime();
-    return (double) (jvm.totalMemory() - jvm.freeMemory()) / jvm.maxMemory();
+    for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
+        var usage = pool.getUsage();
+        return (double) usage.getUsed() / usage.getMax();
+      }
+    }
+    return 0;
   }
 
   /// Why there is no room for an edit. There always is for deletions and single changes.
