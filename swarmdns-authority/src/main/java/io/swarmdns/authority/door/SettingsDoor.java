@@ -71,7 +71,7 @@ public record SettingsDoor(
   private static Status status(Refused.Kind kind) {
     return switch (kind) {
       case PRECONDITION, STALE, MOVING -> Status.ABORTED;
-      case OVERLOADED, DISK_FULL, TOO_LARGE -> Status.RESOURCE_EXHAUSTED;
+      case OVERLOADED, DISK_FULL, HEAP_FULL, TOO_LARGE -> Status.RESOURCE_EXHAUSTED;
       case NOT_ALLOWED -> Status.PERMISSION_DENIED;
       case NO_LEADER, KIND_UNSPECIFIED, UNRECOGNIZED -> Status.UNAVAILABLE;
       case NO_SUCH_ZONE,

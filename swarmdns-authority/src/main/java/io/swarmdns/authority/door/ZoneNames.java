@@ -166,6 +166,7 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
           NO_LEADER,
           OVERLOADED,
           DISK_FULL,
+          HEAP_FULL,
           STALE,
           MOVING ->
           false;

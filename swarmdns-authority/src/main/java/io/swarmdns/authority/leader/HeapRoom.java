@@ -65,7 +65,7 @@ final class HeapRoom {
         return isFull()
             ? Optional.of(
                 Refused.newBuilder()
-                    .setKind(Refused.Kind.TOO_LARGE)
+                    .setKind(Refused.Kind.HEAP_FULL)
                     .setOrigin(zone.getOrigin())
                     .addProblems(TextProblem.newBuilder().setMessage(problem()))
                     .build())

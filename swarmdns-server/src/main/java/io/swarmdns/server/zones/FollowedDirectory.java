@@ -410,7 +410,7 @@ public final class FollowedDirectory {
   /// Some refusals are the file's fault; these are not.
   private static void checkWhetherTaken(Refused refused) throws NoEdits {
     switch (refused.getKind()) {
-      case NO_LEADER, OVERLOADED, DISK_FULL, STALE, PRECONDITION ->
+      case NO_LEADER, OVERLOADED, DISK_FULL, HEAP_FULL, STALE, PRECONDITION ->
           throw new NoEdits(Refusals.text(refused));
       default -> {}
     }
