@@ -109,13 +109,11 @@ test("a zone is moved in, and out", async () => {
   await type("Or its text", `${ZONE}bad A 1.2.3\n`);
   await confirm("Continue");
   await see("line 12");
-  await page
-    .getByLabel("A zone file")
-    .setInputFiles({
-      name: "example.org.zone",
-      mimeType: "text/plain",
-      buffer: Buffer.from(`\ufeff${ZONE.replaceAll("\n", "\r\n")}`),
-    });
+  await page.getByLabel("A zone file").setInputFiles({
+    name: "example.org.zone",
+    mimeType: "text/plain",
+    buffer: Buffer.from(`\ufeff${ZONE.replaceAll("\n", "\r\n")}`),
+  });
   await confirm("Continue");
   await see("10 records new");
   await look("import");
