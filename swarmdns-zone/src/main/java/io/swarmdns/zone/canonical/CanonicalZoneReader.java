@@ -125,12 +125,15 @@ public final class CanonicalZoneReader {
     source.bytes(owner, ownerLength);
     int type = source.unsignedShort();
     int ttlSeconds = source.number();
-    if (format >= StreamLayout.VERSION_WITH_UPDATED && ttlSeconds < 0) {
+    boolean byUpdate = format >= StreamLayout.VERSION_WITH_UPDATED && ttlSeconds < 0;
+    if (byUpdate) {
       ttlSeconds &= ~StreamLayout.UPDATED;
-      updated = updated.with(DomainName.ofWire(owner, 0, ownerLength), type);
     }
     int count = source.number();
     check(order.next(owner, ownerLength, type, ttlSeconds));
+    if (byUpdate) {
+      updated = updated.with(DomainName.ofWire(owner, 0, ownerLength), type);
+    }
     if (count <= 0) {
       throw bad("an RRset of " + Integer.toUnsignedString(count) + " records");
     }
