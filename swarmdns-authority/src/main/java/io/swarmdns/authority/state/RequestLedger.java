@@ -1,6 +1,8 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.swarmdns.proto.RequestOutcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +25,36 @@ public final class RequestLedger {
   /// What became of a request.
   ///
   /// @param timeMillis of the entry, by the leader's clock
-  public record Outcome(long timeMillis, Applied result) {}
+  /// @param packed a [RequestOutcome]: as objects it would take twice the memory
+  public record Outcome(long timeMillis, ByteString packed) {
+    public Outcome(long timeMillis, Applied result) {
+      this(timeMillis, pack(result));
+    }
+
+    private static ByteString pack(Applied result) {
+      var message = RequestOutcome.newBuilder().setIndex(result.index());
+      switch (result) {
+        case Applied.Done(long _, var serials) -> message.addAllZones(serials);
+        case Applied.Denied(long _, var refused) -> message.setRefused(refused);
+      }
+      return message.build().toByteString();
+    }
+
+    RequestOutcome.Builder message() {
+      try {
+        return RequestOutcome.newBuilder().mergeFrom(packed).setTimeMillis(timeMillis);
+      } catch (InvalidProtocolBufferException e) {
+        throw new IllegalStateException("an outcome that this process has written", e);
+      }
+    }
+
+    Applied result() {
+      var message = message();
+      return message.hasRefused()
+          ? new Applied.Denied(message.getIndex(), message.getRefused())
+          : new Applied.Done(message.getIndex(), message.getZonesList());
+    }
+  }
 
   Optional<Applied> find(ByteString request) {
     return Optional.ofNullable(byRequest.get(request)).map(Outcome::result);

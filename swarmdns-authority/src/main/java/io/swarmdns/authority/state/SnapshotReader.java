@@ -181,11 +181,9 @@ final class SnapshotReader {
   }
 
   private static RequestLedger.Outcome outcome(RequestOutcome message) {
-    Applied result =
-        message.hasRefused()
-            ? new Applied.Denied(message.getIndex(), message.getRefused())
-            : new Applied.Done(message.getIndex(), message.getZonesList());
-    return new RequestLedger.Outcome(message.getTimeMillis(), result);
+    return new RequestLedger.Outcome(
+        message.getTimeMillis(),
+        message.toBuilder().clearRequestId().clearTimeMillis().build().toByteString());
   }
 
   private void readZone(SnapshotZone message) throws IOException {

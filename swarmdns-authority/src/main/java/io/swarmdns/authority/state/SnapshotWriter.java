@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.proto.HistoryRecord;
-import io.swarmdns.proto.RequestOutcome;
 import io.swarmdns.proto.SnapshotDeletedZone;
 import io.swarmdns.proto.SnapshotHeader;
 import io.swarmdns.proto.SnapshotPart;
@@ -96,7 +95,7 @@ record SnapshotWriter(
     for (var request : requests.entrySet()) {
       frames.write(
           SnapshotPart.newBuilder()
-              .setRequest(message(request.getKey(), request.getValue()))
+              .setRequest(request.getValue().message().setRequestId(request.getKey()))
               .build());
     }
     var pieces = new Pieces(frames);
@@ -122,19 +121,6 @@ record SnapshotWriter(
         write(zone, to, pieces);
       }
     }
-  }
-
-  private static RequestOutcome message(ByteString request, RequestLedger.Outcome outcome) {
-    var message =
-        RequestOutcome.newBuilder()
-            .setRequestId(request)
-            .setTimeMillis(outcome.timeMillis())
-            .setIndex(outcome.result().index());
-    switch (outcome.result()) {
-      case Applied.Done(long _, var serials) -> message.addAllZones(serials);
-      case Applied.Denied(long _, var refused) -> message.setRefused(refused);
-    }
-    return message.build();
   }
 
   private static void write(FrozenZone zone, PartSink frames, Pieces pieces) throws IOException {

@@ -31,8 +31,9 @@ final class RatisSettings {
   /// Ratis wants a message to be at least 1 MiB larger than the entries in it.
   private static final int MESSAGE_BYTES_MAX = APPEND_BYTES_MAX + (2 << 20);
 
-  /// Small enough that a member with a small heap can receive a large snapshot.
-  private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
+  /// Small enough that a member with a small heap can receive a large snapshot. Eight are on their
+  /// way at once, in several copies, and G1 gives an array of 512 KiB or more whole regions.
+  private static final int SNAPSHOT_CHUNK_BYTES = 256 << 10;
 
   /// The open segment and two others are on the heap, of each group.
   private static final int SEGMENT_BYTES = 4 << 20;

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.StreamSupport;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -134,7 +137,9 @@ public final class SoleAppenders extends GrpcFactory {
         Thread.currentThread().interrupt(); // it ends
       }
       snapshotNanos = System.nanoTime();
-      return super.newInstallSnapshotRequests(requestId, snapshot);
+      var chunks = super.newInstallSnapshotRequests(requestId, snapshot);
+      return () ->
+          StreamSupport.stream(chunks.spliterator(), false).map(SoleAppenders::paced).iterator();
     }
 
     @Override
@@ -144,5 +149,17 @@ public final class SoleAppenders extends GrpcFactory {
         super.start();
       }
     }
+  }
+
+  /// Ratis keeps each chunk of a snapshot until its timeout is over, answered or not. At this pace
+  /// they take a third of the heap that is free.
+  private static InstallSnapshotRequestProto paced(InstallSnapshotRequestProto chunk) {
+    var jvm = Runtime.getRuntime();
+    long free =
+        Math.max(jvm.maxMemory() / 16, jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory());
+    long keptNanos =
+        GrpcConfigKeys.Server.INSTALL_SNAPSHOT_REQUEST_TIMEOUT_DEFAULT.toLong(TimeUnit.NANOSECONDS);
+    LockSupport.parkNanos(keptNanos * chunk.getSerializedSize() / (free / 3));
+    return chunk;
   }
 }
