@@ -114,6 +114,9 @@ public final class Batches<T> {
 
     /// Of the first node that answers; none when no node does.
     List<BatchResult> results() throws InterruptedException {
+      if (call == null) {
+        send();
+      }
       for (int left = swarm.nodes().size(); ; left--) {
         var results = read();
         if (results.size() == jobs.size() || left == 1) {
@@ -132,6 +135,7 @@ public final class Batches<T> {
         }
       } catch (StatusException e) {
         var _ = swarm.nodes().get(sentTo).judge(e);
+        underWay.forEach(Batch::cancel); // their connection may be closed with this: they go again
       } catch (TimeoutException e) {
         cancel();
       }
@@ -146,6 +150,7 @@ public final class Batches<T> {
     void cancel() {
       if (call != null) {
         call.cancel("given up", null);
+        call = null;
       }
     }
   }

@@ -200,7 +200,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             desks,
             holders,
             places,
-            new BatchItems(access, parts.loader(), moving),
+            new BatchItems(access, gate, parts.loader(), moving),
             parts.workers());
     care = new GroupCare(parts, desks, moving.moves());
     care.start();

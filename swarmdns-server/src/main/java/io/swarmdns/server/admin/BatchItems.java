@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Makes the calls that a batch consists of, with the rights that each needs by itself. Blocks.
-record BatchItems(Access access, ZoneTextLoader loader, MoveCalls moves) {
+record BatchItems(Access access, RoleGate gate, ZoneTextLoader loader, MoveCalls moves) {
   static final Status TOO_LARGE = Status.OUT_OF_RANGE.withDescription("too large for a batch");
 
   /// Of a zone that is exported or moved.
@@ -55,6 +55,9 @@ record BatchItems(Access access, ZoneTextLoader loader, MoveCalls moves) {
   BatchResult make(GroupDesk desk, BatchItem item) {
     var result = BatchResult.newBuilder();
     try {
+      if (!item.hasExportZone()) {
+        gate.requirePrimary();
+      }
       var actor = access.require(item.hasExportZone() ? Level.READER : Level.EDITOR);
       switch (item.getCallCase()) {
         case EDIT -> result.addAllProgress(edit(actor, desk, item.getEdit()));

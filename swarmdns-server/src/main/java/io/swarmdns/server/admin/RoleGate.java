@@ -40,6 +40,7 @@ record RoleGate(String node, Supplier<Settings> settings, Supplier<LogStatus> lo
           AdminGrpc.getExportZoneMethod(),
           AdminGrpc.getReadZoneMethod(),
           AdminGrpc.getSearchMethod(),
+          AdminGrpc.getBatchMethod(),
           AdminGrpc.getGetHistoryMethod(),
           AdminGrpc.getGetDiffMethod(),
           AdminGrpc.getListDeletedZonesMethod(),
@@ -93,6 +94,14 @@ record RoleGate(String node, Supplier<Settings> settings, Supplier<LogStatus> lo
     trailers.put(ASK_ANOTHER, bound.get());
     call.close(refusal(bound.get()), trailers);
     return new ServerCall.Listener<>() {};
+  }
+
+  /// Lets a part of a batch go on that is for primaries.
+  void requirePrimary() {
+    bound()
+        .ifPresent(other -> {
+          throw refusal(other).asRuntimeException();
+        });
   }
 
   /// Lets a call about a node go on where this node may change that one.

@@ -53,6 +53,12 @@ final class ManyZonesIT {
       assertEquals(
           31, count(ctl(node, "zone delete --yes --zones " + list(home)), "deleted, committed"));
       changeWithFewRights(node, home);
+      var witness = swarm.join(first, "w", "--role", "witness");
+      swarm.until("the witness has joined", witness::isReady);
+      assertEquals(
+          1,
+          count(
+              run(witness, "zone delete --yes --zones z20?.test").text(), "0 zones done, 10 not"));
       runTheExample(node, home);
     }
   }

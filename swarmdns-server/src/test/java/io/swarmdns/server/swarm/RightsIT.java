@@ -93,6 +93,7 @@ class RightsIT {
             "GetZone",
             "ExportZone",
             "ReadZone",
+            "Batch", // what changes something in it: ManyZonesIT
             "Search",
             "GetHistory",
             "GetDiff",
