@@ -9,6 +9,7 @@ import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.gossip.relay.HostCounters;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.gossip.relay.RelayCounters;
+import io.swarmdns.server.api.ApiCounts;
 import io.swarmdns.server.frontend.FrontendCounters;
 import io.swarmdns.server.request.RequestCounts;
 import io.swarmdns.zone.answer.AnswerKind;
@@ -40,6 +41,7 @@ class MetricsTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "monitoring.md");
 
   private final EngineCounters counters = new EngineCounters();
+  private final ApiCounts requests = new ApiCounts();
   private final ZoneSummary zones =
       new ZoneSummary(3, 2, 1, 4711, Map.of(DomainName.parse("example.org"), 4294967295L));
   private final SwarmSummary swarm =
@@ -89,6 +91,7 @@ class MetricsTest {
           List.of(
               new EngineMetrics(counters),
               new FrontendMetrics(() -> List.of(new FrontendCounters(), new FrontendCounters())),
+              requests,
               new ZoneMetrics(() -> zones),
               new NodeMetrics("1.2.3", "ns1", () -> NodeState.READY),
               new RelayMetrics(() -> Optional.of(relaying)),
@@ -257,6 +260,7 @@ class MetricsTest {
 
   @Test
   void theDocumentListsTheMetricsThatThereAre() throws IOException {
+    var _ = requests.counting("api", _ -> {});
     var only = counters.add();
     only.answered(Transport.UDP, 1, 0, AnswerKind.POSITIVE, ZoneClass.UNSIGNED);
     Set<String> documented = names("(?m)^\\| `((?:swarmdns|process)_\\w+)` \\|", document());
