@@ -10,12 +10,14 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups where the node that should make them has no room, and files that are not there.
 @Timeout(600)
+@Tag("long")
 class FullVaultIT {
   /// The smallest quota there is.
   private static final long QUOTA_BYTES = 1L << 30;

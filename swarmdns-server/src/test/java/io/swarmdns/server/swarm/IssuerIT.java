@@ -21,12 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The issuing key of a swarm is replaced while it is used.
 @Timeout(600)
+@Tag("long")
 class IssuerIT {
   private static final String WWW = "www.example.test.";
 

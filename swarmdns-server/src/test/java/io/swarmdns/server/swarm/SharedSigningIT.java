@@ -23,6 +23,7 @@ import org.xbill.DNS.Type;
 /// A zone whose keys are not all in one swarm is what BIND's tool takes for signed, at any moment:
 /// with a KSK that is nowhere but in a file, and with a second swarm that signs it, too.
 @Timeout(600)
+@Tag("long")
 class SharedSigningIT {
   private static final String ZONE = "signed.test.";
   private static final String PARENT = "test.";
@@ -169,7 +170,6 @@ class SharedSigningIT {
 
   /// As BIND's tools have signed it, with a KSK that the swarm never sees.
   @Test
-  @Tag("long")
   void aZoneMovesInWhoseKskStaysOutside() throws Exception {
     var bind = Files.createDirectory(directory.resolve("bind"));
     Files.writeString(bind.resolve("text"), TEXT);
@@ -198,7 +198,6 @@ class SharedSigningIT {
   }
 
   @Test
-  @Tag("long")
   void twoSwarmsSignOneZone() throws Exception {
     var one = signer("n1");
     var two = signer("m1");
