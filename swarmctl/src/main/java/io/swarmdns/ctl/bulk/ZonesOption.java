@@ -2,6 +2,7 @@ package io.swarmdns.ctl.bulk;
 
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.StandardInput;
+import io.swarmdns.ctl.connect.ZonePages;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -80,15 +81,14 @@ public final class ZonesOption {
                 Pattern.CASE_INSENSITIVE)
             .asMatchPredicate();
     var zones = new ArrayList<String>();
-    var request = ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE);
-    while (true) {
-      var page = session.swarm().ask(admin -> admin.listZones(request.build()));
-      page.getZonesList().stream().map(ZoneInfo::getOrigin).filter(matches).forEach(zones::add);
-      if (!page.getMore()) {
-        return zones;
-      }
-      request.setAfter(page.getZonesList().getLast().getOrigin());
-    }
+    ZonePages.read(
+        session.swarm(),
+        ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE),
+        page -> {
+          page.stream().map(ZoneInfo::getOrigin).filter(matches).forEach(zones::add);
+          return true;
+        });
+    return zones;
   }
 
   private static List<String> listed(String file) throws IOException {

@@ -3,11 +3,9 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.connect.ZonePages;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
-import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
-import io.swarmdns.proto.ZoneInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,38 +58,15 @@ final class ZoneListCommand extends SwarmCommand {
       return ExitCode.DONE;
     }
     var listing = session.listing(ZoneTexts.COLUMNS, "zones", "no zones");
-    String after = "";
-    while (true) {
-      ListZonesReply page = page(session, after);
-      page.getZonesList().forEach(listing::add);
-      // Nobody reads any longer when, for instance, it was piped into head.
-      if (!page.getMore() || session.terminal().out().checkError()) {
-        break;
-      }
-      after = next(page, after);
-    }
+    ZonePages.read(
+        session.swarm(),
+        ListZonesRequest.newBuilder().setPageSize(pageSize).setContains(contains),
+        page -> {
+          page.forEach(listing::add);
+          // Nobody reads any longer when, for instance, it was piped into head.
+          return !session.terminal().out().checkError();
+        });
     listing.end();
     return ExitCode.DONE;
-  }
-
-  private ListZonesReply page(Session session, String after) throws InterruptedException {
-    var request =
-        ListZonesRequest.newBuilder()
-            .setPageSize(pageSize)
-            .setAfter(after)
-            .setContains(contains)
-            .build();
-    return session.swarm().ask(admin -> admin.listZones(request));
-  }
-
-  private static String next(ListZonesReply page, String after) {
-    if (page.getZonesCount() == 0) {
-      throw Failure.failed("the node says that there are more zones, and sends none");
-    }
-    ZoneInfo last = page.getZones(page.getZonesCount() - 1);
-    if (last.getOrigin().equals(after)) {
-      throw Failure.failed("the node sends the same zones again after " + after);
-    }
-    return last.getOrigin();
   }
 }

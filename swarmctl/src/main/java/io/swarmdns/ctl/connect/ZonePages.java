@@ -1,0 +1,38 @@
+package io.swarmdns.ctl.connect;
+
+import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.proto.ListZonesReply;
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.ZoneInfo;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The list of zones, page after page.
+public final class ZonePages {
+  private ZonePages() {}
+
+  /// @param request for the first page
+  /// @param reader takes a page, and answers whether it wants more
+  public static void read(
+      Swarm swarm, ListZonesRequest.Builder request, Predicate<List<ZoneInfo>> reader)
+      throws InterruptedException {
+    while (true) {
+      var page = swarm.ask(admin -> admin.listZones(request.build()));
+      if (!reader.test(page.getZonesList()) || !page.getMore()) {
+        return;
+      }
+      request.setAfter(next(page, request.getAfter()));
+    }
+  }
+
+  private static String next(ListZonesReply page, String after) {
+    if (page.getZonesCount() == 0) {
+      throw Failure.failed("the node says that there are more zones, and sends none");
+    }
+    ZoneInfo last = page.getZones(page.getZonesCount() - 1);
+    if (last.getOrigin().equals(after)) {
+      throw Failure.failed("the node sends the same zones again after " + after);
+    }
+    return last.getOrigin();
+  }
+}
