@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
@@ -209,6 +210,12 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     return engine().server;
   }
 
+  /// Where entries are handed in. The server would wake a thread to hand them to the division, and
+  /// wait for it.
+  private RaftClientAsynchronousProtocol door() {
+    return division instanceof RaftClientAsynchronousProtocol direct ? direct : server();
+  }
+
   /// What is not told must be looked for.
   private void look() {
     try {
@@ -386,7 +393,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       return CompletableFuture.failedFuture(e);
     }
     try {
-      server()
+      door()
           .submitClientRequestAsync(requests.append(proposal.callId, entry))
           .thenApply(RatisLog::index)
           .whenComplete((index, failure) -> {

@@ -10,7 +10,6 @@ import java.util.stream.StreamSupport;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -88,7 +87,7 @@ public final class SoleAppenders extends GrpcFactory {
     waiting.remove(appender.key(), appender);
   }
 
-  private final class Appender extends GrpcLogAppender {
+  private final class Appender extends SparingAppender {
     private volatile boolean aside;
     private long snapshotNanos = System.nanoTime() - SNAPSHOT_PAUSE.toNanos();
 

@@ -1,0 +1,100 @@
+package io.swarmdns.gossip.log.ratis;
+
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto.LogEntryBodyCase;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
+
+/// Sends a follower one message for each entry, where Ratis' own appender sends four or more. Each
+/// message wakes eight threads, and waking threads is what an edit costs most of.
+///
+/// Only leaves messages out or puts them off, as a network may: what Raft promises does not depend
+/// on it. Fields that are not volatile belong to the appender's thread.
+class SparingAppender extends GrpcLogAppender {
+  /// After each commit Ratis appends a note of it. So long the note waits for the next entry, to be
+  /// sent and synced with it.
+  private static final long NOTE_WAIT_MILLIS = 5;
+
+  /// The committed index that somebody wants the follower to know at once.
+  private volatile long wantedCommit = RaftLog.INVALID_LOG_INDEX;
+
+  private long toldCommit = RaftLog.INVALID_LOG_INDEX;
+  private long noteIndex = RaftLog.INVALID_LOG_INDEX;
+  private long noteNanos;
+
+  /// Whether the follower had acknowledged all entries when the last message was made.
+  private boolean inStep;
+
+  SparingAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+    super(server, state, follower);
+  }
+
+  @Override
+  public void triggerHeartbeat() {
+    wantedCommit = getRaftLog().getLastCommittedIndex();
+    super.triggerHeartbeat();
+  }
+
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    // While entries are on their way a heartbeat tells of no commit. Ratis sends one all the same,
+    // and another for each answer to it.
+    boolean needless = heartbeat ? hasPendingDataRequests() : noteWaitMillis() > 0;
+    if (needless && getHeartbeatWaitTimeMs() > 0) {
+      return null;
+    }
+    inStep = hasAcknowledgedAll();
+    var request = super.newAppendEntriesRequest(callId, heartbeat);
+    if (request != null && request.hasPreviousLog()) {
+      long last = request.getPreviousLog().getIndex() + request.getEntriesCount();
+      toldCommit = Math.min(request.getLeaderCommit(), last);
+    }
+    return request;
+  }
+
+  @Override
+  public long getWaitTimeMs() {
+    long note = noteWaitMillis();
+    return note > 0 ? Math.min(note, getHeartbeatWaitTimeMs()) : super.getWaitTimeMs();
+  }
+
+  /// The pause between two messages is for followers that refuse them, or catch up.
+  @Override
+  protected TimeDuration getRemainingWaitTime() {
+    return inStep ? TimeDuration.ZERO : super.getRemainingWaitTime();
+  }
+
+  private boolean hasAcknowledgedAll() {
+    return getFollower().getMatchIndex() + 1 == getFollower().getNextIndex();
+  }
+
+  /// How much longer the follower is sent nothing because all that it lacks is a note.
+  private long noteWaitMillis() {
+    long next = getFollower().getNextIndex();
+    if (toldCommit < wantedCommit || !hasAcknowledgedAll() || !isLastAndNote(next)) {
+      return 0;
+    }
+    if (noteIndex != next) {
+      noteIndex = next;
+      noteNanos = System.nanoTime();
+    }
+    return NOTE_WAIT_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - noteNanos);
+  }
+
+  private boolean isLastAndNote(long index) {
+    if (index + 1 != getRaftLog().getNextIndex() || index < getRaftLog().getStartIndex()) {
+      return false;
+    }
+    var entries = getRaftLog().getEntries(index, index + 1);
+    return entries.length == 1
+        && entries[0].getLogEntryBodyCase() == LogEntryBodyCase.METADATAENTRY;
+  }
+}
