@@ -47,6 +47,11 @@ final class DeletedZones {
     }
 
     void release() {
+      history.close();
+      releaseContent();
+    }
+
+    void releaseContent() {
       if (content != null) {
         content.release();
       }
@@ -79,7 +84,7 @@ final class DeletedZones {
       if (whole.content() != null) {
         records -= whole.records();
         zone.setValue(new Remains(whole.history(), whole.stamp(), null));
-        whole.release();
+        whole.releaseContent();
       }
     }
   }
@@ -94,7 +99,7 @@ final class DeletedZones {
     }
   }
 
-  /// Takes out what is left of a zone; its content's count passes to the caller.
+  /// Takes out what is left of a zone; the caller releases it.
   Optional<Remains> take(DomainName origin) {
     var remains = Optional.ofNullable(zones.remove(origin));
     remains.ifPresent(left -> {

@@ -694,7 +694,7 @@ public final class GroupState implements LogStateMachine {
       if (store.commit(changes) instanceof Commit.Refused refused) {
         throw new IOException("zone " + refused.origin() + ": " + refused.errors());
       }
-      zones.replaceBy(restored.zones(), restored.takeRemains());
+      zones.replaceBy(restored.takeZones(), restored.takeRemains());
       earlierSteps.ifPresent(file -> zones.goOnFrom(file.read()));
       synchronized (ledger) {
         ledger.replaceBy(restored.requests());

@@ -38,7 +38,7 @@ final class SnapshotReader {
   private final List<ZoneVersion> versions = new ArrayList<>();
   private final Map<DomainName, Remains> remains = new LinkedHashMap<>();
 
-  /// What a snapshot held. Closing it frees the versions that were not taken.
+  /// What a snapshot held. Closing it frees what was not taken.
   record Restored(
       int level,
       Position position,
@@ -55,6 +55,13 @@ final class SnapshotReader {
       return taken;
     }
 
+    /// The zones' stamps and histories, each to be released by the caller.
+    Map<DomainName, ReplicatedZone> takeZones() {
+      var taken = new HashMap<>(zones);
+      zones.clear();
+      return taken;
+    }
+
     /// What is left of deleted zones, the first deleted first; the counts on their contents pass to
     /// the caller.
     Map<DomainName, Remains> takeRemains() {
@@ -65,6 +72,7 @@ final class SnapshotReader {
 
     @Override
     public void close() {
+      zones.values().forEach(ReplicatedZone::release);
       versions.forEach(ZoneVersion::release);
       remains.values().forEach(Remains::release);
     }
@@ -109,8 +117,7 @@ final class SnapshotReader {
     try {
       return reader.read();
     } catch (IOException | RuntimeException e) {
-      reader.versions.forEach(ZoneVersion::release);
-      reader.remains.values().forEach(Remains::release);
+      reader.forget();
       throw e instanceof IOException io ? io : new IOException("the snapshot is damaged", e);
     }
   }
@@ -122,13 +129,21 @@ final class SnapshotReader {
     while (reader.next.hasZone()) {
       try {
         reader.readZone(reader.next.getZone());
+        reader.zones.forEach((origin, zone) -> visitor.accept(origin, zone.stamp));
       } finally {
-        reader.versions.forEach(ZoneVersion::release);
-        reader.versions.clear();
+        reader.forget();
       }
-      reader.zones.forEach((origin, zone) -> visitor.accept(origin, zone.stamp));
-      reader.zones.clear();
     }
+  }
+
+  /// Frees what was read so far.
+  private void forget() {
+    versions.forEach(ZoneVersion::release);
+    versions.clear();
+    zones.values().forEach(ReplicatedZone::release);
+    zones.clear();
+    remains.values().forEach(Remains::release);
+    remains.clear();
   }
 
   private Restored read() throws IOException {
@@ -191,9 +206,11 @@ final class SnapshotReader {
     var stamp = ZoneMessages.stamp(message.getState());
     var origin = ZoneMessages.name(message.getOrigin());
     versions.add(readVersion(origin, stamp));
-    if (zones.put(origin, new ReplicatedZone(readHistory(), stamp)) != null) {
+    var history = new ZoneHistory();
+    if (zones.putIfAbsent(origin, new ReplicatedZone(history, stamp)) != null) {
       throw new IOException("zone " + origin + " comes twice");
     }
+    readHistory(history);
     arrivals.arrived(versions);
   }
 
@@ -221,12 +238,6 @@ final class SnapshotReader {
       throw new IOException("zone " + origin + " is not what the snapshot says");
     }
     return version;
-  }
-
-  private ZoneHistory readHistory() throws IOException {
-    var history = new ZoneHistory();
-    readHistory(history);
-    return history;
   }
 
   private void readHistory(ZoneHistory to) throws IOException {

@@ -3,7 +3,6 @@ package io.swarmdns.authority.state;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.gossip.log.LogSnapshot;
-import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.SnapshotDeletedZone;
 import io.swarmdns.proto.SnapshotHeader;
 import io.swarmdns.proto.SnapshotPart;
@@ -36,15 +35,14 @@ record SnapshotWriter(
   /// Bytes of a zone's stream in one part.
   private static final int PIECE_BYTES = 256 << 10;
 
-  private record FrozenZone(
-      Lease<ZoneVersion> version, VersionStamp stamp, Iterable<HistoryRecord> history) {}
+  private record FrozenZone(Lease<ZoneVersion> version, VersionStamp stamp, ZoneHistory history) {}
 
   /// What is left of a deleted zone.
   private record FrozenRemains(
       DomainName origin,
       Optional<Lease<ZoneVersion>> content,
       VersionStamp stamp,
-      Iterable<HistoryRecord> history) {}
+      ZoneHistory history) {}
 
   /// @param level the highest [FeatureLevel] of what is in it
   static SnapshotWriter freeze(
@@ -152,16 +150,22 @@ record SnapshotWriter(
     write(zone.history, frames);
   }
 
-  private static void write(Iterable<HistoryRecord> history, PartSink frames) throws IOException {
-    for (var record : history) {
+  private static void write(ZoneHistory history, PartSink frames) throws IOException {
+    for (var record : history.forwards()) {
       frames.write(SnapshotPart.newBuilder().setHistory(record).build());
     }
   }
 
   @Override
   public void close() {
-    zones.forEach(zone -> zone.version.close());
-    deleted.forEach(zone -> zone.content.ifPresent(Lease::close));
+    for (var zone : zones) {
+      zone.version.close();
+      zone.history.close();
+    }
+    for (var zone : deleted) {
+      zone.content.ifPresent(Lease::close);
+      zone.history.close();
+    }
   }
 
   /// Cuts streams into parts, one stream after the other: a buffer for each of many small zones

@@ -4,29 +4,33 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import java.util.AbstractList;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /// How a zone became what it is: who, when and what, the newest steps of it. Bounded in number and
 /// bytes, alike on every node. A deletion is a step that changes nothing: the zone may come back.
-/// Belongs to the thread that applies; others take [#newestFirst] under the [ZoneLedger]'s lock.
-public final class ZoneHistory {
+/// Belongs to the thread that applies; others read it, or take it [#frozen], under the
+/// [ZoneLedger]'s lock.
+public final class ZoneHistory implements AutoCloseable {
   /// Steps kept at most.
   public static final int COUNT_MAX = 1_000;
 
   /// Bytes of all steps kept at most; the newest is kept whatever its size.
   public static final long BYTES_MAX = 4L << 20;
 
-  /// The oldest first, as bytes: as objects they would take five times the memory. Most zones have
-  /// few.
-  private final Deque<byte[]> steps = new ArrayDeque<>(1);
+  private final PackedSteps steps;
 
-  private long bytes;
+  ZoneHistory() {
+    this(new PackedSteps());
+  }
+
+  private ZoneHistory(PackedSteps steps) {
+    this.steps = steps;
+  }
 
   void add(HistoryRecord record) {
     add(record, _ -> {});
@@ -35,17 +39,14 @@ public final class ZoneHistory {
   /// @param dropped takes the steps that there is no more room for, the oldest first
   void add(HistoryRecord record, Consumer<byte[]> dropped) {
     steps.addLast(record.toByteArray());
-    bytes += steps.getLast().length;
-    while (steps.size() > COUNT_MAX || (bytes > BYTES_MAX && steps.size() > 1)) {
-      byte[] oldest = steps.removeFirst();
-      bytes -= oldest.length;
-      dropped.accept(oldest);
+    while (steps.count() > COUNT_MAX || (steps.bytes() > BYTES_MAX && steps.count() > 1)) {
+      dropped.accept(steps.removeFirst());
     }
   }
 
   /// Of all steps that are kept.
   long bytes() {
-    return bytes;
+    return steps.bytes();
   }
 
   /// The steps as they are now, the newest first. Each is read when it is wanted: most callers want
@@ -69,25 +70,33 @@ public final class ZoneHistory {
     };
   }
 
-  /// The steps as they are now, the oldest first. Another thread can go through them later.
-  Iterable<HistoryRecord> frozen() {
-    var packed = packed();
-    return () -> packed.stream().map(ZoneHistory::read).iterator();
+  /// The history as it is now, for another thread to read and to close.
+  ZoneHistory frozen() {
+    return new ZoneHistory(steps.frozen());
   }
 
   /// The steps as bytes, the oldest first.
   List<byte[]> packed() {
-    return List.copyOf(steps);
+    return stream(steps.oldestFirst()).toList();
   }
 
-  /// The steps as they are now, the newest first, and others before them. Another thread can go
-  /// through them later, and each is read only then.
+  /// Each step is read when it is wanted.
+  Iterable<HistoryRecord> forwards() {
+    return () -> stream(steps.oldestFirst()).map(ZoneHistory::read).iterator();
+  }
+
+  /// As [#forwards], the newest first, and then others from before them.
   ///
   /// @param before the oldest first
-  Iterable<HistoryRecord> frozenBackwards(List<byte[]> before) {
-    var kept = packed().reversed();
+  Iterable<HistoryRecord> backwards(List<byte[]> before) {
     return () ->
-        Stream.concat(kept.stream(), before.reversed().stream()).map(ZoneHistory::read).iterator();
+        Stream.concat(stream(steps.newestFirst()), before.reversed().stream())
+            .map(ZoneHistory::read)
+            .iterator();
+  }
+
+  private static Stream<byte[]> stream(Iterable<byte[]> packed) {
+    return StreamSupport.stream(packed.spliterator(), false);
   }
 
   private static HistoryRecord read(byte[] step) {
@@ -102,7 +111,7 @@ public final class ZoneHistory {
   ///
   /// @param before the oldest first
   List<byte[]> leadingHere(List<byte[]> before) {
-    var oldest = Optional.ofNullable(steps.peekFirst()).map(ZoneHistory::read);
+    var oldest = stream(steps.oldestFirst()).findFirst().map(ZoneHistory::read);
     var wanted = oldest.filter(HistoryRecord::hasBefore).map(HistoryRecord::getBefore);
     int end = wanted.isPresent() ? before.size() : 0;
     while (end > 0 && !wanted.equals(Optional.of(read(before.get(end - 1)).getAfter()))) {
@@ -112,14 +121,14 @@ public final class ZoneHistory {
   }
 
   Optional<HistoryRecord> newest() {
-    return Optional.ofNullable(steps.peekLast()).map(ZoneHistory::read);
+    return stream(steps.newestFirst()).findFirst().map(ZoneHistory::read);
   }
 
   /// The changes that lead from the newest version back to this serial, in the order to make them;
   /// empty when the serial is not kept, or a step in between replaced the whole zone.
   public Optional<List<RRsetChange>> backTo(int serial) {
     var changes = new ArrayList<RRsetChange>();
-    for (var record : newestFirst()) {
+    for (var record : backwards(List.of())) {
       if (record.getAfter().getSerial() == serial) {
         return Optional.of(changes);
       }
@@ -145,5 +154,10 @@ public final class ZoneHistory {
       inverse.setAfter(change.getBefore());
     }
     return inverse.build();
+  }
+
+  @Override
+  public void close() {
+    steps.close();
   }
 }

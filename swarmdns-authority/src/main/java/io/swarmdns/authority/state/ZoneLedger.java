@@ -42,6 +42,10 @@ final class ZoneLedger {
       this.history = history;
       this.stamp = stamp;
     }
+
+    void release() {
+      history.close();
+    }
   }
 
   /// @param recordCount of a zone as it is now
@@ -70,14 +74,14 @@ final class ZoneLedger {
               .map(left -> continuing(left, step))
               .orElseGet(() -> before.isEmpty() ? step : arriving(before.getLast(), step)));
       zones.put(origin, zone);
-      remains.ifPresent(Remains::release);
+      remains.ifPresent(Remains::releaseContent);
     } else {
       digest.toggle(origin, zone.stamp);
       zone.stamp = stamp;
       add(origin, zone, step);
     }
     digest.toggle(origin, stamp);
-    notifyAll(); // [#steps]
+    notifyAll(); // [#awaitSerial]
   }
 
   private void add(DomainName origin, ReplicatedZone zone, HistoryRecord step) {
@@ -143,6 +147,7 @@ final class ZoneLedger {
     var zone = zones.remove(origin);
     if (zone != null) {
       digest.toggle(origin, zone.stamp);
+      zone.release();
     }
     forgetDeleted(origin);
     earlier.forget(origin);
@@ -182,22 +187,30 @@ final class ZoneLedger {
   /// known, or more than `changesMax` RRsets.
   Optional<List<RRsetChange>> changesBetween(
       DomainName origin, int fromSerial, int toSerial, int changesMax) throws InterruptedException {
-    return steps(origin, toSerial)
-        .flatMap(steps -> MergedSteps.between(steps, fromSerial, toSerial, changesMax));
+    ZoneHistory frozen;
+    List<byte[]> before;
+    synchronized (this) {
+      awaitSerial(origin, toSerial);
+      var zone = zones.get(origin);
+      if (zone == null) {
+        return Optional.empty();
+      }
+      before = earlier.of(origin);
+      frozen = zone.history.frozen();
+    }
+    try (frozen) {
+      return MergedSteps.between(frozen.backwards(before), fromSerial, toSerial, changesMax);
+    }
   }
 
-  /// All steps of a zone that this node has, the newest first. A version can be seen a moment
-  /// before it is written down here, and this waits for that.
-  private synchronized Optional<Iterable<HistoryRecord>> steps(DomainName origin, int serial)
-      throws InterruptedException {
+  /// A version can be seen a moment before it is written down here.
+  private synchronized void awaitSerial(DomainName origin, int serial) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BEHIND_MILLIS_MAX);
     long left = BEHIND_MILLIS_MAX;
     while (left > 0 && isBehind(origin, serial)) {
       wait(left);
       left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
     }
-    return Optional.ofNullable(zones.get(origin))
-        .map(zone -> zone.history.frozenBackwards(earlier.of(origin)));
   }
 
   private boolean isBehind(DomainName origin, int serial) {
@@ -238,7 +251,7 @@ final class ZoneLedger {
 
   /// Takes what a snapshot has instead of all that is here.
   ///
-  /// @param remains the first deleted first; the counts on their contents pass to this
+  /// @param remains the first deleted first; these and the zones are released here
   synchronized void replaceBy(
       Map<DomainName, ReplicatedZone> restored, Map<DomainName, Remains> remains) {
     clear();
@@ -263,6 +276,7 @@ final class ZoneLedger {
   }
 
   synchronized void clear() {
+    zones.values().forEach(ReplicatedZone::release);
     zones.clear();
     deleted.clear();
     earlier.clear();
