@@ -29,7 +29,13 @@ final class ZoneFolder implements AutoCloseable {
   /// over and over are freed with their image only.
   private static final long EDITED_BYTES_MIN = 16 << 20;
 
-  /// ... or this share of its image, if that is more.
+  /// Small zones come by the ten thousand and are folded in no time: for them it is so many times
+  /// their image, and this much at least.
+  private static final int SMALL_IMAGES = 8;
+
+  private static final long SMALL_BYTES_MIN = 64 << 10;
+
+  /// For large ones it is this share of their image.
   private static final int BYTES_PER_EDITED = 4;
 
   /// A zone whose turn has not come yet.
@@ -56,9 +62,10 @@ final class ZoneFolder implements AutoCloseable {
   }
 
   private static boolean isDue(ZoneVersion version) {
+    long bytesMin =
+        Math.clamp(SMALL_IMAGES * version.imageLength(), SMALL_BYTES_MIN, EDITED_BYTES_MIN);
     return version.editedNames() >= Math.max(EDITED_MIN, version.recordCount() / RECORDS_PER_EDITED)
-        || version.editedBytes()
-            >= Math.max(EDITED_BYTES_MIN, version.imageLength() / BYTES_PER_EDITED);
+        || version.editedBytes() >= Math.max(bytesMin, version.imageLength() / BYTES_PER_EDITED);
   }
 
   private void fold(Waiting zone) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The memory of nodes that edits made: handed out in order, shared by all versions since the base
 /// image was built, and freed with the last of them.
@@ -17,8 +18,8 @@ final class EditMemory extends Counted {
   private static final long CHUNK_MIN_BYTES = 1 << 10;
   private static final long CHUNK_MAX_BYTES = 1 << 20;
 
-  private final List<Region> chunks = new ArrayList<>();
-  private final Map<Long, Long> passed = new HashMap<>();
+  private final List<Region> chunks = new ArrayList<>(1);
+  private @Nullable Map<Long, Long> passed; // few zones need it
   private long chunkBytes = CHUNK_MIN_BYTES;
   private long next;
   private long end;
@@ -54,7 +55,7 @@ final class EditMemory extends Counted {
 
   /// Takes back what was added since the mark was set: nodes that were never published.
   void rewind(Mark mark) {
-    passed.clear();
+    passed = null;
     while (chunks.size() > mark.chunks) {
       var chunk = chunks.removeLast();
       total -= chunk.length();
@@ -83,10 +84,13 @@ final class EditMemory extends Counted {
   /// @param parent node of the base image
   /// @return a node below it in the image before which all were edited; 0 when none is known
   long passedBelow(long parent) {
-    return passed.getOrDefault(parent, 0L);
+    return passed == null ? 0 : passed.getOrDefault(parent, 0L);
   }
 
   void passedBelow(long parent, long node) {
+    if (passed == null) {
+      passed = new HashMap<>();
+    }
     passed.put(parent, node);
   }
 
