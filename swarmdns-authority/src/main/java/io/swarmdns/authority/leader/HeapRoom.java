@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps new zones and bulk work from filling the leader's heap. Every node keeps of each zone what
-/// the leader keeps, so that all would run out of memory together, and again when they start.
-/// Thread-safe.
+/// Keeps new zones and bulk work from filling the voters' heaps. All keep the same of each zone, so
+/// that they would run out of memory together, and again when they start. Thread-safe.
 final class HeapRoom {
   /// From this share on the JVM is about to collect the whole heap anyhow.
   private static final double TIGHT = 0.88;
@@ -22,81 +22,102 @@ final class HeapRoom {
   /// What is left after that.
   private static final double FULL = 0.84;
 
+  private static final String ADVICE = "raise -Xmx in SWARMDNS_JAVA_OPTS, or delete zones";
+
   /// Mere garbage is gone sooner.
   static final long TIGHT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /// How long a measure holds: taking it stops the node.
   static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /// The same for a heap that was full, where no edit waits for the measure.
+  static final long UNASKED_MEASURE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  /// This process's, for all its placement groups.
+  static final HeapRoom OWN = new HeapRoom(oldShare(), System::gc, System::nanoTime);
+
   private static final Logger LOG = LoggerFactory.getLogger(HeapRoom.class);
 
   private final DoubleSupplier used;
   private final Runnable collector;
   private final LongSupplier nanos;
-  private long dueNanos;
+  private long tightNanos;
+  private long measuredNanos;
   private boolean tight;
   private boolean full;
-
-  HeapRoom() {
-    this(HeapRoom::usedShare, System::gc, System::nanoTime);
-  }
 
   HeapRoom(DoubleSupplier used, Runnable collector, LongSupplier nanos) {
     this.used = used;
     this.collector = collector;
     this.nanos = nanos;
+    measuredNanos = nanos.getAsLong() - UNASKED_MEASURE_NANOS;
   }
 
   /// Without the young objects, which are mostly garbage: only the pool of old ones has thresholds.
-  private static double usedShare() {
+  private static DoubleSupplier oldShare() {
     for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
-        var usage = pool.getUsage();
-        return (double) usage.getUsed() / usage.getMax();
+        return () -> {
+          var usage = pool.getUsage();
+          return (double) usage.getUsed() / usage.getMax();
+        };
       }
     }
-    return 0;
+    return () -> 0;
   }
 
   /// Why there is no room for an edit. There always is for deletions and single changes.
-  Optional<Refused> obstacle(SubmitRequest request) {
+  ///
+  /// @param fullVoter another one that has said that its heap is full
+  Optional<Refused> obstacle(SubmitRequest request, Supplier<Optional<String>> fullVoter) {
     for (var zone : request.getChangeset().getZonesList()) {
       if (zone.hasCreate() || (request.getBulk() && !zone.hasRemove())) {
-        return isFull()
-            ? Optional.of(
-                Refused.newBuilder()
-                    .setKind(Refused.Kind.HEAP_FULL)
-                    .setOrigin(zone.getOrigin())
-                    .addProblems(TextProblem.newBuilder().setMessage(problem()))
-                    .build())
-            : Optional.empty();
+        var node = isFull(MEASURE_NANOS) ? Optional.of("the leader") : fullVoter.get();
+        return node.map(name ->
+            Refused.newBuilder()
+                .setKind(Refused.Kind.HEAP_FULL)
+                .setOrigin(zone.getOrigin())
+                .addProblems(
+                    TextProblem.newBuilder()
+                        .setMessage("the heap of " + name + " is nearly full")
+                        .setAdvice(ADVICE))
+                .build());
       }
     }
     return Optional.empty();
   }
 
-  private static String problem() {
-    return "the leader's heap of "
-        + (Runtime.getRuntime().maxMemory() >> 20)
-        + " MiB is nearly full: raise -Xmx in SWARMDNS_JAVA_OPTS at every node, or delete zones";
+  /// What a follower tells its leader.
+  boolean isFull() {
+    return isFull(UNASKED_MEASURE_NANOS);
   }
 
-  private synchronized boolean isFull() {
+  private synchronized boolean isFull(long measureNanos) {
     long now = nanos.getAsLong();
-    if (!full && used.getAsDouble() < TIGHT) {
+    if (used.getAsDouble() < (full ? FULL : TIGHT)) {
       tight = false;
+      turn(false);
     } else if (!tight) {
       tight = true;
-      dueNanos = now + TIGHT_NANOS;
-    } else if (now - dueNanos >= 0) {
+      tightNanos = now;
+    } else if (now - tightNanos >= TIGHT_NANOS
+        && now - measuredNanos >= (full ? measureNanos : MEASURE_NANOS)) {
       collector.run();
-      boolean was = full;
-      full = used.getAsDouble() > FULL;
-      dueNanos = now + MEASURE_NANOS;
-      if (full && !was) {
-        LOG.warn("new zones and changes of many are refused: {}", problem());
-      }
+      measuredNanos = now;
+      turn(used.getAsDouble() >= FULL);
     }
     return full;
+  }
+
+  private void turn(boolean nowFull) {
+    if (nowFull && !full) {
+      LOG.warn(
+          "the heap of {} MiB is nearly full, with no room for new zones or changes of many: {}",
+          Runtime.getRuntime().maxMemory() >> 20,
+          ADVICE);
+    } else if (full && !nowFull) {
+      LOG.info("the heap has room again");
+    }
+    full = nowFull;
   }
 }

@@ -60,7 +60,6 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private final Supplier<Optional<SwarmAuthority>> authority;
   private final CommitSpreading spreading;
   private final BulkLane lane;
-  private final HeapRoom heap = new HeapRoom();
 
   /// @param authority empty where this node has no issuer's key
   /// @param sender runs the sending of replies, which does not block
@@ -154,7 +153,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     if (!editor.leads()) {
       return CompletableFuture.completedFuture(notLeader());
     }
-    var full = heap.obstacle(request);
+    var full = HeapRoom.OWN.obstacle(request, progress::fullVoter);
     if (full.isPresent() && !editor.knows(request.getChangeset().getRequestId())) {
       return CompletableFuture.completedFuture(new EditOutcome.NotMade(full.get()));
     }

@@ -8,6 +8,7 @@ import io.swarmdns.authority.live.ProgressBoard;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.log.LogListener;
+import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.PeerGrpc;
@@ -62,6 +63,7 @@ public final class ProgressExchange implements AutoCloseable {
   private String leader = "";
   private @Nullable ClientCallStreamObserver<AppliedReport> toLeader;
   private long told = -1;
+  private boolean toldFull;
   private boolean retrying;
 
   private volatile long committedAtLeader = -1;
@@ -142,6 +144,21 @@ public final class ProgressExchange implements AutoCloseable {
         .build();
   }
 
+  /// On the leader: a voter that says that its heap is full. Who has no vote holds nobody up.
+  Optional<String> fullVoter() {
+    return listening.entrySet().stream()
+        .filter(follower -> follower.getValue().heapFull)
+        .map(Map.Entry::getKey)
+        .filter(this::votes)
+        .findFirst();
+  }
+
+  private boolean votes(String node) {
+    return log.status().members().stream()
+        .anyMatch(member ->
+            member.vote() == LogMember.Vote.VOTER && PeerIds.node(member.peerId()).equals(node));
+  }
+
   /// Somebody will wait until an edit is live.
   void hurry() {
     if (hurriedLooks.getAndSet(HURRIED_LOOKS) == 0) {
@@ -207,9 +224,11 @@ public final class ProgressExchange implements AutoCloseable {
       retry();
     }
     var position = state.position();
-    if (toLeader != null && toLeader.isReady() && position.index() != told) {
+    boolean full = HeapRoom.OWN.isFull();
+    if (toLeader != null && toLeader.isReady() && (position.index() != told || full != toldFull)) {
       told = position.index();
-      toLeader.onNext(report(position));
+      toldFull = full;
+      toLeader.onNext(report(position).toBuilder().setHeapFull(full).build());
     }
   }
 
@@ -243,6 +262,7 @@ public final class ProgressExchange implements AutoCloseable {
   /// A node that listens to this one. Told by the thread alone.
   private static final class Follower {
     private final ServerCallStreamObserver<SwarmProgress> stream;
+    private volatile boolean heapFull;
     private SwarmProgress told = SwarmProgress.getDefaultInstance();
 
     Follower(ServerCallStreamObserver<SwarmProgress> stream) {
@@ -333,6 +353,7 @@ public final class ProgressExchange implements AutoCloseable {
       @Override
       public void onNext(AppliedReport report) {
         if (report.getNode().equals(node)) {
+          follower.heapFull = report.getHeapFull();
           board.heard(report);
           soon();
         }

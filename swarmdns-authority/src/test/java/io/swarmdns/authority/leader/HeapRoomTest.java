@@ -9,6 +9,7 @@ import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class HeapRoomTest {
@@ -16,6 +17,7 @@ final class HeapRoomTest {
   private double alive = 0.9;
   private long nanos;
   private int collections;
+  private Optional<String> fullVoter = Optional.empty();
   private final HeapRoom room =
       new HeapRoom(
           () -> used,
@@ -30,7 +32,8 @@ final class HeapRoomTest {
             SubmitRequest.newBuilder()
                 .setBulk(bulk)
                 .setChangeset(Changeset.newBuilder().addZones(zone))
-                .build())
+                .build(),
+            () -> fullVoter)
         .isEmpty();
   }
 
@@ -50,5 +53,25 @@ final class HeapRoomTest {
     alive = 0.5;
     nanos += HeapRoom.MEASURE_NANOS;
     assertTrue(takes(creation, true));
+  }
+
+  @Test
+  void anotherVotersFullHeapStopsGrowthToo() {
+    used = 0.1;
+    fullVoter = Optional.of("n2");
+    assertFalse(takes(ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance()), false));
+    assertTrue(takes(ZoneEdit.newBuilder().setRemove(true), true));
+  }
+
+  @Test
+  void aFullFollowerIsNotStoppedAgainAndAgain() {
+    assertFalse(room.isFull());
+    for (int i = 0; i < 20; i++) {
+      nanos += HeapRoom.MEASURE_NANOS;
+      assertTrue(room.isFull());
+    }
+    used = 0.7;
+    assertFalse(room.isFull());
+    assertEquals(1, collections);
   }
 }
