@@ -22,14 +22,17 @@ final class BulkLane {
   private static final long OTHERS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /// A pause is so many times as long as the portion took: followers apply it, and the next is
-  /// prepared, only then.
-  private static final int PAUSE_FACTOR = 3;
+  /// prepared, only then, and most other edits are to meet none of that.
+  private static final int PAUSE_FACTOR = 8;
 
   /// How long a portion waits to be filled: an entry of the log costs more than many edits in it.
   private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
 
-  /// Who waits here must not take the leader for dead.
-  private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+  /// Who waits here must not take the leader for dead: portions grow so that the queue has no more
+  /// than so many, and pauses have an end.
+  private static final int PORTIONS_WAITING_MAX = 12;
+
+  private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final Function<SubmitRequest, CompletableFuture<EditOutcome>> editor;
   private final Executor workers;
@@ -84,7 +87,8 @@ final class BulkLane {
     CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, workers).execute(this::work);
   }
 
-  private synchronized List<Waiting> take(int count) {
+  private synchronized List<Waiting> take(int usual) {
+    int count = Math.clamp(queue.size() / PORTIONS_WAITING_MAX, usual, PORTION_ALONE);
     var portion = new ArrayList<Waiting>();
     while (portion.size() < count && !queue.isEmpty()) {
       portion.add(queue.removeFirst());

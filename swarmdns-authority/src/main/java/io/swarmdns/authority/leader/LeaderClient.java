@@ -40,6 +40,10 @@ public final class LeaderClient {
   /// How long one leader is waited for before it is asked again, or another one is.
   private static final Duration TRY_MAX = Duration.ofMillis(2_500);
 
+  /// The same for one edit of many, which waits in the [BulkLane]: asked for again, it would wait
+  /// there twice.
+  private static final Duration BULK_TRY_MAX = Duration.ofSeconds(8);
+
   /// How long somebody is looked for who takes an upload.
   private static final Duration UPLOAD_MAX = Duration.ofMinutes(5);
 
@@ -162,7 +166,7 @@ public final class LeaderClient {
     var taken = taken(request);
     return new Attempt(
             EDIT_MAX,
-            TRY_MAX,
+            request.getBulk() ? BULK_TRY_MAX : TRY_MAX,
             () -> here(now -> now.service().submit(taken)),
             (leader, stub, _) -> stream(leader, stub).submit(taken))
         .begin();

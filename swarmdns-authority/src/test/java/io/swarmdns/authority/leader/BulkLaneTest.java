@@ -29,7 +29,7 @@ final class BulkLaneTest {
               return atEditor.getLast();
             },
             tasks::add);
-    var outcomes = Stream.generate(() -> lane.submit(BULK)).limit(1_000).toList();
+    var outcomes = Stream.generate(() -> lane.submit(BULK)).limit(512).toList();
     tasks.take().run();
     assertEquals(BulkLane.PORTION_ALONE, atEditor.size());
 
@@ -57,5 +57,15 @@ final class BulkLaneTest {
       tasks.take().run();
       assertInstanceOf(EditOutcome.Unknown.class, outcome.resultNow());
     }
+  }
+
+  @Test
+  void aLongQueueMakesPortionsLargeAgain() throws Exception {
+    var lane = new BulkLane(_ -> CompletableFuture.completedFuture(MADE), tasks::add);
+    var outcomes = Stream.generate(() -> lane.submit(BULK)).limit(4_000).toList();
+    assertEquals(MADE, lane.submit(SubmitRequest.getDefaultInstance()).resultNow());
+    tasks.take().run();
+    assertEquals(
+        BulkLane.PORTION_ALONE, outcomes.stream().filter(CompletableFuture::isDone).count());
   }
 }
