@@ -8,11 +8,22 @@ import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Nearest;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// What is told to those who ask for a zone that is not there: mostly they have mistyped its name.
 final class MissingZone {
   private static final String LIST = "see swarmctl zone list";
+
+  /// A program may ask for thousands that are not there, among as many that are. So each name that
+  /// is compared is paid for with some twenty times the time that it takes.
+  private static final long NANOS_PER_NAME = 30_000;
+
+  /// While more than this is owed, nothing is suggested.
+  private static final long OWED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+  private static long paidNanos = System.nanoTime();
 
   private MissingZone() {}
 
@@ -37,11 +48,22 @@ final class MissingZone {
     }
     var typed = origin.toString();
     var names =
-        places
-            .names()
+        affordable(places).stream()
             .map(DomainName::toString)
             .filter(name -> Math.abs(name.length() - typed.length()) <= 2)
             .toList();
     return Nearest.to(typed, names).map(name -> "did you mean " + name + "?");
+  }
+
+  /// All names, or none.
+  private static synchronized List<DomainName> affordable(ZonePlaces places) {
+    long now = System.nanoTime();
+    long owed = Math.max(0, paidNanos - now);
+    if (owed > OWED_NANOS_MAX) {
+      return List.of();
+    }
+    var names = places.names().toList();
+    paidNanos = now + owed + NANOS_PER_NAME * names.size();
+    return names;
   }
 }
