@@ -57,8 +57,8 @@ final class ZoneExpiry {
     }
     if (before == 0) {
       LOG.warn(
-          "no leader has been heard for {} s: zones are answered from memory until their SOA EXPIRE"
-              + " has passed; no edit can be made",
+          "no leader has been heard for {} s, or this node is still catching up: zones are answered"
+              + " from memory until their SOA EXPIRE has passed; without a leader no edit can be made",
           silent);
     }
     if (silent < lineAtSeconds) {
