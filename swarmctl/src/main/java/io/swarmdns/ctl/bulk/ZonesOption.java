@@ -1,5 +1,6 @@
 package io.swarmdns.ctl.bulk;
 
+import io.swarmdns.ctl.command.SavedText;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.connect.ZonePages;
@@ -9,7 +10,6 @@ import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,8 +118,6 @@ public final class ZonesOption {
         file.equals(StandardInput.SIGN)
             ? System.in.readAllBytes()
             : Files.readAllBytes(Path.of(file));
-    // As PowerShell writes it: the mark is FF FE or FE FF.
-    boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
-    return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    return SavedText.of(bytes);
   }
 }

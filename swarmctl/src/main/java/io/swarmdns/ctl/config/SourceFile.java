@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config;
 
+import io.swarmdns.ctl.command.SavedText;
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.key.KeyFile;
 import io.swarmdns.ctl.outcome.Failure;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -57,7 +57,7 @@ public record SourceFile(String name, Path directory, String text, int depth) {
     if (bytes.length > BYTES_MAX) {
       throw Failure.usage(name + ": more than " + (BYTES_MAX >> 20) + " MiB");
     }
-    return KeyFile.text(bytes);
+    return SavedText.of(bytes);
   }
 
   public Place at(int line) {

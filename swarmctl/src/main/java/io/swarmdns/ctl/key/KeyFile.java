@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.key;
 
-import java.nio.charset.StandardCharsets;
+import io.swarmdns.ctl.command.SavedText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,28 +22,9 @@ public record KeyFile(List<FoundKey> keys, List<Fault> faults, List<String> incl
 
   /// Reads what BIND, Knot or NSD would read.
   static KeyFile read(byte[] file) {
-    var text = text(file);
+    var text = SavedText.of(file);
     var bind = new BindKeys(text);
     return bind.areThere() ? bind.read() : new SectionKeys(text).read();
-  }
-
-  /// The text of a configuration file. Windows ends lines in its own way, puts a mark at the
-  /// beginning, and sometimes two bytes into each character.
-  public static String text(byte[] file) {
-    var charset = StandardCharsets.UTF_8;
-    var text =
-        new String(
-            file,
-            startsWith(file, 0xff, 0xfe) || startsWith(file, 0xfe, 0xff)
-                ? StandardCharsets.UTF_16
-                : charset);
-    return (text.startsWith("\ufeff") ? text.substring(1) : text)
-        .replace("\r\n", "\n")
-        .replace('\r', '\n');
-  }
-
-  private static boolean startsWith(byte[] file, int first, int second) {
-    return file.length > 1 && (file[0] & 0xff) == first && (file[1] & 0xff) == second;
   }
 
   /// Adds a key, or what is wrong with it.

@@ -3,6 +3,7 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.OldZone;
+import io.swarmdns.ctl.connect.ZonePages;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.peer.NodeAddress;
@@ -66,15 +67,14 @@ record SwarmNow(
   private static Map<String, ZoneInfo> zones(Session session) throws InterruptedException {
     var zones = new TreeMap<String, ZoneInfo>();
     var request = ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE);
-    while (true) {
-      var asked = request.build();
-      var page = session.swarm().ask(admin -> admin.listZones(asked));
-      page.getZonesList().forEach(zone -> zones.put(zone.getOrigin(), zone));
-      if (!page.getMore() || page.getZonesCount() == 0) {
-        return zones;
-      }
-      request.setAfter(page.getZones(page.getZonesCount() - 1).getOrigin());
-    }
+    ZonePages.read(
+        session.swarm(),
+        request,
+        page -> {
+          page.forEach(zone -> zones.put(zone.getOrigin(), zone));
+          return true;
+        });
+    return zones;
   }
 
   /// Whether a zone is to come from a primary that has not given it yet.
