@@ -74,6 +74,7 @@ public record ManyEdits(Session session, EditOptions options, Confirmation yes) 
     var outcome = report.submit(call, zone(call.changeset()), result);
     return new Tally.End(
         report.conclude(outcome, call.requestId()),
-        json -> EditReport.fields(json, outcome, call.requestId()));
+        json -> EditReport.fields(json, outcome, call.requestId()),
+        outcome.lacksRoom());
   }
 }

@@ -24,8 +24,13 @@ public final class Tally {
   }
 
   /// @param fields of the zone's object, beside its name
-  public record End(ExitCode code, Consumer<Json> fields) {
+  /// @param last whether no other zone would fare better
+  public record End(ExitCode code, Consumer<Json> fields, boolean last) {
     public static final End DONE = new End(ExitCode.DONE, json -> json.field("outcome", "done"));
+
+    public End(ExitCode code, Consumer<Json> fields) {
+      this(code, fields, false);
+    }
   }
 
   public Tally(Session session) {
@@ -59,7 +64,7 @@ public final class Tally {
       failed++;
     }
     worst = worst.orWorse(end.code);
-    return end.code != ExitCode.UNREACHABLE;
+    return end.code != ExitCode.UNREACHABLE && !end.last;
   }
 
   private End failed(String zone, ExitCode code, String why) {

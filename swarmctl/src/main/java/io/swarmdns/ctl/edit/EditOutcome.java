@@ -24,4 +24,11 @@ public sealed interface EditOutcome {
 
   /// No node has heard of it.
   record NotSent(List<String> why) implements EditOutcome {}
+
+  /// Whether the swarm has no room, so that the next edit of many would fare no better.
+  default boolean lacksRoom() {
+    return this instanceof Declined(var refused)
+        && (refused.getKind() == Refused.Kind.HEAP_FULL
+            || refused.getKind() == Refused.Kind.DISK_FULL);
+  }
 }

@@ -151,7 +151,8 @@ public final class ApplyCommand extends SwarmCommand {
     throw new Failure(ExitCode.REFUSED, "nothing was changed" + of);
   }
 
-  /// The worst outcome is the command's. Where the swarm cannot be reached the rest is not tried.
+  /// The worst outcome is the command's. Where the swarm cannot be reached, or is full, the rest is
+  /// not tried.
   private ExitCode commit(Session session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
       throws InterruptedException {
     var results = new ArrayList<Result>();
@@ -179,7 +180,7 @@ public final class ApplyCommand extends SwarmCommand {
                     "to undo: swarmctl zone rollback %s %d%n",
                     Printable.of(summary.getOrigin()), Serials.number(summary.getFromSerial()));
           }
-          return code != ExitCode.UNREACHABLE;
+          return code != ExitCode.UNREACHABLE && !outcome.lacksRoom();
         });
     write(session, plans, results);
     return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::orWorse);
