@@ -251,7 +251,7 @@ final class ZoneLedger {
 
   /// Takes what a snapshot has instead of all that is here.
   ///
-  /// @param remains the first deleted first; these and the zones are released here
+  /// @param remains the first deleted first; they pass to this, as the zones do
   synchronized void replaceBy(
       Map<DomainName, ReplicatedZone> restored, Map<DomainName, Remains> remains) {
     clear();

@@ -12,8 +12,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
-/// Sends a follower one message for each entry, where Ratis' own appender sends four or more. Each
-/// message wakes eight threads, and waking threads is what an edit costs most of.
+/// Sends a follower one message for each entry, where Ratis' own appender sends several. Each wakes
+/// threads at both ends, and that is what an edit costs most of.
 ///
 /// Only leaves messages out or puts them off, as a network may: what Raft promises does not depend
 /// on it. Fields that are not volatile belong to the appender's thread.
