@@ -11,6 +11,7 @@ import javax.net.ssl.SSLSession;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupManagementRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -58,6 +59,9 @@ final class ServiceAccess implements ServerInterceptor {
     ///
     /// @throws IOException when it must not hear that
     void given() throws IOException;
+
+    /// Called before Ratis is given a list of members, in which this node may get a vote.
+    void membersComing();
   }
 
   ServiceAccess(PeerAccess access, GroupAccess groups, Votes votes) {
@@ -133,8 +137,16 @@ final class ServiceAccess implements ServerInterceptor {
         call.close(Status.NOT_FOUND.withDescription("this peer began anew"), new Metadata());
       }
       if (!call.hasEnded()) {
+        if (hasMembers(message)) {
+          votes.membersComing();
+        }
         super.onMessage(message);
       }
+    }
+
+    private static boolean hasMembers(Object message) {
+      return message instanceof AppendEntriesRequestProto append
+          && append.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry);
     }
 
     @SuppressWarnings("unchecked") // the answer's type is the call's, as the request's is

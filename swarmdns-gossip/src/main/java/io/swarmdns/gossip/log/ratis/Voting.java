@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ListenerTimer;
 import org.apache.ratis.server.impl.UnpromotedVotes;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,14 @@ final class Voting implements ServiceAccess.Votes, Candidacy {
   @Override
   public void given() throws IOException {
     promises.voted();
+  }
+
+  @Override
+  public void membersComing() {
+    var here = division.get();
+    if (here != null) {
+      ListenerTimer.end(here);
+    }
   }
 
   @Override

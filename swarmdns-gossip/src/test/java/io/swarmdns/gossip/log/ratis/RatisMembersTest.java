@@ -2,7 +2,13 @@ package io.swarmdns.gossip.log.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogRole;
@@ -16,10 +22,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 
 /// Changes of members in which somebody goes, or is not heard.
 final class RatisMembersTest {
@@ -144,6 +156,49 @@ final class RatisMembersTest {
     cluster.restart("n1");
     cluster.restart("n0");
     assertBothVote();
+  }
+
+  @Test
+  void aListenerGoesOnWhoseTimerWakesWhileItIsPromoted() throws Exception {
+    cluster.start(3);
+    follow("n3");
+    var slow = new SlowPromotion("n3");
+    var logs = (LoggerContext) LoggerFactory.getILoggerFactory();
+    logs.addTurboFilter(slow);
+    try {
+      cluster.change(new MemberChange.Promote("n3", Vote.VOTER));
+      cluster.propose("two");
+      cluster.await("n3 has it", () -> cluster.machine("n3").texts().contains("two"));
+    } finally {
+      logs.getTurboFilterList().remove(slow);
+    }
+    assertTrue(slow.happened);
+  }
+
+  /// Holds a node up for longer than an election's timeout where it learns of its vote. Ratis logs
+  /// there, with the server's lock held.
+  private static final class SlowPromotion extends TurboFilter {
+    private final RaftPeerId node;
+    private volatile boolean happened;
+
+    SlowPromotion(String node) {
+      this.node = RaftPeerId.valueOf(node);
+    }
+
+    @Override
+    public FilterReply decide(
+        Marker marker, Logger log, Level level, String text, Object[] parts, Throwable cause) {
+      if ("{}: set configuration {}".equals(text)
+          && parts[0] instanceof RaftGroupMemberId member
+          && member.getPeerId().equals(node)
+          && parts[1] instanceof RaftConfiguration members
+          && members.getPreviousPeers().isEmpty()
+          && members.getPeer(node) != null) {
+        happened = true;
+        LockSupport.parkNanos(RatisLogOptions.Timing.NEAR.electionMax().multipliedBy(2).toNanos());
+      }
+      return FilterReply.NEUTRAL;
+    }
   }
 
   static Stream<MemberChange> changes() {
