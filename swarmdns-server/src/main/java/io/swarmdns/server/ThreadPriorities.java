@@ -38,7 +38,8 @@ final class ThreadPriorities {
   private static final int SWARM_NICE = COMPILER_NICE;
 
   /// What the names of threads begin with that keep the swarm together. Those of the log begin with
-  /// the node's name.
+  /// the node's name. Any that begin later are to be started by one of these, not by a virtual
+  /// thread: without privilege, a priority that was inherited cannot be raised.
   private static final List<String> SWARM = List.of("grpc-default", "sc-cluster", "swarm-");
 
   /// The system's part of a thread's name.

@@ -155,9 +155,13 @@ final class PlacementGroup implements AutoCloseable {
     board.subscribe(shared.news());
   }
 
+  /// Started at once: else it inherits the priority of whoever brings the first edit.
   private ExecutorService oneThread(String name) {
-    return Executors.newSingleThreadExecutor(
-        Thread.ofPlatform().name(name + number).daemon().factory());
+    var thread =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name(name + number).daemon().factory());
+    thread.execute(() -> {});
+    return thread;
   }
 
   /// What all nodes agree on.

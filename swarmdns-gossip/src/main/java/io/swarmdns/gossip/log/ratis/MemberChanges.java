@@ -68,8 +68,11 @@ final class MemberChanges {
           new LogUnavailableException(Reason.BUSY, "another change of members is under way"));
     }
     var done = new CompletableFuture<Void>();
-    Thread.ofVirtual()
-        .name("log-members-" + change.peerId())
+    // Not a virtual one: the threads that Ratis starts for a new member inherit the priority of the
+    // thread that asks, and those that carry virtual ones have a low one.
+    Thread.ofPlatform()
+        .daemon()
+        .name(options.peerId() + "-log-members")
         .start(() -> {
           RuntimeException failure = null;
           try {
