@@ -250,7 +250,7 @@ public final class Editor {
   }
 
   private EditOutcome notLeader() {
-    return new EditOutcome.NotLeader(log.status().leader());
+    return new EditOutcome.NotLeader(log.leader());
   }
 
   private static EditOutcome refused(Refused.Kind kind, String problem) {

@@ -99,7 +99,7 @@ public final class LeaderClient {
       LongSupplier nanos) {
     this(
         self,
-        () -> log.status().leader().map(PeerIds::node),
+        () -> log.leader().map(PeerIds::node),
         Optional.of(new Here(here, uploader)),
         peers,
         timer,

@@ -191,7 +191,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   private EditOutcome notLeader() {
-    return new EditOutcome.NotLeader(log.status().leader());
+    return new EditOutcome.NotLeader(log.leader());
   }
 
   static Scope scope(SubmitRequest request) {

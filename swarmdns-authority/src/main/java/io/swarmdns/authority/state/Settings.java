@@ -27,6 +27,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,9 @@ public final class Settings {
 
   public static final Settings EMPTY =
       new Settings(TreePMap.empty(keyOrder()), HashTreePMap.empty(), new SettingsView.Made());
+
+  private static final SettingsView<Map<String, EnrolledNode>> NODES =
+      new SettingsView<>(Kind.NODE, Settings::nodesByName);
 
   /// The name of a setting of which there is one.
   public static final String ONLY = "";
@@ -123,9 +127,13 @@ public final class Settings {
 
   /// The nodes that have joined and were not removed, by name.
   public Map<String, EnrolledNode> nodes() {
+    return view(NODES);
+  }
+
+  private static Map<String, EnrolledNode> nodesByName(List<Setting> settings) {
     var nodes = new TreeMap<String, EnrolledNode>();
-    all(Kind.NODE).forEach(setting -> nodes.put(setting.getKey().getName(), setting.getNode()));
-    return nodes;
+    settings.forEach(setting -> nodes.put(setting.getKey().getName(), setting.getNode()));
+    return Collections.unmodifiableMap(nodes);
   }
 
   public Optional<JoinToken> token(String id) {

@@ -25,6 +25,11 @@ public interface ForwardingLog extends ReplicatedLog {
   }
 
   @Override
+  default Optional<String> leader() {
+    return log().leader();
+  }
+
+  @Override
   default void subscribe(LogListener listener) {
     log().subscribe(listener);
   }

@@ -30,8 +30,13 @@ public interface ReplicatedLog extends AutoCloseable {
   /// The largest entry that [#propose] takes, bytes.
   int entryBytesMax();
 
-  /// How this node sees the log now. Cheap: takes no lock that an append holds.
+  /// How this node sees the log now. Takes no lock that an append holds.
   LogStatus status();
+
+  /// The leader's peer id, if it is known: for who asks with every edit, and needs no more.
+  default Optional<String> leader() {
+    return status().leader();
+  }
 
   /// Tells the listener of everything that changes from now on, one call after the other, from a
   /// thread that may be blocked for a short time. When this node leads already the listener is told

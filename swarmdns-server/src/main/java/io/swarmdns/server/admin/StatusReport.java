@@ -39,7 +39,7 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long st
             .addAllGroupsWithoutLeader(
                 held.stream()
                     .map(GroupDesk::group)
-                    .filter(group -> group.log().status().leader().isEmpty())
+                    .filter(group -> group.log().leader().isEmpty())
                     .map(GroupParts::number)
                     .toList())
             .setCommittedIndex(lastEdit(log))

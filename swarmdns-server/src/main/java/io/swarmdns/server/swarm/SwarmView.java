@@ -25,8 +25,7 @@ public record SwarmView(SwarmParts parts, PeerClocks clocks) {
             .sorted()
             .limit(SwarmSummary.NODES_MAX)
             .collect(Collectors.toMap(node -> node, parts.peers()::isAlive));
-    int withoutLeader =
-        (int) held().filter(group -> group.log().status().leader().isEmpty()).count();
+    int withoutLeader = (int) held().filter(group -> group.log().leader().isEmpty()).count();
     return Optional.of(
         new Outlook.OfSwarm(heard, clocks.last().ahead(), settings.wantedVoters(), withoutLeader));
   }

@@ -309,7 +309,7 @@ public final class PrimaryWatch {
     return zones
         .group(origin)
         .flatMap(number -> around.groups().apply(number))
-        .flatMap(group -> group.log().status().leader())
+        .flatMap(group -> group.log().leader())
         .map(PeerIds::node)
         .filter(node -> !node.equals(around.node()));
   }

@@ -217,6 +217,11 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
+  public Optional<String> leader() {
+    return session.leader();
+  }
+
+  @Override
   public void subscribe(LogListener listener) {
     leadership.subscribe(listener);
   }
