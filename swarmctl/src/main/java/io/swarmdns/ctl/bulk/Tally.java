@@ -20,6 +20,7 @@ public final class Tally {
   @FunctionalInterface
   public interface Work {
     /// @return what programs are told, and how it has ended
+    /// @throws IOException when this machine's disk fails, as it would for the next zone
     End run() throws InterruptedException, IOException;
   }
 
@@ -49,16 +50,16 @@ public final class Tally {
     try {
       end = work.run();
     } catch (Failure e) {
-      end = failed(zone, e.exitCode(), String.join(" ", e.lines()));
+      end = new End(e.exitCode(), failure(zone, String.join(" ", e.lines())));
     } catch (IOException e) {
-      end = failed(zone, ExitCode.FAILED, String.valueOf(e.getMessage()));
+      end = new End(ExitCode.FAILED, failure(zone, String.valueOf(e.getMessage())), true);
     }
     if (session.isJson()) {
       json.object().field("zone", zone);
       end.fields.accept(json);
       json.endObject();
     }
-    if (end.code == ExitCode.DONE || end.code == ExitCode.NOT_LIVE) {
+    if (end.code.isMade()) {
       done++;
     } else {
       failed++;
@@ -67,9 +68,9 @@ public final class Tally {
     return end.code != ExitCode.UNREACHABLE && !end.last;
   }
 
-  private End failed(String zone, ExitCode code, String why) {
+  private Consumer<Json> failure(String zone, String why) {
     session.terminal().err().println(Printable.of("swarmctl: " + zone + " " + why));
-    return new End(code, fields -> fields.field("outcome", "failed").field("reason", why));
+    return fields -> fields.field("outcome", "failed").field("reason", why);
   }
 
   /// @param what has become of the zones
@@ -77,9 +78,13 @@ public final class Tally {
     if (session.isJson()) {
       json.endArray().endObject().end();
     }
-    session.say(
-        "%,d %s %s".formatted(done, done == 1 ? "zone" : "zones", what)
-            + (failed == 0 ? "" : ", %,d not".formatted(failed)));
+    session.say(sum(what, done, failed));
     return worst;
+  }
+
+  /// Such as "9 zones done, 1 not".
+  public static String sum(String what, long done, long others) {
+    return "%,d %s %s".formatted(done, done == 1 ? "zone" : "zones", what)
+        + (others == 0 ? "" : ", %,d not".formatted(others));
   }
 }

@@ -2,10 +2,15 @@ package io.swarmdns.ctl.edit;
 
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.connect.Incoming;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Wait;
 import java.time.Duration;
 
@@ -25,11 +30,33 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
 
   @Override
   public Plan plan(Session session) throws InterruptedException {
+    return Plan.show(session, pieces(session));
+  }
+
+  /// Has a node read it, and changes nothing.
+  ///
+  /// @throws Failure when it cannot be parsed, or no node is reached
+  public void requireWellFormed(Session session) throws InterruptedException {
+    var refused = Refused.getDefaultInstance();
+    try (var pieces = pieces(session)) {
+      var first = pieces.next();
+      refused = first == null ? refused : first.getRefused();
+    } catch (Failure e) {
+      if (e.exitCode() == ExitCode.UNREACHABLE) {
+        throw e;
+      } // what is wrong with the zone, or with rights to it, is told when the edit is made
+    }
+    if (refused.getKind() == Refused.Kind.MALFORMED) {
+      throw new Failure(ExitCode.REFUSED, RefusalText.lines(refused, ""));
+    }
+  }
+
+  private Incoming<PlanPiece> pieces(Session session) throws InterruptedException {
     var request =
         EditRequest.newBuilder()
             .setChangeset(changeset.toBuilder().setRequestId(requestId.bytes()))
             .build();
-    return Plan.show(session, session.swarm().stream(admin -> admin.planEdit(request)));
+    return session.swarm().stream(admin -> admin.planEdit(request));
   }
 
   @Override

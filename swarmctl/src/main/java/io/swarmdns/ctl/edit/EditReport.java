@@ -119,7 +119,7 @@ public final class EditReport implements EditListener {
           zone.getRemoved()
               ? name + " deleted, committed"
               : name + " serial " + Serials.number(zone.getSerial()) + " committed");
-      if (zone.getRecoverable()) {
+      if (zone.getRecoverable() && oneOfMany.isEmpty()) { // of many, the later push it out
         session.say("to have it back: swarmctl zone undelete " + name);
       }
     }

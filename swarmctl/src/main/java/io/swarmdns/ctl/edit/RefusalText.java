@@ -41,7 +41,10 @@ final class RefusalText {
     return zone
         + ": "
         + switch (refused.getKind()) {
-          case NO_SUCH_ZONE -> "no such zone; see swarmctl zone list";
+          case NO_SUCH_ZONE ->
+              zone.contains("*") || zone.contains("?")
+                  ? "no such zone; for many zones, put --zones before the pattern"
+                  : "no such zone; see swarmctl zone list";
           case ZONE_EXISTS -> "the zone exists already";
           case PRECONDITION -> "refused: a precondition does not hold";
           case SERIAL ->

@@ -26,6 +26,11 @@ public enum ExitCode {
     return number;
   }
 
+  /// Whether what was asked for is durable.
+  public boolean isMade() {
+    return this == DONE || this == NOT_LIVE;
+  }
+
   /// An outcome that is not known is worse than a refusal, which is worse than a delay.
   public ExitCode orWorse(ExitCode other) {
     var order = List.of(DONE, NOT_LIVE, REFUSED, FAILED, USAGE, UNREACHABLE);

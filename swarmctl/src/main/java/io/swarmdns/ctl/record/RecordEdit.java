@@ -154,6 +154,7 @@ abstract class RecordEdit extends SwarmCommand {
       changesets.add(
           changeset(new There(session, names, names.owner(owner), edit.changeset(origin))));
     }
+    new ChangesetCall(changesets.getFirst(), edit.level()).requireWellFormed(session);
     return changesets;
   }
 }

@@ -1,6 +1,7 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.Batches;
+import io.swarmdns.ctl.bulk.Tally;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Serials;
 import io.swarmdns.ctl.command.Session;
@@ -102,11 +103,20 @@ public final class ApplyCommand extends SwarmCommand {
     if (!broken.isEmpty()) {
       return stopped(session, plans, broken.size());
     }
+    sumUp(session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
     if (edit.dryRun() || wanted.isEmpty() || !session.confirmed(question(wanted.size()), yes)) {
       write(session, plans, List.of());
       return edit.dryRun() || wanted.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
     return commit(session, plans, wanted);
+  }
+
+  /// Else a few zones among thousands are overlooked. Not in the output, which scripts read.
+  private static void sumUp(Session session, List<ZoneFilePlan> plans, String sum) {
+    if (plans.size() > 1 && !session.isJson()) {
+      session.terminal().out().flush();
+      session.terminal().err().println("swarmctl: " + sum);
+    }
   }
 
   private static String question(int zones) {
@@ -183,6 +193,8 @@ public final class ApplyCommand extends SwarmCommand {
           return code != ExitCode.UNREACHABLE && !outcome.lacksRoom();
         });
     write(session, plans, results);
+    long made = results.stream().filter(result -> result.code().isMade()).count();
+    sumUp(session, plans, Tally.sum("committed", made, wanted.size() - made));
     return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::orWorse);
   }
 

@@ -37,6 +37,9 @@ import picocli.CommandLine.Mixin;
       "  swarmctl zone delete example.org --if-serial 2026112401 --yes"
     })
 final class ZoneDeleteCommand extends SwarmCommand {
+  /// Deleted zones that a placement group keeps.
+  private static final int KEPT_MAX = 1_000;
+
   @Mixin private ZoneArgument zone = new ZoneArgument();
   @Mixin private ZonesOption many = new ZonesOption();
   @Mixin private EditOptions edit = new EditOptions();
@@ -45,8 +48,13 @@ final class ZoneDeleteCommand extends SwarmCommand {
   @Override
   protected ExitCode run(Session session) throws InterruptedException, IOException {
     if (many.isGiven()) {
-      return new ManyEdits(session, edit, yes)
-          .make("Delete", many.zones(session).stream().map(this::deletion).toList());
+      var deletions = many.zones(session).stream().map(this::deletion).toList();
+      if (deletions.size() > KEPT_MAX) {
+        session.warn(
+            "only the last %,d deleted zones can be undeleted; the others need a backup"
+                .formatted(KEPT_MAX));
+      }
+      return new ManyEdits(session, edit, yes).make("Delete", deletions);
     }
     if (!yes.given() && !edit.dryRun() && !session.confirmed(question(session), yes)) {
       return ExitCode.FAILED;

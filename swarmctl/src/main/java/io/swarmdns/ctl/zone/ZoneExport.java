@@ -77,15 +77,21 @@ final class ZoneExport {
                         }
                       }
                     }
-                    Files.move(
-                        partial,
-                        directory.resolve(ZoneFiles.nameFor(request.getOrigin())),
-                        StandardCopyOption.ATOMIC_MOVE);
+                    rename(partial, directory.resolve(ZoneFiles.nameFor(request.getOrigin())));
                     return Tally.End.DONE;
                   }));
     } finally {
       Files.deleteIfExists(partial);
     }
     return tally.end("written to " + directory);
+  }
+
+  /// A name that is too long for a file, or is a directory's, concerns one zone alone.
+  private static void rename(Path partial, Path file) {
+    try {
+      Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw Failure.failed(String.valueOf(e.getMessage()));
+    }
   }
 }

@@ -8,7 +8,9 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.Version;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.BatchItem;
+import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.MoveZoneRequest;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +59,7 @@ final class ZoneMoveCommand extends SwarmCommand {
       return ExitCode.DONE;
     }
     var zones = many.zones(session);
+    requireGroup(session);
     var tally = new Tally(session);
     Batches.run(
         session,
@@ -74,6 +77,16 @@ final class ZoneMoveCommand extends SwarmCommand {
                   return Tally.End.DONE;
                 }));
     return tally.end(there);
+  }
+
+  /// Else each zone would be refused for it.
+  private void requireGroup(Session session) throws InterruptedException {
+    var all =
+        session.swarm().ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
+    if (all.getGroupsList().stream().noneMatch(each -> each.getGroup() == group)) {
+      throw Failure.refused(
+          "no placement group " + Integer.toUnsignedString(group) + "; see swarmctl group list");
+    }
   }
 
   private MoveZoneRequest request(String origin) {

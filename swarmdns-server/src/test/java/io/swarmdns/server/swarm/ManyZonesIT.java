@@ -41,13 +41,16 @@ final class ManyZonesIT {
           count(
               ctl(first, "zone move --zones " + list(home) + " 0"),
               "31 zones in placement group 0"));
+      assertEquals(1, count(run(node, "zone move --zones * 7").text(), "no placement group 7"));
       assertEquals(302, count(ctl(node, "zone move --zones * 2 -o json"), "\"done\""));
 
       Path exported = home.resolve("exported");
       ctl(node, "zone export --all " + exported);
       assertTrue(
           Files.readString(exported.resolve("z299.test.zone")).contains("mail.example.net."));
-      assertEquals(302, count(ctl(first, "apply " + exported), "nothing to change"));
+      var again = run(first, "apply " + exported);
+      assertEquals(302, count(again.mustSucceed(), "nothing to change"));
+      assertEquals(1, count(again.text(), "0 of 302 zones would change"));
 
       assertEquals(2, run(node, "zone delete --zones *").code());
       assertEquals(
@@ -66,6 +69,10 @@ final class ManyZonesIT {
   private static void changeAll(Daemon node) throws Exception {
     var set = "record set --zones * @ MX 10 mail.example.net";
     assertEquals(2, run(node, set + " --yes").code(), "the dot is missing");
+    var mistyped = run(node, "record set --zones * @ MX mail.example.net. --yes");
+    assertEquals(3, mistyped.code());
+    assertEquals(1, count(mistyped.text(), "preference expected"), mistyped.toString());
+    assertEquals(1, count(run(node, "record set *.test @ TXT x").text(), "put --zones before"));
     assertEquals(302, count(ctl(node, set + ". --dry-run"), "mail.example.net."));
     assertEquals(302, count(ctl(node, set + ". --yes --wait live"), "serial 2 committed"));
     assertEquals(302, count(ctl(node, set + ". --yes"), "nothing had to change"));
