@@ -5,7 +5,9 @@ import io.swarmdns.bench.swarm.SwarmProcesses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,21 +61,21 @@ final class HosterBench implements Callable<Integer> {
       Path home = bench.freshDirectory("hoster").toAbsolutePath();
       var zones = new HostedZones(count, RECORDS);
       zones.write(Files.createDirectory(home.resolve("zones")));
+      var peers =
+          noPeers
+              ? Map.<String, String>of()
+              : new HosterPeers(zones, home, bench.firstPort + 20).figures();
       var program = bed.program(bench, java);
       var homes = bed.homes(bench, home, 4);
       try (var swarm = SwarmProcesses.found(program, homes.subList(0, 3))) {
-        var day = new HosterDay(swarm, zones, home, bench.home().install().resolve("bin/swarmctl"));
+        Path swarmctl = bench.home().install().resolve("bin/swarmctl");
+        var day = new HosterDay(swarm, zones, home, swarmctl, peers, new AtomicInteger());
         day.allZones(byCalls);
         if (seconds > 0) {
           day.smallBesideBulk();
-          day.customers(seconds, () -> swarm.add(program, homes.getLast()));
+          day.customers(seconds, () -> swarm.prepare(program, homes.getLast()).start());
           day.spread();
         }
-      }
-      if (!noPeers) {
-        var peers = new HosterPeers(zones, home, bench.firstPort + 20);
-        peers.knot();
-        peers.powerDns();
       }
     }
     return 0;

@@ -14,6 +14,7 @@ import io.swarmdns.proto.EditRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +28,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// each step.
 ///
 /// @param home has the zones' files in `zones`
-record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmctl) {
+/// @param peers their figures, by the name of the step
+/// @param refused counts edits by calls that were not made; a command that fails ends the day
+record HosterDay(
+    SwarmProcesses swarm,
+    HostedZones zones,
+    Path home,
+    Path swarmctl,
+    Map<String, String> peers,
+    AtomicInteger refused) {
   private static final String SMALL = "small.test.";
   private static final int NEW_ZONES = 5_000;
   private static final int PER_SECOND = 20;
   private static final long ALONE_MILLIS = 8_000;
   private static final long PATIENCE_MILLIS = 30_000;
+  private static final Duration CATCHING_UP_MAX = Duration.ofMinutes(8);
 
   /// What is timed.
   @FunctionalInterface
@@ -63,19 +73,17 @@ record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmc
 
   private void createByCalls() {
     var next = new AtomicInteger();
-    var refused = new AtomicInteger();
     try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < NodeAdmin.CALLS_MAX; i++) {
         callers.execute(() -> {
           for (int zone = next.getAndIncrement();
               zone < zones.count();
               zone = next.getAndIncrement()) {
-            once(creation(zone), refused);
+            once(creation(zone));
           }
         });
       }
     }
-    print("calls-edits", "refused=%d".formatted(refused.get()));
   }
 
   /// One customer's edits alone, and while the zones of another come in.
@@ -109,9 +117,8 @@ record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmc
   }
 
   /// Customers come and go, while a node restarts, one is added and one removed.
-  void customers(int seconds, Step addNode) throws Exception {
+  void customers(int seconds, Step startNode) throws Exception {
     var next = new AtomicInteger(zones.count());
-    var refused = new AtomicInteger();
     var third = swarm.node(2);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     try (var customers = Executors.newVirtualThreadPerTaskExecutor();
@@ -119,8 +126,8 @@ record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmc
       Runnable customer =
           () -> {
             int zone = next.getAndIncrement();
-            once(creation(zone), refused);
-            once(RecordEdits.remove(zones.origin(zone)), refused);
+            once(creation(zone));
+            once(RecordEdits.remove(zones.origin(zone)));
           };
       var _ =
           timer.scheduleAtFixedRate(
@@ -130,9 +137,14 @@ record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmc
           () -> {
             var _ = third.stop();
             third.start();
-            swarm.awaitWhole();
+            swarm.awaitWhole(CATCHING_UP_MAX);
           });
-      measure("add-node", addNode);
+      measure(
+          "add-node",
+          () -> {
+            startNode.run();
+            swarm.awaitWhole(CATCHING_UP_MAX);
+          });
       measure(
           "remove-node",
           () -> {
@@ -166,7 +178,7 @@ record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmc
         .build();
   }
 
-  private void once(EditRequest edit, AtomicInteger refused) {
+  private void once(EditRequest edit) {
     try {
       if (!(Attempt.at(door().admin(), edit, PATIENCE_MILLIS) instanceof Outcome.Done)) {
         refused.incrementAndGet();
@@ -197,6 +209,7 @@ record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmc
       before.put(node.pid(), node.cpuMicros());
     }
     long term = door().admin().status().getTerm();
+    int refusedBefore = refused.get();
     double seconds = Step.seconds(step);
     long micros = 0;
     long kibibytes = 0;
@@ -208,11 +221,13 @@ record HosterDay(SwarmProcesses swarm, HostedZones zones, Path home, Path swarmc
         name,
         String.format(
             Locale.ROOT,
-            "seconds=%.1f nodes_cpu_s=%.1f rss_mib=%d elections=%d",
+            "seconds=%.1f cpu_s=%.1f mb=%d leader_changes=%d refused=%d%s",
             seconds,
             micros / 1e6,
             kibibytes >> 10,
-            door().admin().status().getTerm() - term));
+            door().admin().status().getTerm() - term,
+            refused.get() - refusedBefore,
+            peers.getOrDefault(name, "")));
   }
 
   private void print(String name, String figures) {

@@ -12,8 +12,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,8 +24,19 @@ record HosterPeers(HostedZones zones, Path home, int port) {
   /// Zones that `pdnsutil`, a process for each, is timed with; the rest is reckoned.
   private static final int SAMPLE = 100;
 
+  /// Runs them all.
+  ///
+  /// @return by the step's name, each peer's seconds as keys and values
+  Map<String, String> figures() throws Exception {
+    return Stream.of(knot(), powerDns())
+        .flatMap(List::stream)
+        .collect(Collectors.toMap(Figure::step, Figure::text, String::concat));
+  }
+
+  private record Figure(String step, String text) {}
+
   /// Its zones are the files themselves, and members of a catalog; changes go to its journal.
-  void knot() throws Exception {
+  private List<Figure> knot() throws Exception {
     Path own = Files.createDirectory(home.resolve("knot"));
     var text =
         """
@@ -56,7 +69,7 @@ record HosterPeers(HostedZones zones, Path home, int port) {
       Files.writeString(file, text + lines("  - domain: ZONE\n    template: member\n"));
       var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
       var asked = zones.some(Math.min(SAMPLE, zones.count()));
-      print(
+      return time(
           "knot",
           1,
           () -> {
@@ -85,37 +98,45 @@ record HosterPeers(HostedZones zones, Path home, int port) {
   }
 
   /// By SQL nothing is checked, no serial changes, and the export is one table.
-  void powerDns() throws Exception {
+  private List<Figure> powerDns() throws Exception {
     Files.writeString(
         home.resolve("named.conf"),
         lines("zone \"ZONE\" { type master; file \"" + home + "/zones/ZONEzone\"; };\n"));
     try (var _ =
         PowerDnsServer.start(home.resolve("pdns"), port, PowerDnsServer.Backend.SQLITE, 0)) {
       var sql = List.of("sqlite3", "-bail", "-cmd", ".timeout 10000", "pdns/pdns.db");
-      print(
-          "powerdns-sql",
-          1,
-          () -> run(sql, "begin", ".read '|zone2sql --gsqlite --named-conf=named.conf'", "commit"),
-          () ->
-              run(
-                  sql,
-                  "insert into records (domain_id, name, type, prio, content, ttl) select id, name, 'MX', 10, 'mail.example.net', 3600 from domains"),
-          () ->
-              run(
-                  sql,
-                  ".output pdns/exported",
-                  "select name, ttl, type, prio, content from records"));
+      var bySql =
+          time(
+              "powerdns",
+              1,
+              () ->
+                  run(
+                      sql,
+                      "begin",
+                      ".read '|zone2sql --gsqlite --named-conf=named.conf'",
+                      "commit"),
+              () ->
+                  run(
+                      sql,
+                      "insert into records (domain_id, name, type, prio, content, ttl) select id, name, 'MX', 10, 'mail.example.net', 3600 from domains"),
+              () ->
+                  run(
+                      sql,
+                      ".output pdns/exported",
+                      "select name, ttl, type, prio, content from records"));
       if (Files.readAllLines(home.resolve("pdns/exported")).size()
           < zones.count() * zones.records()) {
         throw new IOException("zone2sql has not brought all records");
       }
       int count = Math.min(SAMPLE, zones.count());
-      print(
-          "pdnsutil",
-          (double) zones.count() / count,
-          () -> pdnsutil(count, "load-zone", "ZONE", "zones/ZONEzone"),
-          () -> pdnsutil(count, "replace-rrset", "ZONE", "@", "MX", "10 mail.example.net."),
-          () -> pdnsutil(count, "list-zone", "ZONE"));
+      var byTool =
+          time(
+              "pdnsutil",
+              (double) zones.count() / count,
+              () -> pdnsutil(count, "load-zone", "ZONE", "zones/ZONEzone"),
+              () -> pdnsutil(count, "replace-rrset", "ZONE", "@", "MX", "10 mail.example.net."),
+              () -> pdnsutil(count, "list-zone", "ZONE"));
+      return Stream.concat(bySql.stream(), byTool.stream()).toList();
     }
   }
 
@@ -138,15 +159,15 @@ record HosterPeers(HostedZones zones, Path home, int port) {
         Tool.run(home, Stream.concat(program.stream(), Stream.of(words)).toArray(String[]::new));
   }
 
-  private void print(String name, double factor, Step apply, Step mx, Step export)
+  private static List<Figure> time(String peer, double factor, Step apply, Step mx, Step export)
       throws Exception {
-    System.out.printf(
-        Locale.ROOT,
-        "RESULT hoster case=%s-%d apply_s=%.1f mx_s=%.1f export_s=%.1f%n",
-        name,
-        zones.count(),
-        factor * Step.seconds(apply),
-        factor * Step.seconds(mx),
-        factor * Step.seconds(export));
+    var figures = new ArrayList<Figure>();
+    for (var step :
+        List.of(Map.entry("apply", apply), Map.entry("mx", mx), Map.entry("export", export))) {
+      double seconds = factor * Step.seconds(step.getValue());
+      figures.add(
+          new Figure(step.getKey(), String.format(Locale.ROOT, " %s_s=%.2f", peer, seconds)));
+    }
+    return figures;
   }
 }

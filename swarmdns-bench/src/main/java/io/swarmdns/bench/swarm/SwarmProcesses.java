@@ -144,8 +144,13 @@ public final class SwarmProcesses implements AutoCloseable {
   /// Waits until every node is READY, sees all others alive and in the log, as many as wanted as
   /// voters, and all know one leader.
   public void awaitWhole() throws IOException, InterruptedException {
+    awaitWhole(PATIENCE);
+  }
+
+  /// The same, for nodes that have much to catch up with.
+  public void awaitWhole(Duration patience) throws IOException, InterruptedException {
     try {
-      Await.until("all of " + nodes.size() + " nodes are READY and agree", PATIENCE, this::isWhole);
+      Await.until("all of " + nodes.size() + " nodes are READY and agree", patience, this::isWhole);
     } catch (IOException e) {
       throw new IOException(e.getMessage() + statuses(), e);
     }
