@@ -94,7 +94,7 @@ final class Warnings {
           node
               + " has heard no leader for "
               + facts.status().getLeaderSilentSeconds()
-              + " s, and "
+              + " s, or is still catching up, and "
               + facts.status().getExpiredZones()
               + " of its zones have expired: they are answered with SERVFAIL, the others until"
               + " their SOA EXPIRE has passed");
