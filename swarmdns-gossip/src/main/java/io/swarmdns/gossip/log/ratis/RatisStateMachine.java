@@ -46,6 +46,8 @@ final class RatisStateMachine extends BaseStateMachine {
 
   private volatile long configurationTerm;
 
+  private volatile RaftServer.@Nullable Division division;
+
   /// Calls to the state machine come from Ratis' applying thread, and a few from others.
   private final Object oneAtATime = new Object();
 
@@ -100,6 +102,7 @@ final class RatisStateMachine extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
+    division = server.getDivision(group);
     // Ratis installs snapshots only into a state machine that runs.
     getLifeCycle()
         .startAndTransition(() -> load(start.heldIndex(), start.firstIndex()), IOException.class);
@@ -300,10 +303,14 @@ final class RatisStateMachine extends BaseStateMachine {
     return CompletableFuture.completedFuture(Message.EMPTY);
   }
 
-  /// Called by the applying thread, after the last entry.
+  /// Called by the applying thread, after the last entry and before Ratis closes the log.
   @Override
   public void close() throws IOException {
     super.close();
+    var closing = division;
+    if (closing != null) {
+      CacheEviction.stop(closing.getRaftLog());
+    }
     synchronized (oneAtATime) {
       if (!abandoned && !foreign && !failed) {
         rhythm.finish(getLastAppliedTermIndex());
