@@ -13,8 +13,11 @@ import io.swarmdns.server.zones.ZoneDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,9 @@ final class StandaloneMode implements NodeMode {
 
   /// A load of so many records leaves tens of megabytes behind.
   private static final long RECORDS_WORTH_COLLECTING = 200_000;
+
+  /// The longest wait for the founding change. A full disk, for example, prevents that change.
+  private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(10);
 
   private final NodeParts parts;
   private final ZoneDirectory directory;
@@ -96,12 +102,18 @@ final class StandaloneMode implements NodeMode {
         throw new IOException("this node cannot certify itself", e);
       }
     }
+    boolean isFounding = !parts.files().hasLog();
+    var ready = new CountDownLatch(1);
     var member =
         new SwarmNode(
             parts.files(),
             options.swarm(parts.files()).alone(socket),
             parts.zones(),
-            _ -> {},
+            phase -> {
+              if (phase == NodeState.READY) {
+                ready.countDown();
+              }
+            },
             () -> {});
     member.state().shareWith(new GroupState.ZoneFiles(member.name(), directory::hasRead));
     var todo = parts.tasks(member);
@@ -115,7 +127,23 @@ final class StandaloneMode implements NodeMode {
     swarm = member;
     tasks = todo;
     ThreadPriorities.lowerAllButEventLoops(options.nodeName());
+    if (isFounding) {
+      awaitFounding(ready);
+    }
     return socket;
+  }
+
+  /// Holds back the first command, which would be rejected if it needs a feature level.
+  private static void awaitFounding(CountDownLatch ready) {
+    try {
+      if (!ready.await(FOUNDING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        LOG.warn(
+            "the new log is not ready after {} s; commands may be rejected",
+            FOUNDING_TIMEOUT.toSeconds());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override

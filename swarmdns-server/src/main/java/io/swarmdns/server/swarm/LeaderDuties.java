@@ -77,7 +77,8 @@ final class LeaderDuties {
         .setNode(parts.name());
   }
 
-  /// This node itself, and the first administrator, in a swarm that knows nobody yet.
+  /// Enrols this node and the first administrator in a new cluster. The same change sets the
+  /// feature level, so that every command works as soon as the node is ready.
   private Optional<SettingsChange> founding(Settings settings) {
     if (!settings.nodes().isEmpty() || !admission.peers().isEmpty()) {
       return Optional.empty();
@@ -101,6 +102,9 @@ final class LeaderDuties {
               .setSwarm(SwarmPolicy.newBuilder().setGuarded(true)));
     }
     firstAdmin().ifPresent(change::addSet);
+    if (settings.featureLevel() < FeatureLevel.OURS) {
+      setFeatureLevel(change, settings, FeatureLevel.OURS);
+    }
     return Optional.of(change.build());
   }
 
@@ -116,11 +120,17 @@ final class LeaderDuties {
       return Optional.empty();
     }
     LOG.info("every node knows feature level {}: the swarm has it from here on", known);
-    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY);
-    var before = settings.get(Kind.FEATURE_LEVEL, Settings.ONLY);
-    var change = change().addSet(Setting.newBuilder().setKey(key).setFeatureLevel(known));
-    before.ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
+    var change = change();
+    setFeatureLevel(change, settings, known);
     return Optional.of(change.build());
+  }
+
+  private static void setFeatureLevel(SettingsChange.Builder change, Settings settings, int level) {
+    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY);
+    change.addSet(Setting.newBuilder().setKey(key).setFeatureLevel(level));
+    settings
+        .get(Kind.FEATURE_LEVEL, Settings.ONLY)
+        .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
   }
 
   /// Which nodes hold which placement group.

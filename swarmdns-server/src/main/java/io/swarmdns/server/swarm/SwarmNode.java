@@ -566,6 +566,8 @@ public final class SwarmNode implements AutoCloseable {
     var enrolled = Optional.ofNullable(settings().nodes().get(name));
     boolean draining = enrolled.filter(EnrolledNode::getDraining).isPresent();
     boolean ready = freshness == Freshness.CURRENT && everywhere.isReady();
+    // A founder has caught up with its empty log before it has committed the founding change.
+    boolean founded = !settings().nodes().isEmpty();
     if (draining && phase == NodeState.READY) {
       enter(NodeState.DRAINING);
     } else if (phase == NodeState.DRAINING
@@ -577,7 +579,7 @@ public final class SwarmNode implements AutoCloseable {
     } else if (phase == NodeState.READY && !ready) {
       LOG.warn("this node may lack edits that the others have: they are asked first");
       enter(NodeState.INITIALIZE);
-    } else if (phase == NodeState.INITIALIZE && ready) {
+    } else if (phase == NodeState.INITIALIZE && ready && founded) {
       enter(NodeState.READY);
     }
   }
