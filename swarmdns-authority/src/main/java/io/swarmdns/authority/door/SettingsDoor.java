@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Changes replicated settings: reads, decides, and asks the leader to change what is still as it
@@ -46,7 +47,18 @@ public record SettingsDoor(
   /// @param decide what to do to the settings as they are; empty: nothing has to change
   public void change(String author, Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException {
-    if (attempt(author, decide) instanceof Outcome.NotMade(var kind, var why)) {
+    change(author, decide, _ -> {});
+  }
+
+  /// Like [#change(String, Function)], for decisions with side effects.
+  ///
+  /// @param conflicted receives each change that was rejected because the settings had changed
+  public void change(
+      String author,
+      Function<Settings, Optional<SettingsChange.Builder>> decide,
+      Consumer<SettingsChange> conflicted)
+      throws InterruptedException {
+    if (attempt(author, decide, conflicted) instanceof Outcome.NotMade(var kind, var why)) {
       throw CallFailure.of(status(kind), why);
     }
   }
@@ -91,17 +103,27 @@ public record SettingsDoor(
   /// Makes a change. The outcome may be unknown, which a retry of the same decision clears up.
   public Outcome attempt(String author, Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException {
+    return attempt(author, decide, _ -> {});
+  }
+
+  private Outcome attempt(
+      String author,
+      Function<Settings, Optional<SettingsChange.Builder>> decide,
+      Consumer<SettingsChange> conflicted)
+      throws InterruptedException {
     Outcome last = new Outcome.NotMade(Refused.Kind.STALE, "not tried");
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
       var change = decide.apply(state.settings());
       if (change.isEmpty()) {
         return new Outcome.Made();
       }
-      last = submit(change.get().setAuthor(author).setRequestId(EditRequest.newId(random)).build());
+      var request = change.get().setAuthor(author).setRequestId(EditRequest.newId(random)).build();
+      last = submit(request);
       if (!(last instanceof Outcome.NotMade(var kind, var _))
           || kind != Refused.Kind.PRECONDITION) {
         return last;
       }
+      conflicted.accept(request);
       awaitApplied(log.status().committedIndex()); // what changed meanwhile is read anew
     }
     return last;

@@ -63,7 +63,30 @@ public record SignedZones(SettingsDoor settings, KeyMaker keys) {
                   ? keys.first(zone, policy, seal)
                   : keys.taken(zone, policy, theirs.get(), seal);
           return Optional.of(change.addSet(Setting.newBuilder().setKey(key).setSignedZone(signed)));
+        },
+        rejected -> {
+          if (theirs.isEmpty()) { // imported keys belong to the operator
+            deleteGeneratedKeys(zone, rejected);
+          }
         });
+  }
+
+  /// The next attempt generates other keys, so those of a rejected change would stay in the device.
+  private void deleteGeneratedKeys(DomainName zone, SettingsChange rejected) {
+    DeviceKeys.deleteOld(
+        zone,
+        signedZone(rejected.getSetList()),
+        signedZone(rejected.getExpectedList()),
+        swarm(),
+        keys.vault().device());
+  }
+
+  private static SignedZone signedZone(List<Setting> settings) {
+    return settings.stream()
+        .filter(Setting::hasSignedZone)
+        .map(Setting::getSignedZone)
+        .findFirst()
+        .orElse(SignedZone.getDefaultInstance());
   }
 
   private static SettingsChange.Builder changed(Settings now, DomainName zone, SignedZone next) {
@@ -87,7 +110,8 @@ public record SignedZones(SettingsDoor settings, KeyMaker keys) {
               .map(next)
               .filter(after -> !before.equals(Optional.of(after)))
               .map(after -> changed(now, zone, after));
-        });
+        },
+        rejected -> deleteGeneratedKeys(zone, rejected));
     return true;
   }
 

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -153,11 +154,7 @@ record SigningRound(
             : KeyCourse.next(keys.withNew(zone.origin(), asked, policy), policy, facts);
     signals.look(zone, setting, policy);
     if (!next.equals(setting)) {
-      if (!change(zone.origin(), setting, Optional.of(next))) {
-        return RETRY;
-      }
-      DeviceKeys.deleteOld(zone.origin(), setting, next, swarm.get(), keys.vault().device());
-      return SOON;
+      return changeKeys(zone.origin(), setting, next);
     }
     return Stream.of(
             USUAL,
@@ -166,6 +163,24 @@ record SigningRound(
             untilNextStep(next, policy, due.ttlSeconds()))
         .min(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /// Commits the next state of the keys. Then deletes from the device either the keys that were
+  /// retired or, if another change came first, the keys that were generated in vain.
+  private Duration changeKeys(DomainName origin, SignedZone before, SignedZone next)
+      throws InterruptedException {
+    var device = keys.vault().device();
+    return switch (attempt(origin, before, Optional.of(next))) {
+      case COMMITTED -> {
+        DeviceKeys.deleteOld(origin, before, next, swarm.get(), device);
+        yield SOON;
+      }
+      case SUPERSEDED -> {
+        DeviceKeys.deleteOld(origin, next, before, swarm.get(), device);
+        yield SOON;
+      }
+      case FAILED -> RETRY;
+    };
   }
 
   /// The parent waits until no cache has the zone without signatures, which may be long after
@@ -246,15 +261,30 @@ record SigningRound(
         : setting;
   }
 
+  private enum Attempt {
+    COMMITTED,
+    /// The zone's setting was no longer the expected one, so nothing was changed.
+    SUPERSEDED,
+    /// The change was rejected, or its outcome is unknown.
+    FAILED
+  }
+
   private boolean change(DomainName origin, SignedZone before, Optional<SignedZone> after)
       throws InterruptedException {
+    return attempt(origin, before, after) != Attempt.FAILED;
+  }
+
+  private Attempt attempt(DomainName origin, SignedZone before, Optional<SignedZone> after)
+      throws InterruptedException {
+    var superseded = new AtomicBoolean();
     var key = Settings.key(Kind.SIGNED_ZONE, origin.toString());
     var outcome =
         settings.attempt(
             "signer",
             now -> {
               if (!now.signedZone(origin).equals(Optional.of(before))) {
-                return Optional.empty(); // somebody has changed it: that is looked at next
+                superseded.set(true);
+                return Optional.empty();
               }
               var change =
                   SettingsChange.newBuilder()
@@ -264,7 +294,10 @@ record SigningRound(
                       ? change.addRemove(key)
                       : change.addSet(Setting.newBuilder().setKey(key).setSignedZone(after.get())));
             });
-    return outcome instanceof SettingsDoor.Outcome.Made;
+    if (superseded.get()) {
+      return Attempt.SUPERSEDED;
+    }
+    return outcome instanceof SettingsDoor.Outcome.Made ? Attempt.COMMITTED : Attempt.FAILED;
   }
 
   /// Removes what signed the zone, some names at a time, the apex first: from then on nobody takes
