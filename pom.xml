@@ -71,20 +71,25 @@
     <zstd.version>1.5.7-28</zstd.version>
     <!-- What every JVM that runs our code is started with: tests here, production in bin/swarmdnsd. -->
     <jvm.flags>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jvm.flags>
+    <!-- Most tests run for seconds, so G1 and the optimizing compiler would cost more than they save.
+         The thresholds leave that compiler only the hottest code, such as ciphers. -->
+    <test.jit>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=100000 -XX:Tier4BackEdgeThreshold=400000</test.jit>
+    <test.jvm.flags>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:-UsePerfData ${test.jit}</test.jvm.flags>
     <!-- JVMs at once for tests that mostly wait. More than 1 needs Maven itself on JDK 25, as scripts/test
          has it: Surefire then loads the test classes to deal them out. -->
     <waiting.forks>1</waiting.forks>
     <!-- Whether Jazzer watches what fuzz tests do: only when scripts/dev fuzz looks for new inputs. It takes
          seconds, and slows all tests behind them. -->
     <jazzer.hooks>false</jazzer.hooks>
-    <!-- A test that hangs fails, and says where all threads were. -->
+    <!-- A test that hangs fails with a thread dump. Autodetection registers SkipIsFailure. -->
     <test.limits>
       junit.jupiter.execution.timeout.default = 10 m
       junit.jupiter.execution.timeout.threaddump.enabled = true
+      junit.jupiter.extensions.autodetection.enabled = true
     </test.limits>
     <test.seconds>1800</test.seconds>
-    <!-- The tag of integration tests that are left out. -->
-    <long.tests>long</long.tests>
+    <!-- Tags of the integration tests that only scripts/soak runs (docs/testing.md). -->
+    <long.tests>long,unpackaged</long.tests>
   </properties>
 
   <dependencyManagement>
@@ -443,47 +448,14 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <fork>true</fork>
-          <showWarnings>true</showWarnings>
           <parameters>true</parameters>
-          <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-restricted,-classfile</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:InlineMeSuggester:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ThreadPriorityCheck:OFF -Xep:LabelledBreakTarget:OFF -Xep:OperatorPrecedence:OFF -Xep:UnnamedVariable:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:EffectivelyPrivate:OFF</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${jvm.flags} -Xmx2g</argLine>
+          <argLine>${jvm.flags} ${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
@@ -498,7 +470,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${jvm.flags} -Xmx2g</argLine>
+          <argLine>${jvm.flags} ${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
           <properties>
@@ -510,12 +482,79 @@
   </build>
 
   <profiles>
+    <!-- The default build: Error Prone and NullAway run, and every warning is an error. -->
+    <profile>
+      <id>checked</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>true</showWarnings>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-serial,-restricted,-classfile</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:InlineMeSuggester:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:ThreadPriorityCheck:OFF -Xep:LabelledBreakTarget:OFF -Xep:OperatorPrecedence:OFF -Xep:UnnamedVariable:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:EffectivelyPrivate:OFF</arg>
+                <!-- The compiler runs inside Maven, with the same options from .mvn/jvm.config. These
+                     apply when Maven runs on an older Java and has to start a javac process. -->
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Dquick: no static analysis (see scripts/build.sh). The output has its own directory, or the
+         default build would find the classes up to date and never analyze them. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <build>
+        <directory>${project.basedir}/target/quick</directory>
+      </build>
+    </profile>
     <!-- For scripts/soak, where one test may take hours. -->
     <profile>
       <id>soak</id>
       <properties>
         <test.limits>junit.jupiter.execution.timeout.mode = disabled</test.limits>
         <test.seconds>43200</test.seconds>
+        <test.jit/>
       </properties>
     </profile>
   </profiles>

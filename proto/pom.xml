@@ -39,6 +39,15 @@
     </extensions>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- All Java sources here are generated, so Error Prone has nothing to report. -->
+          <compilerArgs combine.self="override"/>
+          <annotationProcessorPaths combine.self="override"/>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
@@ -46,6 +55,8 @@
           <pluginId>grpc-java</pluginId>
           <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc-generator.version}:exe:${os.detected.classifier}</pluginArtifact>
           <pluginParameter>@generated=omit</pluginParameter>
+          <!-- Generating the sources again would make every build recompile every module. -->
+          <checkStaleness>true</checkStaleness>
         </configuration>
         <executions>
           <execution>

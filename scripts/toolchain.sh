@@ -1,85 +1,138 @@
-# Finds the JDK and Maven that the build needs. Sourced by the scripts beside it.
+# Finds or installs the JDK, Maven and Debian packages. Sourced by the other scripts.
 # shellcheck shell=bash
 
 readonly JDK_MIN=25
 readonly JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
-readonly JDK_ARCHIVE=https://api.adoptium.net/v3/binary/latest/$JDK_MIN/ga/linux/x64/jdk/hotspot/normal/eclipse
+readonly MAVEN_VERSION=3.9.11
 
-# The major version of the JDK in a directory; empty if there is none.
-jdk_version() {
-  [ -x "$1/bin/javac" ] && sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release" 2> /dev/null
-}
+# Tools that are not installed as system packages go here.
+readonly TOOL_CACHE=${SWARMDNS_TOOL_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/swarmdns}
+# These variables select a mirror, or another directory of installed JDKs.
+readonly ADOPTIUM_API=${SWARMDNS_ADOPTIUM_API:-https://api.adoptium.net}
+readonly APACHE_ARCHIVE=${SWARMDNS_APACHE_ARCHIVE:-https://archive.apache.org/dist}
+readonly SYSTEM_JDKS=${SWARMDNS_SYSTEM_JDKS:-/usr/lib/jvm}
 
-# Prints the home of a JDK of at least the given version, or fails.
+has_command() { command -v "$1" > /dev/null; }
+
+# Prints the home directory of an installed JDK that is new enough. Fails if there is none.
 jdk_home() {
-  local home version
-  for home in "${JAVA_HOME:-}" "${JDK_HOME:-}" /usr/lib/jvm/* "$HOME"/.jdks/* "$HOME"/.sdkman/candidates/java/*; do
-    version=$(jdk_version "$home" || true)
-    if [ -n "$version" ] && [ "$version" -ge "$1" ]; then
-      printf '%s\n' "$home"
-      return
+  local home version javac
+  javac=$(readlink -f "$(command -v javac)" 2> /dev/null || true)
+  for home in "${JAVA_HOME:-}" "${JDK_HOME:-}" "${javac%/bin/javac}" "$SYSTEM_JDKS"/* "$HOME"/.jdks/* \
+    "$HOME"/.sdkman/candidates/java/* "$TOOL_CACHE/conda-openjdk/lib/jvm" "$TOOL_CACHE/temurin"; do
+    if [ -x "$home/bin/javac" ] && [ -r "$home/release" ]; then
+      version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release")
+      if [ "${version:-0}" -ge $JDK_MIN ]; then
+        printf '%s\n' "$home"
+        return
+      fi
     fi
   done
   return 1
 }
 
-# Whether apt has a package, as far as can be told without fetching its lists anew. A new machine may have none yet.
-apt_may_have() {
-  command -v apt-get > /dev/null &&
-    { apt-cache show "$1" > /dev/null 2>&1 || [ -z "$(find /var/lib/apt/lists -name '*_Packages*' -print -quit)" ]; }
+# Succeeds if this user can install Debian packages. Updates the package lists the first time.
+can_use_apt() {
+  [ "$(id -u)" -eq 0 ] && has_command apt-get || return 1
+  if [ -z "${apt_updated:-}" ]; then
+    apt_updated=1
+    apt-get update -q > /dev/null 2>&1 || echo "apt-get update failed; using the existing package lists" >&2
+  fi
 }
 
-# Installs Debian packages, if this is root on such a machine. What cannot be had is left out.
+# Installs those of the Debian packages that exist, if this user can. Callers check the result.
 install_packages() {
-  local package said
-  if [ $# -eq 0 ] || [ "$(id -u)" -ne 0 ] || ! command -v apt-get > /dev/null; then
-    return 0
-  fi
-  echo "installing $*" >&2
-  apt-get update -q > /dev/null 2>&1 || true # what is known already may do
-  # One by one: that one is missing must not cost the others.
+  local package available=() output
+  [ $# -gt 0 ] && can_use_apt || return 0
   for package in "$@"; do
-    said=$(DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$package" 2>&1) ||
-      printf '%s cannot be installed:\n%s\n' "$package" "$(grep '^E:' <<< "$said")" >&2
+    if apt-cache show "$package" 2> /dev/null | grep '^Version:' > /dev/null; then
+      available+=("$package")
+    else
+      echo "this distribution has no package $package" >&2
+    fi
   done
+  [ "${#available[@]}" -gt 0 ] || return 0
+  echo "installing system packages with apt-get: ${available[*]}" >&2
+  output=$(DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${available[@]}" 2>&1) ||
+    printf 'apt-get install failed:\n%s\n' "$(tail -n 10 <<< "$output")" >&2
 }
 
-# Formats (fmt) or lints (lint) the scripts of the web page.
-page_scripts() {
-  if command -v npm > /dev/null; then
-    (cd swarmdns-server && npm ci --silent --no-audit --no-fund && npm run --silent "$1")
-  else
-    echo "SKIPPED: the page's scripts are not looked at: apt-get install npm" >&2
+require_curl() {
+  has_command curl || install_packages curl ca-certificates
+  has_command curl || { echo "curl is needed to download the build tools: apt-get install curl" >&2 && return 1; }
+}
+
+# install_archive URL CHECKSUM-URL CHECKSUM-PROGRAM DIRECTORY
+# Downloads and verifies a .tar.gz file, and makes its top directory DIRECTORY. Leaves nothing behind
+# after a failure.
+install_archive() (
+  local url=$1 checksum_url=$2 program=$3 directory=$4 work expected actual
+  mkdir -p "$TOOL_CACHE" && work=$(mktemp -d "$TOOL_CACHE/download.XXXXXX") || return 1
+  trap 'rm -rf "$work"' EXIT
+  if ! curl -fsSL -o "$work/checksum" "$checksum_url" || ! curl -fL --progress-bar -o "$work/archive" "$url"; then
+    echo "could not download $url and its checksum" >&2
+    return 1
+  fi
+  read -r expected _ < "$work/checksum"
+  actual=$("$program" < "$work/archive")
+  if [ "${actual%% *}" != "$expected" ]; then
+    echo "checksum mismatch for $url: expected '$expected', got '${actual%% *}'; the file was discarded" >&2
+    return 1
+  fi
+  mkdir "$work/unpacked" && tar -xzf "$work/archive" -C "$work/unpacked" --strip-components=1 --no-same-owner &&
+    rm -rf "$directory" && mv "$work/unpacked" "$directory"
+)
+
+install_conda_jdk() {
+  local conda prefix=$TOOL_CACHE/conda-openjdk output
+  conda=$(command -v micromamba || command -v conda) || return 0
+  echo "installing OpenJDK $JDK_MIN from conda-forge in $prefix" >&2
+  rm -rf "$prefix"
+  if ! output=$("$conda" create -q -y -p "$prefix" --override-channels -c conda-forge "openjdk=$JDK_MIN" 2>&1); then
+    printf '%s failed:\n%s\n' "${conda##*/}" "$(tail -n 10 <<< "$output")" >&2
+    rm -rf "$prefix"
   fi
 }
 
-advise_jdk() {
-  cat >&2 << ADVICE
-A JDK $JDK_MIN or newer is needed, and there is none in JAVA_HOME or /usr/lib/jvm. To get one, as root:
-  Debian 13, Ubuntu 25.10 and newer:
-    apt update && apt install $JDK_PACKAGE maven
-  Debian 12 and others, which have no package of it (on arm64, write aarch64 for x64):
-    apt install curl maven
-    mkdir -p /usr/lib/jvm
-    curl -fL $JDK_ARCHIVE | tar -xz -C /usr/lib/jvm
-ADVICE
+# The Adoptium API redirects to the latest release. Its checksum is published next to it.
+install_temurin() {
+  local machine url
+  machine=$(uname -m)
+  echo "installing Eclipse Temurin $JDK_MIN in $TOOL_CACHE/temurin" >&2
+  require_curl &&
+    url=$(curl -fsS -o /dev/null -w '%{redirect_url}' \
+      "$ADOPTIUM_API/v3/binary/latest/$JDK_MIN/ga/linux/${machine/x86_64/x64}/jdk/hotspot/normal/eclipse") &&
+    install_archive "$url" "$url.sha256.txt" sha256sum "$TOOL_CACHE/temurin"
 }
 
-advise_maven() {
-  cat >&2 << ADVICE
-Maven 3.8 or newer is needed. To get it:
-  apt install maven
-  elsewhere:  https://maven.apache.org/download.cgi
-ADVICE
+# Sets JAVA_HOME, after installing a JDK if necessary.
+require_jdk() {
+  jdk_home > /dev/null || install_packages $JDK_PACKAGE
+  jdk_home > /dev/null || install_conda_jdk
+  jdk_home > /dev/null || install_temurin || true
+  if ! JAVA_HOME=$(jdk_home); then
+    echo "no JDK $JDK_MIN or newer was found, and none could be installed. Install one, for example from" >&2
+    echo "https://adoptium.net/temurin/releases/?version=$JDK_MIN, and set JAVA_HOME to its directory." >&2
+    exit 1
+  fi
+  export JAVA_HOME
 }
 
-# Installs the JDK and Maven where that can be done; ends with advice unless they are here then. Maven
-# itself may run on an older Java: the build finds the JDK by its toolchain plugin.
+# Puts mvn on PATH, after installing Maven if necessary.
+require_maven() {
+  local url=$APACHE_ARCHIVE/maven/maven-3/$MAVEN_VERSION/binaries/apache-maven-$MAVEN_VERSION-bin.tar.gz
+  export PATH=$PATH:$TOOL_CACHE/maven/bin
+  has_command mvn || install_packages maven
+  if ! has_command mvn; then
+    echo "installing Apache Maven $MAVEN_VERSION in $TOOL_CACHE/maven" >&2
+    if ! require_curl || ! install_archive "$url" "$url.sha512" sha512sum "$TOOL_CACHE/maven"; then
+      echo "Maven could not be installed. Put Maven 3.8 or newer on PATH: https://maven.apache.org/download.cgi" >&2
+      exit 1
+    fi
+  fi
+}
+
 require_build_tools() {
-  if ! jdk_home "$JDK_MIN" > /dev/null && apt_may_have "$JDK_PACKAGE"; then
-    install_packages "$JDK_PACKAGE"
-  fi
-  jdk_home "$JDK_MIN" > /dev/null || { advise_jdk && exit 1; }
-  command -v mvn > /dev/null || install_packages maven
-  command -v mvn > /dev/null || { advise_maven && exit 1; }
+  require_jdk
+  require_maven
 }

@@ -75,10 +75,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The simulation says when threads run. -->
-          <argLine>${jvm.flags} -Xmx2g --add-opens java.base/java.lang=ALL-UNNAMED</argLine>
-          <forkCount>${waiting.forks}</forkCount>
-          <!-- The simulation is long: beside the others, not after them. -->
-          <runOrder>reversealphabetical</runOrder>
+          <argLine>${jvm.flags} ${test.jvm.flags} --add-opens java.base/java.lang=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
     </plugins>

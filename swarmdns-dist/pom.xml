@@ -14,6 +14,12 @@
   <packaging>pom</packaging>
   <name>SwarmDNS archive: what is installed</name>
 
+  <properties>
+    <archive.format>tar.gz</archive.format>
+    <archive.name>swarmdns-${project.version}</archive.name>
+    <archive.baseDirectory>true</archive.baseDirectory>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.swarmdns</groupId>
@@ -113,7 +119,10 @@
               <goal>single</goal>
             </goals>
             <configuration>
-              <finalName>swarmdns-${project.version}</finalName>
+              <finalName>${archive.name}</finalName>
+              <formats>
+                <format>${archive.format}</format>
+              </formats>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <descriptors>
@@ -125,4 +134,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The scripts run the programs from a directory, so compressing them would be wasted time. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <archive.format>dir</archive.format>
+        <archive.name>install</archive.name>
+        <archive.baseDirectory>false</archive.baseDirectory>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -150,7 +150,7 @@
       <artifactId>swarmdns-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Its classes run as a process of their own in the tests of real swarms. -->
+    <!-- The integration tests administer their clusters with it. -->
     <dependency>
       <groupId>io.swarmdns</groupId>
       <artifactId>swarmctl</artifactId>
@@ -186,7 +186,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- scripts/soak processes runs these, too. -->
+          <!-- scripts/test runs Surefire at the same time, and each deletes this directory. -->
+          <tempDir>failsafe</tempDir>
           <excludedGroups>${long.tests}</excludedGroups>
         </configuration>
         <executions>

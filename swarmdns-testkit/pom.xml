@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
@@ -39,6 +44,14 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- Maven includes this module in a build of the programs, although they do not need it. -->
+          <skipMain>${testkit.skip}</skipMain>
+        </configuration>
+      </plugin>
       <!-- Stores that speak S3, which tests start as processes: no part of any class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -52,7 +65,7 @@
             </goals>
             <configuration>
               <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/servers</outputDirectory>
+              <outputDirectory>${project.basedir}/target/servers</outputDirectory>
               <artifactItems>
                 <artifactItem>
                   <groupId>com.adobe.testing</groupId>

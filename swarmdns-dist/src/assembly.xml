@@ -3,9 +3,7 @@
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>archive</id>
-  <formats>
-    <format>tar.gz</format>
-  </formats>
+  <includeBaseDirectory>${archive.baseDirectory}</includeBaseDirectory>
   <fileSets>
     <fileSet>
       <directory>src/bin</directory>
@@ -44,12 +42,12 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>target/unsigned</directory>
+      <directory>${project.build.directory}/unsigned</directory>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>target/native</directory>
+      <directory>${project.build.directory}/native</directory>
       <outputDirectory>lib/native</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
