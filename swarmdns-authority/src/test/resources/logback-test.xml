@@ -9,6 +9,8 @@
   <logger name="io.netty" level="WARN"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="reactor" level="WARN"/>
+  <!-- Hundreds of simulated clusters would log every change of members. -->
+  <logger name="io.swarmdns.authority" level="WARN"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

@@ -78,7 +78,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "reached, or it is not known whether an edit was made; 5 committed, but not live everywhere.",
       "Help on a command: swarmctl COMMAND --help"
     })
-final class Main extends CommandGroup implements Program {
+public final class Main extends CommandGroup implements Program {
   private final Surroundings surroundings;
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -125,7 +125,7 @@ final class Main extends CommandGroup implements Program {
   }
 
   /// Runs one command; returns its exit code.
-  static int run(Surroundings surroundings, String... args) {
+  public static int run(Surroundings surroundings, String... args) {
     int code = commandLine(surroundings, List.of(args)).execute(args);
     surroundings.terminal().flush();
     return code;

@@ -8,8 +8,7 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.CreateAdminReply;
 import io.swarmdns.proto.CreateAdminRequest;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.swarmdns.testkit.peer.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -159,7 +158,7 @@ class ConnectionTest {
     try (var node = FakeNode.overTls(authority, authority.node("ns2"), swarm)) {
       var run =
           new Cli(directory)
-              .server("127.0.0.1:" + freePort() + "," + node.address(), identity)
+              .server("127.0.0.1:" + FreePort.choose() + "," + node.address(), identity)
               .run("status");
       assertEquals(0, run.code(), run.err());
     }
@@ -168,7 +167,7 @@ class ConnectionTest {
   @Test
   void noNodeAtAllIsToldWithEachReason() throws Exception {
     identity = authority.identity(directory.resolve("alice.pem"));
-    String address = "127.0.0.1:" + freePort();
+    String address = "127.0.0.1:" + FreePort.choose();
     var run = new Cli(directory).server(address + "," + address, identity).run("status");
     assertEquals(
         "swarmctl: cannot reach any of the nodes:\n"
@@ -195,12 +194,6 @@ class ConnectionTest {
             .formatted(socket),
         run.err());
     assertEquals(4, run.code());
-  }
-
-  private static int freePort() throws Exception {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   @Test

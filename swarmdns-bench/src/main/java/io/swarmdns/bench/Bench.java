@@ -38,6 +38,8 @@ import picocli.CommandLine.Spec;
       StreamBench.class,
       TransferBench.class,
       CatalogBench.class,
+      RefreshBench.class,
+      DeletionBench.class,
       SignBench.class,
       SignedBench.class,
       HttpBench.class,

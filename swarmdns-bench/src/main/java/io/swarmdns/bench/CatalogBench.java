@@ -6,14 +6,10 @@ import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.testkit.peer.FreePort;
-import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ServerKind;
 import io.swarmdns.testkit.peer.ZoneFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -49,27 +45,6 @@ final class CatalogBench implements Callable<Integer> {
   @Option(names = "--heap", description = "of each node; default: ${DEFAULT-VALUE}")
   String heap = "2g";
 
-  /// NSD with the catalog, and one text for all of its members.
-  private record Primary(int members) implements ServerKind {
-    @Override
-    public String name() {
-      return "nsd";
-    }
-
-    @Override
-    public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
-      var command = new Nsd().prepare(directory, port, zones);
-      Files.writeString(
-          directory.resolve("member"), APEX + "@ A 192.0.2.1\n@ MX 10 @\nwww CNAME @\n");
-      var open = "  provide-xfr: 127.0.0.0/8 NOKEY\n";
-      Files.writeString(
-          directory.resolve("nsd.conf"),
-          open + lines(members, "zone:\n  name: z%d.test.\n  zonefile: member\n" + open),
-          StandardOpenOption.APPEND);
-      return command;
-    }
-  }
-
   private static String lines(int count, String format) {
     return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining());
   }
@@ -80,8 +55,14 @@ final class CatalogBench implements Callable<Integer> {
     Path home = bench.freshDirectory("catalog");
     var text = APEX + "version TXT 2\n" + lines(members, "m%1$d.zones PTR z%1$d.test.\n");
     var catalog = new ZoneFile(CATALOG, Files.writeString(home.resolve("catalog"), text));
+    Files.writeString(home.resolve("member"), APEX + "@ A 192.0.2.1\n@ MX 10 @\nwww CNAME @\n");
+    var primary =
+        new NsdPrimary(
+            lines(
+                members,
+                "zone:\n  name: z%d.test.\n  zonefile: member\n" + NsdPrimary.ALLOW_TRANSFER));
     int port = FreePort.choose();
-    try (var _ = RunningServer.start(new Primary(members), home, port, List.of(catalog));
+    try (var _ = RunningServer.start(primary, home, port, List.of(catalog));
         var swarm =
             SwarmProcesses.found(bed.program(bench, "-Xmx" + heap), bed.homes(bench, home, 3))) {
       measure(swarm, "127.0.0.1:" + port);

@@ -7,14 +7,13 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
 /// Which way dependencies point. The benchmarks, which nothing depends on, are not looked at.
 class ArchitectureTest {
   private static final JavaClasses WITH_COMMAND_LINE =
       new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(location -> !location.contains("/test-classes/"))
           .importPackages("io.swarmdns");
 
   /// Without the command line, which tests start as a program: it depends on proto, zone and

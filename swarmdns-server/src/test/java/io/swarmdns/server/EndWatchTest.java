@@ -1,6 +1,6 @@
 package io.swarmdns.server;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -26,8 +26,7 @@ class EndWatchTest {
     var ending = Thread.ofVirtual().start(() -> {});
     ending.join();
     EndWatch.begin(ending, Duration.ofMillis(20), cut::countDown);
-    Thread.sleep(100); // what must not happen has had time to
-    assertEquals(1, cut.getCount());
+    assertFalse(cut.await(100, TimeUnit.MILLISECONDS));
   }
 
   private static void await(CountDownLatch latch) {

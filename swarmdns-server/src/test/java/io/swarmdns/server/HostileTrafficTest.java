@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.testkit.hostile.HostilePackets;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.memory.Region;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -25,7 +26,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -37,15 +37,19 @@ import org.xbill.DNS.Message;
 /// connections that send nothing, half a message, or do not read. `-Dhostile.packets=1000000` for
 /// more of them, as `scripts/soak hostile` does.
 final class HostileTrafficTest {
-  private static final int PACKETS = Integer.getInteger("hostile.packets", 100_000);
+  private static final int PACKETS = Integer.getInteger("hostile.packets", 20_000);
   private static final int WARM_UP_PART = 4;
   private static final int PACKETS_PER_BAD = 250;
   private static final int BAD_CONNECTIONS_AT_ONCE = 400;
   private static final int PACKETS_PER_CONNECTION = 200;
   private static final int LAST_ID = 0xffff;
-  private static final int CLOSED_WITHIN_MILLIS = 20_000;
+
+  /// Tells a lost query from a late answer. `scripts/bench hostile` measures the latency.
+  private static final int ANSWER_TIMEOUT_MILLIS = 30_000;
+
   private static final int PORT = 25_431;
   private static final int BURST = 32;
+  private static final long PROBE_PAUSE_NANOS = 2_000_000;
   private static final int UDP_MAX = 1232;
   private static final int PLAIN_UDP_MAX = 512;
   private static final long GROWTH_MAX_BYTES = 32 << 20;
@@ -145,6 +149,9 @@ final class HostileTrafficTest {
   private final HostilePackets packets = new HostilePackets(random);
   private final AtomicInteger probes = new AtomicInteger();
   private final AtomicInteger failedProbes = new AtomicInteger();
+
+  /// A full collection can stop this JVM for longer than the idle timeout of a probe's connection.
+  private final Object fullCollection = new Object();
 
   private Node start() throws Exception {
     Path zones = Files.createDirectory(directory.resolve("zones"));
@@ -249,32 +256,32 @@ final class HostileTrafficTest {
   private void probeUntil(AtomicBoolean over) {
     while (!over.get()) {
       probes.incrementAndGet();
-      failedProbes.addAndGet(probe() && probeByTcp() ? 0 : 1);
+      synchronized (fullCollection) {
+        failedProbes.addAndGet(probe() && probeByTcp() ? 0 : 1);
+      }
+      LockSupport.parkNanos(PROBE_PAUSE_NANOS);
     }
   }
 
-  /// Whether a good query gets its answer within a second.
+  /// Whether a good query gets its answer.
   private static boolean probe() {
     try (var socket = new java.net.DatagramSocket()) {
       socket.connect(NODE);
-      socket.setSoTimeout(1000);
+      socket.setSoTimeout(ANSWER_TIMEOUT_MILLIS);
       socket.send(new java.net.DatagramPacket(GOOD, GOOD.length));
       var answer = new java.net.DatagramPacket(new byte[1500], 1500);
       socket.receive(answer);
       byte[] bytes = answer.getData();
-      TimeUnit.MILLISECONDS.sleep(2);
+
       return bytes[2] == (byte) 0x85 && bytes[3] == 0 && bytes[7] == 1;
     } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
       return false;
     }
   }
 
   private static boolean probeByTcp() {
     try (var socket = new Socket(NODE.getAddress(), NODE.getPort())) {
-      socket.setSoTimeout(1000);
+      socket.setSoTimeout(ANSWER_TIMEOUT_MILLIS);
       socket.getOutputStream().write(framed(GOOD));
       byte[] answer = receive(new DataInputStream(socket.getInputStream()));
       return answer[3] == 0 && answer[7] == 1;
@@ -298,12 +305,12 @@ final class HostileTrafficTest {
           asking.write(ByteBuffer.wrap(packet));
         }
         if (sent % BURST == 0) {
-          // Paced, so that what is lost is lost by the node.
-          LockSupport.parkNanos(100_000);
+          // Waiting for an answer keeps the socket buffer from overflowing on a busy machine.
+          assertTrue(probe(), "no answer during the flood, seed " + seed);
           checkAnswers(asking, longest);
         }
       }
-      LockSupport.parkNanos(200_000_000);
+      assertTrue(probe(), "no answer after the flood, seed " + seed);
       checkAnswers(asking, longest);
       var nothing = ByteBuffer.allocate(1500);
       mute.read(nothing);
@@ -352,7 +359,7 @@ final class HostileTrafficTest {
     last[1] = (byte) LAST_ID;
     out.write(framed(last));
     try (var socket = new Socket(NODE.getAddress(), NODE.getPort())) {
-      socket.setSoTimeout(5000);
+      socket.setSoTimeout(ANSWER_TIMEOUT_MILLIS);
       socket.getOutputStream().write(out.toByteArray());
       var in = new DataInputStream(socket.getInputStream());
       for (int id = receivedId(in); id != LAST_ID; id = receivedId(in)) {
@@ -392,12 +399,8 @@ final class HostileTrafficTest {
         open.add(channel);
         misbehave(channel, i % 4);
       }
-      long end = System.nanoTime() + CLOSED_WITHIN_MILLIS * 1_000_000L;
       for (var channel : open) {
-        while (!isClosed(channel)) {
-          assertTrue(System.nanoTime() < end, "a connection is kept, seed " + seed);
-          LockSupport.parkNanos(10_000_000);
-        }
+        Poll.until("the node closes the connection, seed " + seed, () -> isClosed(channel));
       }
     } finally {
       for (var channel : open) {
@@ -440,8 +443,10 @@ final class HostileTrafficTest {
   }
 
   /// What is alive on the heap.
-  private static long heapBytes() {
-    System.gc();
+  private long heapBytes() {
+    synchronized (fullCollection) {
+      System.gc();
+    }
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 

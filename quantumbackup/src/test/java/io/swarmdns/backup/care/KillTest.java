@@ -8,6 +8,7 @@ import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,10 +79,12 @@ class KillTest {
             .redirectOutput(output.toFile())
             .start();
     try {
-      while (!Files.readString(output).contains("point")) {
-        assertTrue(process.isAlive(), () -> "it ended: " + read(output));
-        Thread.sleep(5);
-      }
+      Poll.until(
+          "a backup is written",
+          () -> {
+            assertTrue(process.isAlive(), () -> "it ended: " + read(output));
+            return Files.readString(output).contains("point");
+          });
       Thread.sleep(millis);
     } finally {
       process.destroyForcibly();

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.system.SystemCall;
 import io.swarmdns.testkit.peer.SoftToken;
@@ -37,7 +36,7 @@ final class SigningDeviceTest {
   /// The library reads its variable from the environment that the process has by then.
   @BeforeAll
   static void make() throws Exception {
-    assumeTrue(SoftToken.TOOL.missing().isEmpty(), () -> SoftToken.TOOL.missing().orElseThrow());
+    SoftToken.TOOL.assumeInstalled();
     token = SoftToken.make(directory);
     try (var arena = Arena.ofConfined()) {
       var name = arena.allocateFrom(SoftToken.VARIABLE);

@@ -2,7 +2,6 @@ package io.swarmdns.authority.sign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.authority.secondary.ServerAddress;
 import io.swarmdns.authority.secondary.SystemSockets;
@@ -17,6 +16,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneState;
 import io.swarmdns.testkit.peer.ClosedPort;
+import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
@@ -25,8 +25,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.text.TextSource;
 import java.io.ByteArrayInputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,10 +46,8 @@ class NameServerKeysTest {
 
   @BeforeEach
   void choosePort() throws Exception {
-    assumeTrue(Nsd.PROGRAM.missing().isEmpty(), () -> Nsd.PROGRAM.missing().orElseThrow());
-    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    Nsd.PROGRAM.assumeInstalled();
+    port = FreePort.choose();
   }
 
   private static String text(int serial, String more) {

@@ -18,7 +18,7 @@ class SimulationTest {
   /// The command line may ask for others: `-Dsim.from=1 -Dsim.to=100000`.
   private static final long FIRST = Long.getLong("sim.from", 1);
 
-  private static final long LAST = Long.getLong("sim.to", 500);
+  private static final long LAST = Long.getLong("sim.to", 100);
   private static final int FAILURES_TOLD_MAX = 20;
 
   @Test

@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.transfer.SentAnswer.Kind;
+import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.testkit.wire.UdpClient;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.RRsetEdit;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,6 @@ import org.xbill.DNS.ZoneTransferIn;
 /// Peers as secondaries have the zone, first as a whole and then by differences over many steps.
 final class SecondariesTest {
   private static final String ORIGIN = "example.";
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @TempDir Path directory;
 
@@ -43,10 +42,7 @@ final class SecondariesTest {
   @EnumSource
   void aSecondaryHasTheZone(Secondary kind) throws Exception {
     var zone = new EditedZone(ORIGIN, text(), List.of());
-    int port;
-    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePort.choose();
     try (var primary = new PlainServer(zone);
         var secondary =
             RunningServer.start(
@@ -100,14 +96,8 @@ final class SecondariesTest {
       client.ask(Client.wholeZone(zone.origin, 65_000), version.get());
     }
     var expected = client.applied(Set.of());
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    Set<String> there = Set.of();
-    while (!there.equals(expected)) {
-      if (System.nanoTime() > deadline) {
-        assertEquals(expected, there, secondary.logTail());
-      }
-      Thread.sleep(100);
-      there = content(secondary.address());
+    if (!Poll.holdsWithin(Poll.TIMEOUT, () -> expected.equals(content(secondary.address())))) {
+      assertEquals(expected, content(secondary.address()), secondary.logTail());
     }
   }
 

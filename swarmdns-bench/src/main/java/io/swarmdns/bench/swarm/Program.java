@@ -26,6 +26,7 @@ public record Program(List<String> command) {
             "--enable-native-access=ALL-UNNAMED",
             "-XX:-UsePerfData",
             "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "-Xmx512m",
             "-cp",
             System.getProperty("java.class.path"),

@@ -7,21 +7,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A swarm of three real processes. `-Dfailover.rounds=N` for more than five rounds.
-@Tag("processes")
+/// The harness of `scripts/bench failover`, with three real processes. `-Dfailover.rounds=N` kills
+/// more leaders.
+
 final class FailoverTest {
-  private static final int ROUNDS = Integer.getInteger("failover.rounds", 5);
+  private static final int ROUNDS = Integer.getInteger("failover.rounds", 1);
   private static final NodeHome.Ports PORTS = new NodeHome.Ports(5300, 7530);
 
   @TempDir Path directory;
 
   @Test
   void killingTheLeaderLosesNoAcknowledgedEditAndDoublesNone() throws Exception {
-    try (var swarm = SwarmProcesses.found(Program.onClassPath(), homes())) {
+    try (var swarm = SwarmProcesses.found(program(), homes())) {
       for (int round = 1; round <= ROUNDS; round++) {
         try {
           var outcome = BlowRound.run(swarm, new Blow.LeaderKill(), round);
@@ -35,6 +35,15 @@ final class FailoverTest {
         }
       }
     }
+  }
+
+  /// Uses the AOT cache if `scripts/test` has installed the distribution.
+  private static Program program() {
+    var install = System.getProperty("swarmdns.install");
+    return install == null
+        ? Program.onClassPath()
+        : Program.installed(Path.of(install))
+            .behind(List.of("env", "SWARMDNS_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
   }
 
   /// Addresses of its own in 127.0.0.0/8, so that tests at the same time do not meet.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,11 +140,7 @@ class CertificateRenewalTest {
     try (CertificateRenewal renewal =
         renewal(request -> authorityNow().certify(node.subject(), request))) {
       renewal.start();
-      long begin = System.nanoTime();
-      while (trust.identity() == node && System.nanoTime() - begin < 30_000_000_000L) {
-        TimeUnit.MILLISECONDS.sleep(10);
-      }
-      assertNotEquals(node, trust.identity());
+      Poll.until("the certificate is renewed", () -> !trust.identity().equals(node));
     }
   }
 }

@@ -25,6 +25,7 @@ import io.swarmdns.proto.GossipGrpc;
 import io.swarmdns.proto.MemberId;
 import io.swarmdns.proto.MembershipRecord;
 import io.swarmdns.proto.MembershipTable;
+import io.swarmdns.testkit.time.Poll;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,7 +72,7 @@ class HostilePeerTest {
     open.add(a);
     b = TestNode.start(swarm, swarm.node("b"), directory, 0, a.at());
     open.add(b);
-    Waiting.until("two members", () -> a.sees("b") && b.sees("a"));
+    Poll.until("two members", () -> a.sees("b") && b.sees("a"));
   }
 
   @AfterEach
@@ -160,9 +161,8 @@ class HostilePeerTest {
   }
 
   private void assertUnmoved() {
-    Waiting.pause(300);
-    assertTrue(a.sees("b"), "members: " + a.membership.members());
-    assertTrue(b.sees("a"), "members: " + b.membership.members());
+    Poll.throughout(
+        Duration.ofMillis(300), "a and b see each other", () -> a.sees("b") && b.sees("a"));
   }
 
   @Test
@@ -196,7 +196,7 @@ class HostilePeerTest {
     long before = a.membership.counters().dropped(DropReason.NOT_ITS_OWN);
     Status status = send(client(keyOf(m)), syncOf("b", b.identity));
     assertEquals(Status.Code.OK, status.getCode(), "it is a node, and may connect");
-    Waiting.until(
+    Poll.until(
         "counted", () -> a.membership.counters().dropped(DropReason.NOT_ITS_OWN) == before + 1);
     assertUnmoved();
   }
@@ -224,7 +224,7 @@ class HostilePeerTest {
     StreamObserver<GossipFrame> stream = GossipGrpc.newStub(channel).exchange(end);
     long before = a.membership.counters().received().sum();
     stream.onNext(syncOf("m", m));
-    Waiting.until("received", () -> a.membership.counters().received().sum() > before);
+    Poll.until("received", () -> a.membership.counters().received().sum() > before);
     swarm.revoke(m);
     a.server.endRevoked();
     assertEquals(Status.Code.UNAUTHENTICATED, end.await().getCode());
@@ -244,9 +244,9 @@ class HostilePeerTest {
               .build();
       open.add(channel::shutdownNow);
       channels.add(channel);
-      Waiting.until("connected", () -> channel.getState(true) == ConnectivityState.READY);
+      Poll.until("connected", () -> channel.getState(true) == ConnectivityState.READY);
     }
-    Waiting.until("counted", () -> a.server.counters().surplusConnections().sum() == 4);
+    Poll.until("counted", () -> a.server.counters().surplusConnections().sum() == 4);
     StreamEnd end = new StreamEnd();
     var unused = GossipGrpc.newStub(channels.getLast()).exchange(end);
     assertEquals(Status.Code.RESOURCE_EXHAUSTED, end.await().getCode());
@@ -315,13 +315,13 @@ class HostilePeerTest {
     Identity renewed = renew(a.identity);
     a.trust.renew(renewed.chain(), Instant.now(), new IdentityDirectory(directory));
     assertEquals(renewed.certificate(), a.trust.identity().certificate());
-    Waiting.until("gossip goes on", () -> b.membership.counters().received().sum() > received + 5);
+    Poll.until("gossip goes on", () -> b.membership.counters().received().sum() > received + 5);
     assertTrue(b.events.stream().noneMatch(event -> event.startsWith("left")), "" + b.events);
     // Connections made from now on show the new certificate, and are accepted.
     PeerChannels channels = new PeerChannels(a.trust);
     open.add(channels);
     HostPort at = b.at();
-    Waiting.until(
+    Poll.until(
         "connected", () -> channels.toNode("b", at).getState(true) == ConnectivityState.READY);
   }
 

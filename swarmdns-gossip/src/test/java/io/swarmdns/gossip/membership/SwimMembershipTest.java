@@ -7,21 +7,21 @@ import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.TestSwarm;
 import io.swarmdns.proto.Phase;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real sockets, real TLS, real time.
 class SwimMembershipTest {
-  private static final Duration DETECTION_GOAL = Duration.ofMillis(4500);
-
-  // What a machine that does other things at the same time is given beyond that.
-  private static final Duration DETECTION_MAX = Duration.ofSeconds(15);
+  /// Longer than SWIM takes to declare a member dead. `scripts/bench detect` measures that time.
+  private static final Duration DETECTION_PERIOD = Duration.ofSeconds(6);
 
   private final TestSwarm swarm = new TestSwarm();
   private final List<TestNode> nodes = new ArrayList<>();
@@ -49,9 +49,9 @@ class SwimMembershipTest {
     TestNode a = start(swarm.node("a"), 0);
     TestNode b = start(swarm.node("b"), 0, a);
     TestNode c = start(swarm.node("c"), 0, a);
-    Waiting.until("a sees b and c", () -> a.sees("b", "c"));
-    Waiting.until("b sees a and c", () -> b.sees("a", "c"));
-    Waiting.until("c sees a and b", () -> c.sees("a", "b"));
+    Poll.until("a sees b and c", () -> a.sees("b", "c"));
+    Poll.until("b sees a and c", () -> b.sees("a", "c"));
+    Poll.until("c sees a and b", () -> c.sees("a", "b"));
     return List.of(a, b, c);
   }
 
@@ -71,7 +71,7 @@ class SwimMembershipTest {
     assertEquals("r-b", seen.metadata().getRegion());
     assertEquals(b.at(), seen.address());
     assertEquals(b.identity.subject().enrolment(), seen.enrolment());
-    Waiting.until("c was told", () -> c.events.containsAll(List.of("joined a", "joined b")));
+    Poll.until("c was told", () -> c.events.containsAll(List.of("joined a", "joined b")));
   }
 
   @Test
@@ -81,12 +81,10 @@ class SwimMembershipTest {
     for (Phase phase : List.of(Phase.INITIALIZE, Phase.READY)) {
       a.membership.update(metadata -> metadata.toBuilder().setPhase(phase).build());
       for (TestNode other : three.subList(1, 3)) {
-        Duration took =
-            Waiting.until(
-                other.name() + " sees " + phase,
-                () -> member(other, "a").metadata().getPhase() == phase);
-        System.out.println("metadata reached " + other.name() + " in " + took.toMillis() + " ms");
-        Waiting.until("told", () -> other.events.contains("updated a"));
+        Poll.until(
+            other.name() + " sees " + phase,
+            () -> member(other, "a").metadata().getPhase() == phase);
+        Poll.until("told", () -> other.events.contains("updated a"));
       }
     }
   }
@@ -98,31 +96,28 @@ class SwimMembershipTest {
     nodes.remove(b);
     b.close();
     for (TestNode other : List.of(three.get(0), three.get(2))) {
-      Waiting.until("told", () -> other.events.contains("left b LEAVING"));
+      Poll.until("told", () -> other.events.contains("left b LEAVING"));
       assertTrue(other.membership.members().stream().noneMatch(m -> m.name().equals("b")));
     }
   }
 
   @Test
-  void aKilledMemberIsDeadWithinTheDetectionTimeAndRejoins() throws IOException {
+  void aKilledMemberIsDeclaredDeadAndRejoins() throws IOException {
     List<TestNode> three = three();
     TestNode b = three.get(1);
     int port = b.server.port();
-    long killed = System.nanoTime(); // before its sockets close, which may take a moment itself
+
     b.kill();
     for (TestNode other : List.of(three.get(0), three.get(2))) {
-      Waiting.until("dead", () -> other.events.contains("left b DEAD"));
-      Duration took = Duration.ofNanos(System.nanoTime() - killed);
-      System.out.println("RESULT detect nodes=3 at=" + other.name() + " ms=" + took.toMillis());
-      assertTrue(took.compareTo(DETECTION_MAX) < 0, "goal " + DETECTION_GOAL + ", took " + took);
+      Poll.until("dead", () -> other.events.contains("left b DEAD"));
     }
     TestNode again = start(b.identity, port);
     // It has no seeds: the file of last members has.
     for (TestNode other : List.of(three.get(0), three.get(2))) {
       String third = other.name().equals("a") ? "c" : "a";
-      Waiting.until("b is back", () -> other.sees("b", third) || other.sees(third, "b"));
+      Poll.until("b is back", () -> other.sees("b", third) || other.sees(third, "b"));
     }
-    Waiting.until("b sees both", () -> again.sees("a", "c"));
+    Poll.until("b sees both", () -> again.sees("a", "c"));
   }
 
   @Test
@@ -134,22 +129,23 @@ class SwimMembershipTest {
     TestNode again = start(b.identity, 0);
     again.membership.update(metadata -> metadata.toBuilder().setRegion("moved").build());
     for (TestNode other : List.of(three.get(0), three.get(2))) {
-      Duration took =
-          Waiting.until(
-              "the new process at its new address",
-              () ->
-                  other.membership.members().stream()
-                      .anyMatch(m ->
-                          m.name().equals("b")
-                              && m.boot() > before
-                              && m.address().equals(again.at())
-                              && m.metadata().getRegion().equals("moved")));
-      System.out.println("restart seen in " + took.toMillis() + " ms");
+      Poll.until(
+          "the new process at its new address",
+          () ->
+              other.membership.members().stream()
+                  .anyMatch(m ->
+                      m.name().equals("b")
+                          && m.boot() > before
+                          && m.address().equals(again.at())
+                          && m.metadata().getRegion().equals("moved")));
     }
     // The old process dies away, the new one stays.
-    Waiting.pause(6000);
-    assertEquals(again.at(), member(three.get(0), "b").address());
-    assertEquals(again.at(), member(three.get(2), "b").address());
+    Poll.throughout(
+        DETECTION_PERIOD,
+        "b keeps its new address",
+        () ->
+            Stream.of(three.get(0), three.get(2))
+                .allMatch(other -> member(other, "b").address().equals(again.at())));
   }
 
   @Test
@@ -162,10 +158,16 @@ class SwimMembershipTest {
       other.membership.removeRevoked();
       assertTrue(other.membership.members().stream().noneMatch(m -> m.name().equals("b")));
     }
-    Waiting.pause(6000);
-    for (TestNode other : List.of(three.get(0), three.get(2))) {
-      assertTrue(other.membership.members().stream().noneMatch(m -> m.name().equals("b")));
-      assertTrue(other.trust.refused() > 0, "it has tried to come back");
+    var others = List.of(three.get(0), three.get(2));
+    Poll.throughout(
+        DETECTION_PERIOD,
+        "b is not a member",
+        () ->
+            others.stream()
+                .flatMap(other -> other.membership.members().stream())
+                .noneMatch(m -> m.name().equals("b")));
+    for (TestNode other : others) {
+      Poll.until("b has tried to come back", () -> other.trust.refused() > 0);
     }
   }
 }

@@ -14,6 +14,7 @@ import io.swarmdns.gossip.relay.Answering.Outcome;
 import io.swarmdns.proto.RelayGrpc;
 import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
+import io.swarmdns.testkit.time.Poll;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,17 +109,9 @@ class QueryRelayTest {
         new QueryRelay(swarm.trust(swarm.node("here")), 20_000, 128, new SplittableRandom(1));
     open.add(relay);
     relay.peers(List.of(peers));
-    await(() -> relay.trails().size() == peers.length);
-    await(() -> relay.trails().stream().allMatch(PeerTrail::connected));
+    Poll.until(() -> relay.trails().size() == peers.length);
+    Poll.until(() -> relay.trails().stream().allMatch(PeerTrail::connected));
     return relay;
-  }
-
-  private static void await(BooleanSupplier wanted) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!wanted.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, "it has not come to that");
-      Thread.sleep(1);
-    }
   }
 
   private static ClientQuery query(int id) {
@@ -196,7 +188,7 @@ class QueryRelayTest {
     var relay = relayTo(a.peer(), b.peer());
     var replies = new ArrayList<Reply>();
     // Which of two nodes gets the first queries is a matter of microseconds.
-    await(() -> replies.add(ask(relay, replies.size())) && a.queries.sum() > 0);
+    Poll.until(() -> replies.add(ask(relay, replies.size())) && a.queries.sum() > 0);
     for (int i = 0; i < 2_000; i++) {
       if (i == 1_000) {
         a.server.closeNow();
@@ -288,7 +280,7 @@ class QueryRelayTest {
       boolean drains = i % 2 == 0;
       long start = System.nanoTime();
       leaving.service.draining(drains);
-      await(() -> draining(relay, "leaving") == drains);
+      Poll.until(() -> draining(relay, "leaving") == drains);
       fastest = Math.min(fastest, System.nanoTime() - start);
       if (drains) {
         long before = leaving.queries.sum();

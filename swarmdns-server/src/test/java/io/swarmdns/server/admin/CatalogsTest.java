@@ -15,6 +15,7 @@ import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -115,14 +114,6 @@ class CatalogsTest {
     return node.store.current().get(DomainName.parse(zone)) != null;
   }
 
-  private static void until(BooleanSupplier condition) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.PATIENCE_SECONDS);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end);
-      Thread.sleep(20);
-    }
-  }
-
   /// Edits a catalog at BIND, and has it asked for.
   private void update(RunningServer bind, String catalog, Change change) throws Exception {
     var resolver = new SimpleResolver(bind.address());
@@ -150,15 +141,15 @@ class CatalogsTest {
     var two = zone("two.example.");
     try (var knot = RunningServer.start(CatalogServer.KNOT, home, port, List.of(one, two))) {
       follow(knot, CATALOG);
-      until(() -> has("one.example.") && has("two.example."));
+      Poll.until(() -> has("one.example.") && has("two.example."));
       CatalogServer.KNOT.prepare(home, port, List.of(two, zone("three.example.")));
       assertEquals(0, new ProcessBuilder("kill", "-HUP", "" + knot.pid()).start().waitFor());
-      until(() -> {
+      Poll.until(() -> {
         var _ = node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(CATALOG).build());
         return has("three.example.") && !has("one.example.");
       });
       assertTrue(has("two.example."));
-      until(() -> standing(CATALOG).getStanding().getMembers() == 2);
+      Poll.until(() -> standing(CATALOG).getStanding().getMembers() == 2);
       assertTrue(node.state.settings().primarySource(DomainName.parse("one.example.")).isEmpty());
     }
   }
@@ -173,11 +164,11 @@ class CatalogsTest {
             FreePort.choose(),
             List.of(catalog, zone("one.example."), zone("two.example.")))) {
       follow(bind, CATALOG);
-      until(() -> has("one.example."));
+      Poll.until(() -> has("one.example."));
       update(bind, CATALOG, update -> update.add(entry("b"), Type.PTR, 0, "one.example."));
-      until(() -> standing(CATALOG).getStanding().getProblem().contains("twice"));
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().contains("twice"));
       update(bind, CATALOG, update -> update.delete(entry("b")));
-      until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
       update(
           bind,
           CATALOG,
@@ -185,14 +176,14 @@ class CatalogsTest {
             update.delete(entry("a"));
             update.add(Name.fromString("version." + CATALOG), Type.TXT, 0, "3");
           });
-      until(() -> standing(CATALOG).getStanding().getProblem().contains("version."));
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().contains("version."));
       assertTrue(has("one.example."));
       update(
           bind,
           CATALOG,
           update -> update.delete(Name.fromString("version." + CATALOG), Type.TXT, "3"));
-      until(() -> !has("one.example."));
-      until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
+      Poll.until(() -> !has("one.example."));
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
     }
   }
 
@@ -209,7 +200,7 @@ class CatalogsTest {
         RunningServer.start(
             CatalogServer.BIND, directory.resolve("peer"), FreePort.choose(), zones)) {
       follow(bind, CATALOG);
-      until(() -> members.stream().allMatch(this::has));
+      Poll.until(() -> members.stream().allMatch(this::has));
       update(
           bind,
           CATALOG,
@@ -218,14 +209,14 @@ class CatalogsTest {
               update.delete(entry("n" + i));
             }
           });
-      until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 11);
+      Poll.until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 11);
       assertTrue(members.stream().allMatch(this::has));
       assertTrue(node.service.warnings().stream().anyMatch(warning -> warning.contains("confirm")));
       var _ =
           node.admin().allowCatalogRemovals(ZoneRequest.newBuilder().setOrigin(CATALOG).build());
-      until(() -> members.stream().filter(this::has).count() == 1);
-      until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 0);
-      until(() -> standing(CATALOG).getFollowed().getRemovalsAllowed() == 0);
+      Poll.until(() -> members.stream().filter(this::has).count() == 1);
+      Poll.until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 0);
+      Poll.until(() -> standing(CATALOG).getFollowed().getRemovalsAllowed() == 0);
     }
   }
 
@@ -257,8 +248,8 @@ class CatalogsTest {
         int edit = i;
         update(bind, CATALOG, update -> change(update, listed, random, edit));
         if (i % 5 == 0) {
-          until(() -> brought().equals(listed));
-          until(() -> standing(CATALOG).getStanding().getMembers() == listed.size());
+          Poll.until(() -> brought().equals(listed));
+          Poll.until(() -> standing(CATALOG).getStanding().getMembers() == listed.size());
         }
       }
     }
@@ -306,14 +297,14 @@ class CatalogsTest {
             FreePort.choose(),
             List.of(catalog, other, zone("one.example.")))) {
       follow(bind, CATALOG);
-      until(() -> has("one.example."));
+      Poll.until(() -> has("one.example."));
       follow(bind, OTHER);
-      until(() -> standing(OTHER).getStanding().getWarningCount() == 1);
+      Poll.until(() -> standing(OTHER).getStanding().getWarningCount() == 1);
       assertEquals(CATALOG + false, catalogOf("one.example."));
 
       var coo = Name.fromString("coo.a.zones." + CATALOG);
       update(bind, CATALOG, update -> update.add(coo, Type.PTR, 0, OTHER));
-      until(() -> catalogOf("one.example.").equals(OTHER + false));
+      Poll.until(() -> catalogOf("one.example.").equals(OTHER + false));
       assertEquals(0, deletions("one.example."), "it is the same zone");
       update(bind, CATALOG, update -> update.delete(entry("a")));
 
@@ -324,7 +315,7 @@ class CatalogsTest {
             update.delete(Name.fromString("a.zones." + OTHER));
             update.add(Name.fromString("b.zones." + OTHER), Type.PTR, 0, "one.example.");
           });
-      until(() -> deletions("one.example.") == 1 && has("one.example."));
+      Poll.until(() -> deletions("one.example.") == 1 && has("one.example."));
       assertEquals(OTHER + false, catalogOf("one.example."));
     }
   }
@@ -340,7 +331,7 @@ class CatalogsTest {
             FreePort.choose(),
             List.of(catalog, zone("one.example.")))) {
       follow(bind, CATALOG);
-      until(() -> standing(CATALOG).getStanding().getWarningCount() == 1);
+      Poll.until(() -> standing(CATALOG).getStanding().getWarningCount() == 1);
       assertFalse(
           node.state.settings().primarySource(DomainName.parse("one.example.")).isPresent());
     }

@@ -2,7 +2,6 @@ package io.swarmdns.server.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.HistoryRequest;
@@ -66,8 +65,7 @@ class DigestedZoneTest {
   }
 
   private RunningServer knot(String more) throws Exception {
-    var missing = PrimaryServer.KNOT.program().missing();
-    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    PrimaryServer.KNOT.program().assumeInstalled();
     var file =
         Files.writeString(
             directory.resolve("z.zone"),

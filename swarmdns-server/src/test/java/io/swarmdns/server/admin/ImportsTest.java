@@ -23,6 +23,7 @@ import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.file.Files;
@@ -52,10 +53,7 @@ class ImportsTest {
   @AfterEach
   void stop() throws Exception {
     // A text goes right after the answer.
-    for (int i = 0; i < 1_000 && !left().isEmpty(); i++) {
-      Thread.sleep(20);
-    }
-    assertEquals(List.of(), left());
+    Poll.until("the uploaded files are deleted", () -> left().isEmpty());
     node.close();
   }
 
@@ -187,10 +185,7 @@ class ImportsTest {
               .get(TestNode.PATIENCE_SECONDS, SECONDS);
       assertInstanceOf(EditOutcome.NotMade.class, outcome);
     }
-    for (int i = 0; i < 1_000 && node.state.uploadedBytes(request) > 0; i++) {
-      Thread.sleep(20);
-    }
-    assertEquals(0, node.state.uploadedBytes(request));
+    Poll.until("the upload is discarded", () -> node.state.uploadedBytes(request) == 0);
     var snapshot = node.state.snapshot().orElseThrow();
     snapshot.close();
   }

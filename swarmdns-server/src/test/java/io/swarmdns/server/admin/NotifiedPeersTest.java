@@ -5,7 +5,6 @@ import static io.swarmdns.server.admin.Asking.creation;
 import static io.swarmdns.server.admin.Asking.edit;
 import static io.swarmdns.server.admin.Asking.made;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
@@ -17,12 +16,12 @@ import io.swarmdns.proto.TsigKey;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -75,11 +74,10 @@ class NotifiedPeersTest {
                     .setKey("transfer")
                     .build());
     made(edit(node, address(ZONE, "192.0.2.7")));
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!secondary.logTail().contains(peer.taken)) {
-      assertTrue(System.nanoTime() < end, secondary.logTail());
-      Thread.sleep(50);
-    }
+    Poll.until(
+        () -> "the NOTIFY is accepted:\n" + secondary.logTail(),
+        Poll.TIMEOUT,
+        () -> secondary.logTail().contains(peer.taken));
     var there =
         node.admin()
             .getZoneAtSecondaries(ZoneRequest.newBuilder().setOrigin(ZONE).build())

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
@@ -22,6 +21,7 @@ import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,6 +30,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +59,9 @@ import org.xbill.DNS.ZoneTransferIn;
 class PrimariesTest {
   private static final String ZONE = "z.example.";
   private static final long EXPIRE_SECONDS = 1_209_600;
-  private static final int EDITS = 200;
+
+  /// `ThroughPeersIT` makes 200.
+  private static final int EDITS = 40;
 
   /// Each edit of a file takes NSD about a second.
   private static final int FILE_EDITS = 10;
@@ -81,8 +83,7 @@ class PrimariesTest {
   }
 
   private RunningServer primary(PrimaryServer kind) throws Exception {
-    var missing = kind.program().missing();
-    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    kind.program().assumeInstalled();
     return RunningServer.start(
         kind, directory.resolve("primary"), FreePort.choose(), List.of(new ZoneFile(ZONE, file())));
   }
@@ -188,7 +189,7 @@ class PrimariesTest {
 
   @Test
   void aPrimaryProvesByTlsWhoItIs() throws Exception {
-    assumeTrue(PrimaryServer.BIND.program().missing().isEmpty());
+    PrimaryServer.BIND.program().assumeInstalled();
     int port = FreePort.choose();
     try (var primary =
         RunningServer.start(
@@ -254,9 +255,10 @@ class PrimariesTest {
       for (int serial = 2; serial < 2 + FILE_EDITS; serial++) {
         write(serial, List.of("n" + serial + " A 192.0.2." + serial));
         assertEquals(0, new ProcessBuilder("kill", "-HUP", "" + primary.pid()).start().waitFor());
-        while (answered(node.admin().refreshZone(zone())).getSerial() != serial) {
-          Thread.sleep(50);
-        }
+        long expected = serial;
+        Poll.until(
+            "serial " + serial + " is transferred",
+            () -> answered(node.admin().refreshZone(zone())).getSerial() == expected);
         assertEquals(at(address), here());
       }
     }
@@ -293,7 +295,7 @@ class PrimariesTest {
       update.add(Name.fromString("new." + ZONE), Type.A, 300, "192.0.2.9");
       assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
       PrimaryFollower.watch(node).start();
-      until(() -> node.admin().getPrimaries(zone()).getSerial() > 1);
+      Poll.until(() -> node.admin().getPrimaries(zone()).getSerial() > 1);
       assertEquals(at(primary.address()), here());
     }
   }
@@ -317,10 +319,10 @@ class PrimariesTest {
       answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
     }
     confirmedBefore(EXPIRE_SECONDS - 600);
-    Thread.sleep(1_500); // longer than it takes to notice
-    assertFalse(hasExpired());
+    // The expiry check runs once a second.
+    Poll.throughout(Duration.ofMillis(1_500), "the zone has not expired", () -> !hasExpired());
     confirmedBefore(EXPIRE_SECONDS + 1);
-    until(this::hasExpired);
+    Poll.until(this::hasExpired);
     try (var _ =
         RunningServer.start(
             PrimaryServer.KNOT,
@@ -328,7 +330,7 @@ class PrimariesTest {
             port,
             List.of(new ZoneFile(ZONE, file())))) {
       refresh();
-      until(() -> !hasExpired());
+      Poll.until(() -> !hasExpired());
     }
   }
 
@@ -348,14 +350,6 @@ class PrimariesTest {
   private boolean hasExpired() {
     var zone = requireNonNull(node.store.current().get(DomainName.parse(ZONE)));
     return zone.current().hasExpired(zone.silentSeconds());
-  }
-
-  private static void until(BooleanSupplier condition) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.PATIENCE_SECONDS);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end);
-      Thread.sleep(20);
-    }
   }
 
   @Test
@@ -408,8 +402,7 @@ class PrimariesTest {
   }
 
   private RunningServer nsd(int port) throws Exception {
-    var missing = PrimaryServer.NSD.program().missing();
-    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    PrimaryServer.NSD.program().assumeInstalled();
     return RunningServer.start(
         PrimaryServer.NSD,
         directory.resolve("nsd" + System.nanoTime()),

@@ -1,7 +1,5 @@
 package io.swarmdns.server.admin;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.door.ZoneTurns;
 import io.swarmdns.authority.secondary.SystemSockets;
@@ -15,11 +13,12 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.TsigKey;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.time.Poll;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Nodes that ask primaries for zones, and know the key of [PrimaryServer]s.
 final class PrimaryFollower {
@@ -65,15 +64,15 @@ final class PrimaryFollower {
 
   /// Waits until the primaries were asked as somebody wanted it, and tells how the zone stands
   /// then.
-  static PrimaryStatus answered(TestNode node, PrimaryStatus asked) throws InterruptedException {
+  static PrimaryStatus answered(TestNode node, PrimaryStatus asked) {
     var zone = ZoneRequest.newBuilder().setOrigin(asked.getOrigin()).build();
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.PATIENCE_SECONDS);
-    var now = node.admin().getPrimaries(zone);
-    while (now.getContact().getAnswered() < asked.getSource().getAsked()) {
-      assertTrue(System.nanoTime() < end, () -> "nobody has asked the primaries");
-      Thread.sleep(5);
-      now = node.admin().getPrimaries(zone);
-    }
-    return now;
+    var status = new AtomicReference<>(asked);
+    Poll.until(
+        "the primary servers of " + asked.getOrigin() + " were queried",
+        () -> {
+          status.set(node.admin().getPrimaries(zone));
+          return status.get().getContact().getAnswered() >= asked.getSource().getAsked();
+        });
+    return status.get();
   }
 }

@@ -24,12 +24,12 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.TsigKey;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,14 +90,6 @@ class SecondariesTest {
     return reply.getSecondaries(0);
   }
 
-  private static void until(String what, BooleanSupplier condition) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.PATIENCE_SECONDS);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, "still not: " + what);
-      Thread.sleep(10);
-    }
-  }
-
   @Test
   void aSecondaryHearsOfEachChangeSignedAndIsSeenToFollow() throws Exception {
     everybodyKnowsHow();
@@ -105,19 +97,19 @@ class SecondariesTest {
     made(edit(node, creation(ZONE)));
     try (var secondary = new LoopbackSecondary(0, Optional.of(KEY))) {
       add(secondary.address(), "Transfer");
-      until("it has the zone that was there", () -> secondary.told.size() == 1);
-      until("that is seen", () -> status().getContact() == Contact.REACHED);
+      Poll.until("it has the zone that was there", () -> secondary.told.size() == 1);
+      Poll.until("that is seen", () -> status().getContact() == Contact.REACHED);
 
       made(edit(node, address(ZONE, "192.0.2.7")));
       long serial = Asking.zone(node, ZONE).getSerial();
-      until("it is told", () -> secondary.told.size() == 2);
+      Poll.until("it is told", () -> secondary.told.size() == 2);
       assertEquals(serial, secondary.told.get(1).serial());
-      until("it has followed", () -> status().getZonesBehind() == 0);
+      Poll.until("it has followed", () -> status().getZonesBehind() == 0);
 
       for (int i = 0; i < 100; i++) {
         made(edit(node, address(ZONE, "192.0.2." + i)));
       }
-      until("it has all of it", () -> secondary.told.getLast().serial() == serial + 100);
+      Poll.until("it has all of it", () -> secondary.told.getLast().serial() == serial + 100);
       for (int i = 1; i < secondary.told.size(); i++) {
         long pause = secondary.told.get(i).atMillis() - secondary.told.get(i - 1).atMillis();
         assertTrue(i == 1 || pause > 900, "two NOTIFYs within " + pause + " ms");
@@ -133,8 +125,8 @@ class SecondariesTest {
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       secondary.lags = true;
       add(secondary.address(), "");
-      until("it was told", () -> !secondary.told.isEmpty());
-      until("it is behind", () -> status().getContact() == Contact.REACHED);
+      Poll.until("it was told", () -> !secondary.told.isEmpty());
+      Poll.until("it is behind", () -> status().getContact() == Contact.REACHED);
       assertEquals(1, status().getZonesBehind());
       assertEquals(List.of(ZONE), status().getExamplesList());
       var there = node.admin().getZoneAtSecondaries(zone).getSecondaries(0);
@@ -146,11 +138,11 @@ class SecondariesTest {
       assertEquals("", told.getSecondaries(0).getProblem());
       there = node.admin().getZoneAtSecondaries(zone).getSecondaries(0);
       assertEquals(told.getSerial(), there.getSerial());
-      until("that is seen", () -> status().getZonesBehind() == 0);
+      Poll.until("that is seen", () -> status().getZonesBehind() == 0);
 
       secondary.isSilent = true;
       made(edit(node, address(ZONE, "192.0.2.7")));
-      until("it is silent", () -> status().getContact() == Contact.SILENT_SECONDARY);
+      Poll.until("it is silent", () -> status().getContact() == Contact.SILENT_SECONDARY);
       assertEquals("does not answer", status().getProblem());
     }
   }
@@ -161,11 +153,11 @@ class SecondariesTest {
     made(edit(node, creation(ZONE)));
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       add(secondary.address(), "");
-      until("it has the zone", () -> secondary.told.size() == 1);
+      Poll.until("it has the zone", () -> secondary.told.size() == 1);
       node.liveNodes.put("n2", "");
       long begin = System.currentTimeMillis();
       made(edit(node, address(ZONE, "192.0.2.7")));
-      until("it is told", () -> secondary.told.size() == 2);
+      Poll.until("it is told", () -> secondary.told.size() == 2);
       long pause = secondary.told.get(1).atMillis() - begin;
       assertTrue(pause >= 4_900 && pause < 10_000, "told after " + pause + " ms");
     }
@@ -178,14 +170,16 @@ class SecondariesTest {
       add(secondary.address(), "", "example.org");
       made(edit(node, creation("example.net.")));
       made(edit(node, creation("sub.example.org.")));
-      until("it is told", () -> !secondary.told.isEmpty());
+      Poll.until("it is told", () -> !secondary.told.isEmpty());
       assertEquals("sub.example.org.", secondary.told.getFirst().zone());
       assertEquals(1, secondary.told.size());
       var remove = RemoveSecondaryRequest.newBuilder().setAddress(secondary.address()).build();
       var _ = node.admin().removeSecondary(remove);
       made(edit(node, address("sub.example.org.", "192.0.2.7")));
-      TimeUnit.SECONDS.sleep(2);
-      assertEquals(1, secondary.told.size(), "it was removed");
+      Poll.throughout(
+          Duration.ofSeconds(2),
+          "a removed secondary receives no NOTIFY",
+          () -> secondary.told.size() == 1);
     }
   }
 
@@ -198,12 +192,14 @@ class SecondariesTest {
           .getCreateBuilder()
           .setText(Asking.ZONE.replace("192.0.2.1", "127.0.0.1")); // of the name server
       made(edit(node, ofZone));
-      TimeUnit.MILLISECONDS.sleep(500);
-      assertTrue(secondary.told.isEmpty(), "nobody has asked for it");
+      Poll.throughout(
+          Duration.ofMillis(500),
+          "name servers receive no NOTIFY by default",
+          secondary.told::isEmpty);
       add("ns", "");
-      until("it is told", () -> !secondary.told.isEmpty());
+      Poll.until("it is told", () -> !secondary.told.isEmpty());
       made(edit(node, address(ZONE, "192.0.2.7")));
-      until("it is told of the change", () -> secondary.told.size() == 2);
+      Poll.until("it is told of the change", () -> secondary.told.size() == 2);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.swarmdns.server.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,16 +15,23 @@ import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,23 +41,21 @@ class SilentPrimariesTest {
   private static final int SERVERS = 200;
   private static final int ZONES = 5_000;
 
-  /// Half as long as one silent server is waited for.
-  private static final long MILLIS_MAX = 3_000;
-
-  /// Each of them would be asked again after a minute.
-  private static final int RETURN_SECONDS_MAX = 20;
+  /// Zones are retried after a minute in any case. The test must tell an immediate retry from that.
+  private static final Duration BEFORE_REGULAR_RETRY = Duration.ofSeconds(50);
 
   @TempDir Path directory;
+  private final Set<DatagramChannel> queried = new HashSet<>();
 
+  /// Checks the order of events. `scripts/bench refresh` measures the time.
   @Test
   void theyKeepNoOtherZoneWaiting() throws Exception {
-    var missing = PrimaryServer.KNOT.program().missing();
-    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    PrimaryServer.KNOT.program().assumeInstalled();
     var file =
         Files.writeString(
             directory.resolve("z.zone"),
             "@ 60 SOA ns m 1 3600 600 86400 60\n@ 60 NS ns.example.\n");
-    var silent = new ArrayList<DatagramSocket>();
+    var silent = new ArrayList<DatagramChannel>();
     try (var node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
         var primary =
             RunningServer.start(
@@ -66,27 +72,32 @@ class SilentPrimariesTest {
       PrimaryFollower.answered(node, node.admin().followPrimaries(request.build()));
 
       for (int i = 1; i <= SERVERS; i++) {
-        silent.add(
-            new DatagramSocket(new InetSocketAddress(InetAddress.ofLiteral("127.0.21." + i), 0)));
+        var server = DatagramChannel.open();
+        silent.add(server);
+        server
+            .bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.21." + i), 0))
+            .configureBlocking(false);
       }
       for (int from = 0; from < ZONES; from += SERVERS) {
         var change = SettingsChange.newBuilder();
         for (int i = 0; i < SERVERS; i++) {
-          change.addSet(follows("z" + (from + i) + ".silent.example.", silent.get(i)));
+          change.addSet(follows("z" + (from + i) + ".silent.example.", silent.get(i).socket()));
         }
         node.parts.settings().change("test", _ -> Optional.of(change));
       }
-      Thread.sleep(MILLIS_MAX); // they are asked now
+      Poll.until("a silent server is queried", () -> silent.stream().anyMatch(this::wasQueried));
       for (int i = 0; i < 3; i++) {
-        long began = System.nanoTime();
         var zone = ZoneRequest.newBuilder().setOrigin(ZONE).build();
         var status = PrimaryFollower.answered(node, node.admin().refreshZone(zone));
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         assertEquals("", status.getContact().getFailure());
-        assertTrue(millis < MILLIS_MAX, () -> "it took " + millis + " ms");
       }
+      assertFalse(
+          silent.stream().allMatch(this::wasQueried),
+          "the refreshes have waited until every silent server was queried");
     } finally {
-      silent.forEach(DatagramSocket::close);
+      for (var server : silent) {
+        server.close();
+      }
     }
   }
 
@@ -114,14 +125,25 @@ class SilentPrimariesTest {
         var first = ZoneRequest.newBuilder().setOrigin(zones.getFirst()).build();
         var status = PrimaryFollower.answered(node, node.admin().refreshZone(first));
         assertEquals("", status.getContact().getFailure());
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(RETURN_SECONDS_MAX);
-        for (var zone : zones) {
-          while (node.store.current().get(DomainName.parse(zone)) == null) {
-            assertTrue(System.nanoTime() < end, () -> zone + " has not come");
-            Thread.sleep(20);
-          }
-        }
+        Poll.until(
+            () -> "all zones are transferred",
+            BEFORE_REGULAR_RETRY,
+            () ->
+                zones.stream()
+                    .allMatch(zone -> node.store.current().get(DomainName.parse(zone)) != null));
       }
+    }
+  }
+
+  /// Whether a server has received a query by now.
+  private boolean wasQueried(DatagramChannel server) {
+    try {
+      if (server.receive(ByteBuffer.allocate(512)) != null) {
+        queried.add(server);
+      }
+      return queried.contains(server);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -53,11 +53,11 @@ import io.swarmdns.server.audit.AuditFiles;
 import io.swarmdns.server.audit.AuditLines;
 import io.swarmdns.server.audit.AuditTrail;
 import io.swarmdns.server.backup.AnsweringVaults;
+import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -171,9 +171,7 @@ final class TestNode implements AutoCloseable {
     this.name = name;
     this.authority = authority;
     this.sightings = sightings;
-    try (var free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-      nameServerPort = free.getLocalPort();
-    }
+    nameServerPort = FreePort.choose();
     everywhere = shared.orElseGet(() -> new TestGroup(0, hasher, clock));
     store = everywhere.store;
     state = everywhere.state;

@@ -34,6 +34,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -219,10 +220,11 @@ class ZoneMovesTest {
     var request = MoveZoneRequest.newBuilder().setOrigin("example").setGroup(2).build();
     var hasty = n1.admin().withDeadlineAfter(500, TimeUnit.MILLISECONDS);
     fails(Status.Code.DEADLINE_EXCEEDED, "", () -> hasty.moveZone(request));
-    while (groups.get(1).store.current().get(EXAMPLE) != null
-        || !placed(n1, "example.").getMove().isEmpty()) {
-      Thread.sleep(20);
-    }
+    Poll.until(
+        "the move is complete",
+        () ->
+            groups.get(1).store.current().get(EXAMPLE) == null
+                && placed(n1, "example.").getMove().isEmpty());
     isIn(2, EXAMPLE);
   }
 

@@ -10,6 +10,7 @@ import io.swarmdns.backup.vault.ObjectName.Span;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SavedJournal;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
@@ -127,12 +127,6 @@ class JournalCourseTest {
     course.add(new SavedSegment(name, KEY, span, last * 1000, last * 1000, 100, 1));
   }
 
-  private static void until(Callable<Boolean> condition) throws Exception {
-    while (!condition.call()) {
-      Thread.sleep(5);
-    }
-  }
-
   private static long durable(JournalCourse course) {
     return course.durable().map(SavedJournal::getIndex).orElse(-1L);
   }
@@ -152,7 +146,7 @@ class JournalCourseTest {
     assertEquals(Optional.empty(), course.durable());
     save(course, 12);
     save(course, 15);
-    until(() -> durable(course) == 15);
+    Poll.until(() -> durable(course) == 15);
     var durable = course.durable().orElseThrow();
     assertEquals(Set.of("n1", "n2", "n3"), Set.copyOf(durable.getNodesList()));
     assertEquals(3, durable.getRegions());
@@ -168,13 +162,13 @@ class JournalCourseTest {
     var course = begin(backup(1, 10, "n1", "n2", "n3"), Optional.empty());
     save(course, 12);
     save(course, 15);
-    until(() -> failures.sum() >= 2);
+    Poll.until(() -> failures.sum() >= 2);
     assertEquals(Optional.of(12_000L), course.lackingSinceMillis());
     other("n3").away = false;
-    until(() -> durable(course) == 15);
+    Poll.until(() -> durable(course) == 15);
     assertEquals(Set.of("n1", "n3"), Set.copyOf(course.durable().orElseThrow().getNodesList()));
     other("n2").away = false;
-    until(() -> segments("n2") == 2);
+    Poll.until(() -> segments("n2") == 2);
   }
 
   @Test
@@ -183,11 +177,11 @@ class JournalCourseTest {
     save(course, 12);
     save(course, 15);
     save(course, 20);
-    until(() -> durable(course) == 20);
+    Poll.until(() -> durable(course) == 20);
     course.follow(backup(2, 13, "n1", "n3"));
-    until(() -> segments("n3") == 2);
+    Poll.until(() -> segments("n3") == 2);
     save(course, 22);
-    until(() -> durable(course) == 22);
+    Poll.until(() -> durable(course) == 22);
     assertEquals(3, segments("n2"));
     assertEquals(3, course.bytes());
   }
@@ -199,7 +193,7 @@ class JournalCourseTest {
     var course = begin(backup(1, 10, "n1", "n2", "n3"), Optional.of(journal.build()));
     assertEquals(15, course.saved());
     save(course, 18);
-    until(() -> durable(course) == 18);
+    Poll.until(() -> durable(course) == 18);
     // This node has the backup, but perhaps not all that came after.
     assertEquals(Set.of("n2", "n3"), Set.copyOf(course.durable().orElseThrow().getNodesList()));
   }
@@ -210,11 +204,11 @@ class JournalCourseTest {
         SavedJournal.newBuilder().setSequence(1).setIndex(15).addNodes("n1").addNodes("n2");
     var course = begin(backup(1, 10, "n1", "n2", "n3"), Optional.of(journal.build()));
     save(course, 18);
-    until(() -> durable(course) == 18 && segments("n3") == 1);
+    Poll.until(() -> durable(course) == 18 && segments("n3") == 1);
     assertEquals(Set.of("n1", "n2"), Set.copyOf(course.durable().orElseThrow().getNodesList()));
     course.follow(backup(2, 18, "n1", "n2", "n3")); // it has all of that
     save(course, 20);
-    until(() -> durable(course) == 20);
+    Poll.until(() -> durable(course) == 20);
     assertEquals(3, course.durable().orElseThrow().getNodesCount());
   }
 
@@ -225,6 +219,6 @@ class JournalCourseTest {
     course.follow(backup(2, 40, "n1", "n2"));
     assertEquals(40, course.saved());
     save(course, 41);
-    until(() -> durable(course) == 41);
+    Poll.until(() -> durable(course) == 41);
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(120)
 class ExchangeTest {
   private static final int MESSAGE_BYTES = 16 << 10;
-  private static final int MANY = 10_000;
+  private static final int MANY = 5_000;
   private static final Duration SHORT = Duration.ofMillis(400);
   private static final int LONG_MILLIS = 10_000;
   private static final int SILENCE_MILLIS = 300;

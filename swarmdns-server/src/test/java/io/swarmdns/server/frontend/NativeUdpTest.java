@@ -2,11 +2,11 @@ package io.swarmdns.server.frontend;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.swarmdns.server.frontend.FrontendCounters.Counter;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
@@ -233,14 +233,11 @@ class NativeUdpTest extends UdpContract {
         stalled.release(sent);
       }
       var counters = frontends.counters().getFirst();
-      assertTimeoutPreemptively(
-          Duration.ofSeconds(20),
-          () -> {
-            while (counters.value(Counter.UDP_RECEIVED) + counters.value(Counter.UDP_RECEIVE_FULL)
-                != sent) {
-              Thread.sleep(10);
-            }
-          });
+      Poll.until(
+          "every datagram is counted",
+          () ->
+              counters.value(Counter.UDP_RECEIVED) + counters.value(Counter.UDP_RECEIVE_FULL)
+                  == sent);
       assertTrue(counters.value(Counter.UDP_RECEIVE_FULL) > 0);
       long unmeasured =
           counters.value(Counter.UDP_RECEIVED) - counters.waitedLongerThan(Duration.ofMillis(50));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.frontend.FrontendCounters.Counter;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.name.Rcode;
 import java.io.IOException;
@@ -461,8 +462,10 @@ abstract class TcpContract {
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, count));
       FakeRelay.Asked first = relay.next();
-      Thread.sleep(SILENCE_MILLIS);
-      assertTrue(relay.asked.size() < 100, relay.asked.size() + " are waited for");
+      Poll.throughout(
+          Duration.ofMillis(SILENCE_MILLIS),
+          "fewer than 100 queries are pending",
+          () -> relay.asked.size() < 100);
       first.answer();
       for (int i = 1; i < count; i++) {
         relay.next().answer();
@@ -556,10 +559,10 @@ abstract class TcpContract {
   }
 
   static void awaitOpen(Frontends frontends, long wanted) {
-    while (total(frontends, Counter.TCP_ACCEPTED) - total(frontends, Counter.TCP_CLOSED)
-        != wanted) {
-      assertFalse(Thread.interrupted(), "connections stay open");
-      Thread.onSpinWait();
-    }
+    Poll.until(
+        wanted + " connections are open",
+        () ->
+            total(frontends, Counter.TCP_ACCEPTED) - total(frontends, Counter.TCP_CLOSED)
+                == wanted);
   }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.frontend.FrontendCounters.Counter;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.answer.Batch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -218,14 +219,13 @@ abstract class TlsContract {
     try (Frontends frontends = start(files, IoTransport.AUTO)) {
       Files.delete(files.privateKey());
       Files.writeString(files.certificateChain(), "damaged");
-      Thread.sleep(500);
-      assertEquals("CN=old.example", presented(frontends));
+      Poll.throughout(
+          Duration.ofMillis(500),
+          "the old certificate is presented",
+          () -> presented(frontends).equals("CN=old.example"));
       write("new.example", "new.example");
-      long end = System.nanoTime() + LONG_MILLIS * 1_000_000L;
-      while (!presented(frontends).equals("CN=new.example")) {
-        assertTrue(System.nanoTime() < end, "still the old certificate");
-        Thread.sleep(50);
-      }
+      Poll.until(
+          "the new certificate is presented", () -> presented(frontends).equals("CN=new.example"));
     }
   }
 

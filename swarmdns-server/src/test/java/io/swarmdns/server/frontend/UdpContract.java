@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.frontend.FrontendCounters.Counter;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.name.Rcode;
@@ -264,11 +265,8 @@ abstract class UdpContract {
   }
 
   /// An answer is counted after it was sent: its client may be faster.
-  static void awaitTotal(long expected, Frontends frontends, Counter counter)
-      throws InterruptedException {
-    for (int i = 0; i < 1000 && total(frontends, counter) < expected; i++) {
-      Thread.sleep(5);
-    }
+  static void awaitTotal(long expected, Frontends frontends, Counter counter) {
+    Poll.until(counter + " reaches " + expected, () -> total(frontends, counter) >= expected);
     assertEquals(expected, total(frontends, counter));
   }
 

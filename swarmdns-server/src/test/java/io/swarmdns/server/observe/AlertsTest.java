@@ -1,7 +1,6 @@
 package io.swarmdns.server.observe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Program;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +19,7 @@ class AlertsTest {
 
   @Test
   void whatHappensIsToldAndNothingElse() throws Exception {
-    assumeTrue(TOOL.missing().isEmpty(), () -> TOOL.missing().orElseThrow());
+    TOOL.assumeInstalled();
     Files.copy(Path.of("..", "config", "alerts.yaml"), directory.resolve("alerts.yaml"));
     try (var cases = Objects.requireNonNull(AlertsTest.class.getResourceAsStream(CASES))) {
       Files.copy(cases, directory.resolve(CASES));

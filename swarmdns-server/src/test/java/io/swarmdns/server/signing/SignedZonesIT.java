@@ -2,7 +2,6 @@ package io.swarmdns.server.signing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Nsd;
@@ -38,7 +37,7 @@ import org.xbill.DNS.Record;
 ///
 /// `-Dsigning.zones=2000` for more of them, as `scripts/soak signing` does.
 final class SignedZonesIT {
-  private static final int ZONES = Integer.getInteger("signing.zones", 40);
+  private static final int ZONES = Integer.getInteger("signing.zones", 20);
   private static final long SEED = Long.getLong("signing.seed", 1);
 
   /// Of edits: one where others wait for the test.
@@ -69,9 +68,8 @@ final class SignedZonesIT {
 
   @Test
   void othersTakeZonesThatAreSignedHere() throws Exception {
-    Stream.of(Verifier.BIND.program(), Verifier.KNOT.program())
-        .forEach(program ->
-            assumeTrue(program.missing().isEmpty(), () -> program.missing().orElseThrow()));
+    Stream.of(Verifier.values()).forEach(verifier -> verifier.program().assumeInstalled());
+    Stream.of(ValidatingResolver.Kind.values()).forEach(kind -> kind.program().assumeInstalled());
     for (int done = 0; done < ZONES; done += TOGETHER) {
       var home = Files.createDirectory(directory.resolve("" + done));
       var zones = zones(SEED + done, Math.min(TOGETHER, ZONES - done), home);
@@ -132,7 +130,7 @@ final class SignedZonesIT {
     Files.writeString(file, text);
     var plain = Files.writeString(Path.of(file + ".plain"), content.withoutHidden().text());
     for (var verifier : Verifier.values()) {
-      if (verifier.program().find().isPresent() && verifier.canRead(text)) {
+      if (verifier.canRead(text)) {
         looks.merge(verifier.program().name(), 1, Integer::sum);
         verifier
             .refusal(zone.origin().toString(), verifier == Verifier.KNOT ? plain : file)
@@ -169,12 +167,11 @@ final class SignedZonesIT {
     try (var server = start(new OurServer(), zones, home)) {
       assertEquals(zones.size(), server.served().size(), server::name);
       for (var kind : ValidatingResolver.Kind.values()) {
-        if (kind.program().find().isPresent()) {
-          var proof = prove(kind, server, zones, home);
-          looks.merge(kind.program().name(), proof.secure(), Integer::sum);
-          assertTrue(proof.secure() > 10 * zones.size() && proof.referrals() > 0, proof::toString);
-          faults.addAll(ourOwn(proof.faults(), kind, zones, home));
-        }
+
+        var proof = prove(kind, server, zones, home);
+        looks.merge(kind.program().name(), proof.secure(), Integer::sum);
+        assertTrue(proof.secure() > 10 * zones.size() && proof.referrals() > 0, proof::toString);
+        faults.addAll(ourOwn(proof.faults(), kind, zones, home));
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
@@ -9,7 +8,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -29,7 +27,7 @@ record ApiClient(String url, String key) {
   ///
   /// @param arguments of `swarmctl api-key create`
   static ApiClient of(Daemons swarm, Daemon node, String... arguments) throws Exception {
-    swarm.until("the swarm has keys", () -> Files.readString(node.log()).contains("feature level"));
+    swarm.until(node.name() + " is ready", node::isReady);
     var made =
         node.ctl(
                 Stream.concat(Stream.of("api-key", "create"), Stream.of(arguments))
@@ -90,11 +88,5 @@ record ApiClient(String url, String key) {
         Stream.concat(
             Stream.of("600", "env", "no_proxy=*", "URL=" + url, "KEY=" + key), Stream.of(command));
     return new Program("timeout", "coreutils").run(directory, words.toList()).mustSucceed().strip();
-  }
-
-  /// Skips a test where a program is missing.
-  static void assume(String program, String from) {
-    var missing = new Program(program, from).missing();
-    assumeTrue(missing.isEmpty(), missing::orElseThrow);
   }
 }

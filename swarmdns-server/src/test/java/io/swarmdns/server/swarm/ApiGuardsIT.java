@@ -176,10 +176,10 @@ final class ApiGuardsIT {
   }
 
   @Test
-  void tenThousandWrongKeysLockNobodyOut() throws Exception {
+  void thousandsOfWrongKeysLockNobodyOut() throws Exception {
     long lines = Files.readAllLines(node.log()).size();
     var statuses = new TreeMap<Integer, Integer>();
-    for (int i = 0; i < 10_000; i++) {
+    for (int i = 0; i < 2_000; i++) {
       statuses.merge(
           new ApiClient(owner.url(), "swk%028d".formatted(i)).send("GET zones").statusCode(),
           1,

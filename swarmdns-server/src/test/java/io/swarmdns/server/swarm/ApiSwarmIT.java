@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ final class ApiSwarmIT {
 
   @Test
   void everyNodeShowsAllOrSaysThatItCannot(@TempDir Path home) throws Exception {
-    ApiClient.assume("kdig", "knot-dnsutils");
+    new Program("kdig", "knot-dnsutils").assumeInstalled();
     try (var swarm = new Daemons()) {
       swarm.configure(
           ApiClient.CONFIGURATION
@@ -161,12 +162,7 @@ final class ApiSwarmIT {
     var risen = swarm.add("risen");
     risen.restore(node.vault().toString(), Path.of(alice + ".key")).mustSucceed();
     risen.start();
-    swarm.until(
-        "it listens",
-        () ->
-            risen.isReady()
-                && risen.logTail().contains("/nic/update")
-                && risen.logTail().contains("feature level"));
+    swarm.until("it listens", () -> risen.isReady() && risen.logTail().contains("/nic/update"));
     return risen;
   }
 

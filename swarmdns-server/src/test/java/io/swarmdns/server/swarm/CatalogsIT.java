@@ -70,9 +70,8 @@ final class CatalogsIT {
       swarm.until("all are ready", () -> second.isReady() && third.isReady());
       offer(swarm, first);
       for (var kind : CONSUMERS) {
-        if (kind.program().missing().isEmpty()) {
-          consumers.add(PastedPeer.start(kind, first, KEY, directory, CATALOG));
-        }
+        kind.program().assumeInstalled();
+        consumers.add(PastedPeer.start(kind, first, KEY, directory, CATALOG));
       }
       swarm.until("they have the first zone", () -> allHave("one.org"));
 

@@ -1,7 +1,9 @@
 package io.swarmdns.server.swarm;
 
+import io.swarmdns.server.InProcessDaemonCommand;
 import io.swarmdns.server.swarm.JavaProgram.Ran;
 import io.swarmdns.testkit.peer.SoftToken;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,13 +38,16 @@ final class Daemon implements AutoCloseable {
   private static final int SWARM_PORT = 7530;
   private static final int STATUS_PORT = 5380;
   private static final int LOG_TAIL_CHARACTERS = 6000;
-  private static final Duration END_MAX = Duration.ofSeconds(40);
+  private static final Duration END_MAX = Poll.TIMEOUT;
   private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private final String name;
   private final String address;
   private final Path directory;
-  private final HttpClient http = HttpClient.newHttpClient();
+
   private @Nullable Process process;
 
   /// @param address of 127.0.0.0/8
@@ -136,12 +141,12 @@ final class Daemon implements AutoCloseable {
     return directory.resolve("swarm-root.key");
   }
 
-  void init() throws IOException, InterruptedException {
-    daemon("init").mustSucceed();
+  void init() {
+    InProcessDaemonCommand.run(command("init")).mustSucceed();
   }
 
-  Ran join(String token) throws IOException, InterruptedException {
-    return daemon("join", token);
+  Ran join(String token) {
+    return InProcessDaemonCommand.run(command("join", token));
   }
 
   /// Founds a swarm with what a vault holds.
@@ -150,37 +155,28 @@ final class Daemon implements AutoCloseable {
   Ran restore(String vault, Path key, String... more) throws IOException, InterruptedException {
     var arguments = new ArrayList<>(List.of("--from", vault, "--key", key.toString()));
     arguments.addAll(List.of(more));
-    return daemon("restore", arguments.toArray(new String[0]));
+    return JavaProgram.SWARMDNSD.run(command("restore", arguments.toArray(new String[0])));
   }
 
   /// Writes out what a node had saved of its own files.
   Ran restoreFiles(Path vault, Path key, String node, Path into)
       throws IOException, InterruptedException {
-    return daemon(
-        "restore",
-        "--files",
-        into.toString(),
-        "--node",
-        node,
-        "--from",
-        vault.toString(),
-        "--key",
-        key.toString());
+    return restore(vault.toString(), key, "--files", into.toString(), "--node", node);
   }
 
-  private Ran daemon(String command, String... more) throws IOException, InterruptedException {
-    return JavaProgram.SWARMDNSD.run(
-        Stream.concat(Stream.of(command, "--config", configuration().toString()), Stream.of(more))
-            .toList());
+  private List<String> command(String command, String... more) {
+    return Stream.concat(
+            Stream.of(command, "--config", configuration().toString()), Stream.of(more))
+        .toList();
   }
 
   /// Starts it and does not wait.
   void start() throws IOException {
-    process =
-        JavaProgram.SWARMDNSD.start(
-            log(),
-            List.of("run", "--config", configuration().toString()),
-            Map.of(SoftToken.VARIABLE, tokens().toString()));
+    start(Map.of(SoftToken.VARIABLE, tokens().toString()));
+  }
+
+  void start(Map<String, String> environment) throws IOException {
+    process = JavaProgram.SWARMDNSD.start(log(), command("run"), environment);
   }
 
   /// SIGKILL.
@@ -220,8 +216,8 @@ final class Daemon implements AutoCloseable {
   }
 
   /// swarmctl over this node's socket.
-  Ran ctl(String... arguments) throws IOException, InterruptedException {
-    return JavaProgram.SWARMCTL.run(
+  Ran ctl(String... arguments) {
+    return Swarmctl.run(
         Stream.concat(
                 Stream.of(arguments),
                 Stream.of("--socket", directory.resolve("data").resolve("admin.sock").toString()))
@@ -233,7 +229,7 @@ final class Daemon implements AutoCloseable {
     var uri = URI.create("http://" + address + ":" + STATUS_PORT + "/ready");
     try {
       var request = HttpRequest.newBuilder(uri).timeout(ANSWER_MAX).build();
-      return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
+      return HTTP.send(request, BodyHandlers.discarding()).statusCode() == 200;
     } catch (IOException e) {
       return false; // not listening yet
     } catch (InterruptedException e) {
@@ -245,7 +241,7 @@ final class Daemon implements AutoCloseable {
   /// What the node answers at its address for metrics.
   String page(String path) throws IOException, InterruptedException {
     var uri = URI.create("http://" + address + ":" + STATUS_PORT + path);
-    return http.send(HttpRequest.newBuilder(uri).timeout(END_MAX).build(), BodyHandlers.ofString())
+    return HTTP.send(HttpRequest.newBuilder(uri).timeout(END_MAX).build(), BodyHandlers.ofString())
         .body();
   }
 

@@ -1,6 +1,7 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.server.swarm.JavaProgram.Ran;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 /// so that several runs at once do not meet.
 final class Daemons implements AutoCloseable {
   /// How long anything may take on a slow machine.
-  static final Duration LONG = Duration.ofSeconds(90);
+  static final Duration LONG = Poll.TIMEOUT;
 
   private static final Pattern TOKEN = Pattern.compile("swarm1-[A-Za-z0-9_.=-]+");
   private static final Pattern LEADER = Pattern.compile("\"leader\": *\"([^\"]+)\"");
@@ -34,17 +35,18 @@ final class Daemons implements AutoCloseable {
   private final String network;
   private final List<Daemon> all = new ArrayList<>();
 
-  Daemons() throws IOException {
+  Daemons() throws Exception {
     this(_ -> "default");
   }
 
   /// @param regions of the nodes, by their names
-  Daemons(UnaryOperator<String> regions) throws IOException {
+  Daemons(UnaryOperator<String> regions) throws Exception {
     this(regions, List.of(SHARED_VAULT));
   }
 
   /// @param vaults that are no nodes'
-  Daemons(UnaryOperator<String> regions, List<String> vaults) throws IOException {
+  Daemons(UnaryOperator<String> regions, List<String> vaults) throws Exception {
+    ClusterAotCache.createOnce();
     this.regions = regions;
     this.vaults = vaults;
     directory = Files.createTempDirectory("swarm");
@@ -105,7 +107,7 @@ final class Daemons implements AutoCloseable {
   }
 
   /// Makes a token.
-  String token(Daemon at, String... options) throws IOException, InterruptedException {
+  String token(Daemon at, String... options) {
     var arguments = new ArrayList<>(List.of("token", "create"));
     arguments.addAll(List.of(options));
     String text = at.ctl(arguments.toArray(new String[0])).mustSucceed();
@@ -117,7 +119,7 @@ final class Daemons implements AutoCloseable {
   }
 
   /// Who leads, as the given node knows; empty when nobody does.
-  String leader(Daemon at) throws IOException, InterruptedException {
+  String leader(Daemon at) {
     Ran ran = at.ctl("status", "-o", "json");
     var matcher = LEADER.matcher(ran.text());
     return ran.code() == 0 && matcher.find() ? matcher.group(1) : "";
@@ -129,13 +131,7 @@ final class Daemons implements AutoCloseable {
 
   /// Waits for a condition, and tells with all logs when it does not come.
   void until(String what, Callable<Boolean> condition) throws Exception {
-    long begin = System.nanoTime();
-    while (!condition.call()) {
-      if (System.nanoTime() - begin > LONG.toNanos()) {
-        throw new AssertionError("after " + LONG + " still not: " + what + "\n" + logs());
-      }
-      Thread.sleep(50);
-    }
+    Poll.until(() -> what + "\n" + logs(), LONG, condition::call);
   }
 
   String logs() {

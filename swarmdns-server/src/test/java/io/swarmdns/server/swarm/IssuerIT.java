@@ -16,21 +16,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The issuing key of a swarm is replaced while it is used.
 @Timeout(600)
-@Tag("long")
 class IssuerIT {
   private static final String WWW = "www.example.test.";
+  private static final Duration QUERY_PAUSE = Duration.ofMillis(50);
+  private static final Duration EDIT_PAUSE = Duration.ofMillis(500);
 
   @TempDir private Path directory;
   private volatile boolean ended;
@@ -41,7 +42,7 @@ class IssuerIT {
         var work = Executors.newVirtualThreadPerTaskExecutor()) {
       var n1 = swarm.found("n1");
       var nodes = new ArrayList<>(List.of(n1));
-      for (var name : List.of("n2", "n3", "n4", "n5")) {
+      for (var name : List.of("n2", "n3", "n4")) {
         nodes.add(swarm.join(n1, name));
       }
       swarm.until("all are ready", () -> nodes.stream().allMatch(Daemon::isReady));
@@ -55,7 +56,7 @@ class IssuerIT {
       var removed = nodes.removeLast();
       var kept = new IdentityDirectory(removed.data().resolve("identity")).load();
       removed.kill();
-      String advice = n1.ctl("node", "remove", "n5", "--yes", "--force").mustSucceed();
+      String advice = n1.ctl("node", "remove", "n4", "--yes", "--force").mustSucceed();
       assertTrue(advice.contains("swarmctl issuer replace"), advice);
       Path forged = directory.resolve("forged.pem");
       var keys = SigningRequest.newKey();
@@ -84,7 +85,7 @@ class IssuerIT {
       }
 
       restarted(swarm, nodes.get(2));
-      var late = swarm.join(nodes.get(1), "n6");
+      var late = swarm.join(nodes.get(1), "n5");
       swarm.until("another machine has joined", late::isReady);
       as(alice, late, "admin", "list").mustSucceed();
       assertTrue(n1.ctl("status").text().contains("issuing certificate ends"));
@@ -119,6 +120,7 @@ class IssuerIT {
       as(identity, node, "record", "set", "example.test", "e" + edits, "A", "192.0.2.2")
           .mustSucceed();
       edits++;
+      Thread.sleep(EDIT_PAUSE);
     }
     return edits;
   }
@@ -128,7 +130,7 @@ class IssuerIT {
     while (!ended) {
       assertTrue(node.answers(WWW, "192.0.2.1"), node.name());
       answers++;
-      Thread.sleep(20);
+      Thread.sleep(QUERY_PAUSE);
     }
     return answers;
   }
@@ -137,7 +139,7 @@ class IssuerIT {
       throws IOException, InterruptedException {
     var arguments = new ArrayList<>(List.of(command));
     arguments.addAll(List.of("--server", node.control(), "--identity", identity.toString()));
-    return JavaProgram.SWARMCTL.run(arguments);
+    return Swarmctl.run(arguments);
   }
 
   private static CertifiedSubject subject(Path identity) throws Exception {

@@ -8,24 +8,39 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
-/// One of our programs as a process of its own, from the classes that the tests run with.
+/// One of our programs as a separate process.
 ///
-/// @param mainClass whose `main` it is
-public record JavaProgram(String mainClass) {
-  public static final JavaProgram SWARMDNSD = new JavaProgram("io.swarmdns.server.Main");
-  static final JavaProgram SWARMCTL = new JavaProgram("io.swarmdns.ctl.Main");
+/// If the system property `swarmdns.install` names an unpacked archive, as in `scripts/test`, the
+/// program starts through its launcher there, with the AOT cache. Otherwise it starts from the
+/// class path of the tests, which needs no packaging but takes longer.
+///
+/// @param launcher the name of its script in `bin`
+public record JavaProgram(String launcher, String mainClass) {
+  public static final JavaProgram SWARMDNSD =
+      new JavaProgram("swarmdnsd", "io.swarmdns.server.Main");
+  static final JavaProgram SWARMCTL = new JavaProgram("swarmctl", "io.swarmdns.ctl.Main");
 
   /// Of identity files that the programs make.
   static final String PASSPHRASE = "correct horse";
+
+  static final Map<String, String> ENVIRONMENT = Map.of("SWARMDNS_PASSPHRASE", PASSPHRASE);
+
+  /// Several nodes share the machine with the tests and live for seconds, so the optimizing
+  /// compiler and a concurrent collector would cost more than they save.
+  private static final String JVM_OPTIONS =
+      "-XX:-UseG1GC -XX:+UseSerialGC -Xms96m -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0";
+
+  static final Optional<Path> INSTALL =
+      Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
 
   /// How long a command may take on a slow machine.
   private static final Duration COMMAND_MAX = Duration.ofSeconds(90);
 
   /// How a command ended, and what it wrote on both its outputs.
-  record Ran(int code, String text) {
+  public record Ran(int code, String text) {
     /// What it wrote, when it has succeeded.
     String mustSucceed() {
       if (code != 0) {
@@ -68,27 +83,34 @@ public record JavaProgram(String mainClass) {
 
   private ProcessBuilder builder(List<String> arguments) {
     var builder = new ProcessBuilder(command(arguments)).redirectErrorStream(true);
-    builder.environment().put("SWARMDNS_PASSPHRASE", PASSPHRASE);
+    builder.environment().putAll(ENVIRONMENT);
     return builder;
   }
 
-  /// Short of memory and quick to start: several of them share the machine with the tests.
+  /// The command line that starts the program.
   public List<String> command(List<String> arguments) {
+    var command = new ArrayList<>(INSTALL.map(this::fromArchive).orElseGet(this::fromClassPath));
+    command.addAll(arguments);
+    return command;
+  }
+
+  private List<String> fromArchive(Path install) {
+    return List.of(
+        "env",
+        "SWARMDNS_JAVA_OPTS=" + JVM_OPTIONS,
+        install.resolve("bin").resolve(launcher).toString());
+  }
+
+  private List<String> fromClassPath() {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    Stream.of(
+    command.addAll(
+        List.of(
             "--sun-misc-unsafe-memory-access=allow",
             "--enable-native-access=ALL-UNNAMED",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
-            "-Xshare:auto",
-            "-Xmx256m",
-            "-cp",
-            classPath(),
-            mainClass)
-        .forEach(command::add);
-    command.addAll(arguments);
+            "-XX:-UsePerfData"));
+    command.addAll(List.of(JVM_OPTIONS.split(" ")));
+    command.addAll(List.of("-cp", classPath(), mainClass));
     return command;
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Keys and grants as people handle them: with `swarmctl` as a process.
+/// Keys and grants as people handle them: with `swarmctl`.
 final class KeysIT {
   private static Daemons swarm;
   private static Daemon node;
@@ -25,7 +25,9 @@ final class KeysIT {
     node = swarm.add("n1");
     Files.createDirectories(node.configuration().resolveSibling("zones"));
     node.start();
-    swarm.until("it takes calls", () -> node.ctl("zone", "list").code() == 0);
+    swarm.until("its socket exists", () -> Files.exists(node.data().resolve("admin.sock")));
+    // The very first command creates the log, and may need the newest feature level.
+    done("key", "create", "first.example");
     done("zone", "create", "example.org", "--ns", "ns1.example.net.");
   }
 
@@ -81,9 +83,7 @@ final class KeysIT {
   void aKeyIsRolledOver() throws Exception {
     done("key", "create", "old.example");
     done("key", "create", "new.example");
-    swarm.until(
-        "every node knows grants",
-        () -> node.ctl("grant", "transfer", "example.org", "--key", "old.example").code() == 0);
+    done("grant", "transfer", "example.org", "--key", "old.example");
     String[] question = {"may", "192.0.2.53", "transfer", "example.org", "--key", "new.example"};
     failed(3, "is for requests signed with old.example.", question);
 

@@ -2,13 +2,14 @@ package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Program;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,7 @@ final class KilledSignerIT {
   @Test
   void theNextLeaderSignsWhatTheLastHasNotFinished() throws Exception {
     for (var program : List.of(VERIFIER, DIG)) {
-      assumeTrue(program.missing().isEmpty(), () -> program.missing().orElseThrow());
+      program.assumeInstalled();
     }
     try (var swarm = new Daemons()) {
       var first = swarm.found("n1");
@@ -46,7 +47,13 @@ final class KilledSignerIT {
       first.ctl("zone", "import", ZONE, text().toString()).mustSucceed();
       swarm.until("it is to be signed", () -> first.ctl("zone", "sign", ZONE).code() == 0);
 
-      Thread.sleep(3_000); // it signs
+      swarm.until(
+          "the leader is signing",
+          () ->
+              first
+                  .ctl("record", "set", ZONE, "probe", "TXT", "x", "--timeout", "1s")
+                  .text()
+                  .contains("being signed as a whole"));
       replaceLeader(swarm);
       var leader = leader(swarm);
       patiently(swarm, "the signed zone is on its way", () -> isSending(leader) || signed() > 0);
@@ -88,13 +95,7 @@ final class KilledSignerIT {
   /// Longer than a call may take: it may be a slow machine, and a large zone.
   private static void patiently(Daemons swarm, String what, Callable<Boolean> condition)
       throws Exception {
-    for (int left = 20; !condition.call(); left--) {
-      assertTrue(left > 0, () -> "still not: " + what + "\n" + swarm.logs());
-      long until = System.nanoTime() + Daemons.LONG.toNanos();
-      while (System.nanoTime() < until && !condition.call()) {
-        Thread.sleep(50);
-      }
-    }
+    Poll.until(() -> what + "\n" + swarm.logs(), Duration.ofMinutes(30), condition::call);
   }
 
   private Daemon alive() {

@@ -14,6 +14,7 @@ import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.gossip.log.ratis.RatisLog;
 import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -29,7 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -136,16 +137,8 @@ class LogCareTest {
         new LogCare(way, log, door, () -> true, begunAnew::incrementAndGet, timer, workers);
     looking.start();
     care = looking;
-    await("it leads", () -> door.status().role() == LogRole.LEADER);
+    Poll.until("it leads", () -> door.status().role() == LogRole.LEADER);
     return door;
-  }
-
-  private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, "waited in vain: " + what);
-      Thread.sleep(20);
-    }
   }
 
   @AfterEach
@@ -167,8 +160,8 @@ class LogCareTest {
     var log = open(List.of());
     propose(log, "one");
     var _ = log.propose(POISON.getBytes(StandardCharsets.UTF_8));
-    await("the entry is applied after all", () -> machine.applied.contains(POISON));
-    await("it leads again", () -> log.status().role() == LogRole.LEADER);
+    Poll.until("the entry is applied after all", () -> machine.applied.contains(POISON));
+    Poll.until("it leads again", () -> log.status().role() == LogRole.LEADER);
     propose(log, "two");
     assertEquals(List.of("one", POISON, "two"), machine.applied);
     assertEquals(1, machine.clears.get(), "at the first start only");
@@ -184,10 +177,10 @@ class LogCareTest {
   void aLogThatIsDamagedMeanwhileIsBegunAnewUnderTheNextPeerId() throws Exception {
     var log = open(List.of(new HostPort("127.0.0.1", 1)));
     propose(log, "one");
-    awaitMark();
+    awaitMark(log);
     machine.before = this::damage;
     var _ = log.propose(POISON.getBytes(StandardCharsets.UTF_8));
-    await("it has begun anew", () -> begunAnew.get() == 1);
+    Poll.until("it has begun anew", () -> begunAnew.get() == 1);
     assertEquals("n1.2", opening().peerId());
     assertTrue(log.status().health().follows(), log.status().toString());
     assertTrue(log.members().isEmpty(), "it waits to be added");
@@ -200,21 +193,34 @@ class LogCareTest {
   void aloneANodeKeepsWhatItHasAndSaysSo() throws Exception {
     var log = open(List.of());
     propose(log, "one");
-    awaitMark();
+    awaitMark(log);
     machine.before = this::damage;
     var _ = log.propose(POISON.getBytes(StandardCharsets.UTF_8));
-    await("it has stopped", () -> log.status().health() instanceof LogHealth.Stopped);
-    Thread.sleep(LogCare.REOPEN_FIRST.toMillis() * 3); // it has been tried by then
-    assertFalse(log.status().health().follows());
+    Poll.until("it has stopped", () -> log.status().health() instanceof LogHealth.Stopped);
+    Poll.throughout(
+        LogCare.REOPEN_FIRST.multipliedBy(3),
+        "reopening does not restart the damaged log",
+        () -> !log.status().health().follows());
     assertEquals(List.of("one"), machine.applied);
     assertEquals(0, begunAnew.get());
     assertFalse(Files.exists(opening().directory().resolve("lost-1")), "nothing is moved");
   }
 
-  /// Beside the log stands how far it was synced, a tenth of a second late. What is damaged behind
-  /// that was never acknowledged, and would be cut.
-  private static void awaitMark() throws InterruptedException {
-    Thread.sleep(500);
+  /// Waits until the node has recorded that its log is synced. Damage after that mark counts as
+  /// never acknowledged, and would be truncated.
+  private void awaitMark(CurrentLog log) throws IOException {
+    long committed = log.status().committedIndex();
+    Poll.until("entry " + committed + " is marked as synced", () -> syncedIndex() >= committed);
+  }
+
+  /// Reads the copy of `raft-meta` (docs/formats/log-snapshot.md).
+  private long syncedIndex() throws IOException {
+    try (var all = Files.walk(files.log())) {
+      var copy = all.filter(file -> file.endsWith("raft-meta.copy")).findFirst();
+      var text = copy.isPresent() ? Files.readString(copy.get()) : "";
+      var synced = Pattern.compile("synced=\\d+ (\\d+)").matcher(text);
+      return synced.find() ? Long.parseLong(synced.group(1)) : -1;
+    }
   }
 
   /// Flips a bit in the middle of the open segment.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.swarm.JavaProgram.Ran;
+import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,11 +89,11 @@ final class ManyZonesIT {
     var asKim = " --server " + node.control() + " --identity " + identity;
     for (var command :
         List.of("zone move --zones z10?.test 0", "zone delete --yes --zones z10?.test")) {
-      var ran = JavaProgram.SWARMCTL.run(List.of((command + asKim).split(" ", -1)));
+      var ran = Swarmctl.run(List.of((command + asKim).split(" ", -1)));
       assertEquals(1, count(ran.text(), ", 9 not"), ran.toString());
     }
     var apply = "apply --yes " + home.resolve("zones") + asKim;
-    assertEquals(3, JavaProgram.SWARMCTL.run(List.of(apply.split(" ", -1))).code());
+    assertEquals(3, Swarmctl.run(List.of(apply.split(" ", -1))).code());
   }
 
   /// As Windows saves it.
@@ -108,7 +109,7 @@ final class ManyZonesIT {
   }
 
   private static void runTheExample(Daemon node, Path home) throws Exception {
-    ApiClient.assume("grpc_python_plugin", "protobuf-compiler-grpc");
+    new Program("grpc_python_plugin", "protobuf-compiler-grpc").assumeInstalled();
     var blocks = Files.readString(Path.of("../docs/grpc.md")).split("```\\w*", -1);
     Files.writeString(home.resolve("create.py"), blocks[3]);
     var shell =

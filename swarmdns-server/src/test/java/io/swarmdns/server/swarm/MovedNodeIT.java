@@ -1,12 +1,10 @@
 package io.swarmdns.server.swarm;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Nodes that come back at another address, with real processes.
 @Timeout(400)
-@Tag("long")
 class MovedNodeIT {
   private static final String ZONE = "moved.example.";
   private static final String WWW = "www." + ZONE;

@@ -2,7 +2,6 @@ package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Program;
@@ -53,7 +52,8 @@ final class MovingSignedIT {
   @ParameterizedTest
   @EnumSource(names = {"bind", "knot", "pdns"})
   void inAndOutAgain(PastedPeer.Kind kind) throws Exception {
-    kind.program().missing().or(DELV::missing).ifPresent(missing -> assumeTrue(false, missing));
+    kind.program().assumeInstalled();
+    DELV.assumeInstalled();
     var peer = new SigningPeer(kind, ZONE, Optional.empty());
     try (var swarm = new Daemons();
         var old = start(peer, "old", TEXT);

@@ -7,19 +7,17 @@ import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Program;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The page in Chromium, at a swarm of three. The journeys are in src/test/page, and their
 /// screenshots come to target/page.
-@Tag("long")
 final class PageIT {
 
   @Test
   void peopleDoTheirWork(@TempDir Path home) throws Exception {
-    ApiClient.assume("chromium", "chromium");
-    ApiClient.assume("npm", "npm");
+    new Program("chromium", "chromium").assumeInstalled();
+    new Program("npm", "npm").assumeInstalled();
     try (var swarm = new Daemons(name -> name.equals("n3") ? "america" : "europe")) {
       int provider = FreePort.choose();
       swarm.configure(
@@ -34,7 +32,7 @@ final class PageIT {
       first.ctl("backup", "keygen", alice).mustSucceed();
       first.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
       var link = first.ctl("web").mustSucceed().strip();
-      api.run(Path.of("."), "npm", "ci", "--no-audit", "--no-fund");
+      api.run(Path.of("."), "sh", "-c", "npm ls --silent || npm ci --no-audit --no-fund");
       System.out.println(
           api.run(
               Path.of("."),

@@ -1,7 +1,6 @@
 package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,7 +34,7 @@ final class PastedConfigurationIT {
     create("ours.example");
     var refused = node.ctl("zone", "show", "ours.example", "--peer", "bind");
     assertTrue(refused.code() != 0 && refused.text().contains("grant transfer"), refused.text());
-    swarm.until("the swarm knows keys", () -> node.ctl("key", "create", KEY).code() == 0);
+    node.ctl("key", "create", KEY).mustSucceed();
     node.ctl("grant", "transfer", "--all-zones", "--key", KEY).mustSucceed();
   }
 
@@ -57,7 +56,7 @@ final class PastedConfigurationIT {
   @ParameterizedTest
   @EnumSource
   void zonesGoAndCome(PastedPeer.Kind kind) throws Exception {
-    kind.program().missing().ifPresent(missing -> assumeTrue(false, missing));
+    kind.program().assumeInstalled();
     try (var server = PastedPeer.start(kind, node, KEY, directory, "ours.example")) {
       swarm.until("it has our zone", () -> has(server.address(), "ours.example"));
       var theirs = kind + ".example";

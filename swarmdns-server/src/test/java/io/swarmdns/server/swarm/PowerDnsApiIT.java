@@ -10,6 +10,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.swarmdns.server.admin.PowerDns;
 import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
 import java.net.InetSocketAddress;
@@ -22,11 +23,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The same requests, and the same clients, at a node and at PowerDNS.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -154,12 +154,20 @@ final class PowerDnsApiIT {
     };
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"lego", "acme.sh"})
-  void aKeyForOneNameGetsACertificateWithAWildcard(String client, @TempDir Path home)
-      throws Exception {
-    ApiClient.assume(client, client);
-    ApiClient.assume("pebble", "pebble");
+  @Test
+  void legoGetsAWildcardCertificateWithAKeyForOneName(@TempDir Path home) throws Exception {
+    getWildcardCertificate("lego", home);
+  }
+
+  @Test
+  @Tag("unpackaged")
+  void acmeShGetsAWildcardCertificateWithAKeyForOneName(@TempDir Path home) throws Exception {
+    getWildcardCertificate("acme.sh", home);
+  }
+
+  private void getWildcardCertificate(String client, Path home) throws Exception {
+    new Program(client, client).assumeInstalled();
+    new Program("pebble", "pebble").assumeInstalled();
     var limited = ApiClient.of(swarm, node, client.replace('.', '-'), "--acme", "*.Example.org");
     assertBothPrint("DNS:*.example.org DNS:example.org", client, limited, home);
     assertEquals(answer(theirs, "GET zones/example.org."), answer(ours, "GET zones/example.org."));
@@ -174,8 +182,9 @@ final class PowerDnsApiIT {
   }
 
   @Test
+  @Tag("unpackaged")
   void octoDnsFindsNothingToDoTheSecondTime(@TempDir Path home) throws Exception {
-    ApiClient.assume("octodns-sync", "octodns");
+    new Program("octodns-sync", "octodns").assumeInstalled();
     assertBothPrint("No changes were planned", "octodns-sync", ours, home);
     assertEquals(answer(theirs, "GET zones/octo.test."), answer(ours, "GET zones/octo.test."));
   }
@@ -199,7 +208,7 @@ final class PowerDnsApiIT {
 
   @Test
   void aRouterSetsItsAddressAndNoOther(@TempDir Path home) throws Exception {
-    ApiClient.assume("ddclient", "ddclient");
+    new Program("ddclient", "ddclient").assumeInstalled();
     var router =
         new ApiClient(
             ours.url().replace(":8081", ":8245"),

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +22,6 @@ import org.xbill.DNS.Type;
 /// A zone whose keys are not all in one swarm is what BIND's tool takes for signed, at any moment:
 /// with a KSK that is nowhere but in a file, and with a second swarm that signs it, too.
 @Timeout(600)
-@Tag("long")
 class SharedSigningIT {
   private static final String ZONE = "signed.test.";
   private static final String PARENT = "test.";
@@ -164,7 +162,7 @@ class SharedSigningIT {
         "the KSK in the file is not needed any more",
         () -> !node.ctl("dnssec", "status", ZONE).text().contains("KSK SIGNED"),
         node);
-    assertEquals(2, keys(node).size());
+    until("its DNSKEY record is withdrawn", () -> keys(node).size() == 2, node);
     node.ctl("dnssec", "roll", ZONE).mustSucceed();
   }
 

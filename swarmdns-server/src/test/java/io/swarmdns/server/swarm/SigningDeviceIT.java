@@ -3,7 +3,6 @@ package io.swarmdns.server.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.SoftToken;
@@ -22,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +47,7 @@ class SigningDeviceIT {
 
   @BeforeEach
   void begin() throws Exception {
-    assumeTrue(SoftToken.TOOL.missing().isEmpty(), () -> SoftToken.TOOL.missing().orElseThrow());
+    SoftToken.TOOL.assumeInstalled();
     swarm = Optional.of(new Daemons());
   }
 
@@ -191,8 +192,16 @@ class SigningDeviceIT {
     var export = node.ctl("dnssec", "export", ZONE, directory.resolve("out").toString());
     assertTrue(export.text().contains("the device gives no keys away"), export.text());
     var before = sorted(node);
-    node.ctl("dnssec", "roll", ZONE, "--zsk").mustSucceed();
+    assertTrue(setPolicy(node, "--propagation", "1h")); // keeps the old key while keys are counted
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      // Each command generates a key, and all but one lose the race to commit it.
+      Callable<String> roll = () -> node.ctl("dnssec", "roll", ZONE, "--zsk").mustSucceed();
+      for (var rolled : threads.invokeAll(List.of(roll, roll, roll))) {
+        rolled.get();
+      }
+    }
     assertEquals(3, keysIn(device));
+    assertTrue(setPolicy(node, "--propagation", "1"));
     swarm().until("the device has deleted the old key", () -> keysIn(device) == 2);
     assertNotEquals(before, sorted(node));
   }
@@ -240,7 +249,7 @@ class SigningDeviceIT {
   @Test
   @Tag("long")
   void aZoneMovesInWhoseKeysAreInTheDevice() throws Exception {
-    assumeTrue(SIGNER.missing().isEmpty(), () -> SIGNER.missing().orElseThrow());
+    SIGNER.assumeInstalled();
     var device = SoftToken.make(directory);
     Files.writeString(directory.resolve("text"), TEXT);
     for (var flag : new String[][] {{"-f", "KSK"}, {"-n", "ZONE"}}) {

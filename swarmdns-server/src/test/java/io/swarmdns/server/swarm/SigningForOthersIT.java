@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import org.xbill.DNS.ZoneTransferIn;
 /// Zones are signed here whose data somebody else has: a BIND that signs nothing and goes on
 /// changing its zone, or a file.
 @Timeout(240)
-@Tag("long")
 class SigningForOthersIT {
   private static final NumberedZone CONTENT = new NumberedZone("given.example.");
 

@@ -7,15 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.swarm.ZoneVerifier.Signing;
 import io.swarmdns.testkit.peer.ClosedPort;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -356,13 +357,15 @@ class SigningIT {
       node.ctl("secondary", "add", secondary).mustSucceed();
       node.ctl("zone", "sign", ZONE).mustSucceed();
       until("it is signed", each -> !keys(each).isEmpty());
-      for (int i = 0; i < 3; i++) {
-        var said = node.ctl("dnssec", "status", ZONE).text();
-        assertTrue(said.contains("BEHIND") && said.contains(secondary), said);
-        assertTrue(said.contains("n1: DNSKEY"), said);
-        assertTrue(status().contains("coming"), status());
-        TimeUnit.SECONDS.sleep(1);
-      }
+      Poll.throughout(
+          Duration.ofSeconds(3),
+          "the key waits for the secondary",
+          () -> {
+            var said = node.ctl("dnssec", "status", ZONE).text();
+            assertTrue(said.contains("BEHIND") && said.contains(secondary), said);
+            assertTrue(said.contains("n1: DNSKEY"), said);
+            return status().contains("coming");
+          });
       node.ctl("secondary", "remove", secondary).mustSucceed();
     }
     until("the next stage", _ -> status().contains("wanted"));

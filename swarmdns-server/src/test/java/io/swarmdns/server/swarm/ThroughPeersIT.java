@@ -4,7 +4,6 @@ import static io.swarmdns.server.swarm.MiddlePeer.USUAL;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
@@ -62,7 +61,7 @@ final class ThroughPeersIT {
   @BeforeAll
   static void found() throws Exception {
     for (var kind : PastedPeer.Kind.values()) {
-      kind.program().missing().ifPresent(missing -> assumeTrue(false, missing));
+      kind.program().assumeInstalled();
     }
     SigningIT.run(
         directory,

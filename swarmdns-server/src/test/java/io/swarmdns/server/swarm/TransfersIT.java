@@ -1,7 +1,5 @@
 package io.swarmdns.server.swarm;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.swarmdns.server.swarm.TransferTrial.Followed;
 import io.swarmdns.testkit.peer.Bind;
 import java.nio.file.Path;
@@ -33,8 +31,7 @@ final class TransfersIT {
   }
 
   private void run(int rounds, TestReporter reporter) throws Exception {
-    var missing = Bind.PROGRAM.missing();
-    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    Bind.PROGRAM.assumeInstalled();
     long seed = System.nanoTime();
     reporter.publishEntry("seed", "" + seed);
     try (var swarm = new Daemons();

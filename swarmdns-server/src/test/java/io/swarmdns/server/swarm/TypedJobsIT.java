@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// What people type first for ordinary jobs does what they mean: with `swarmctl` as a process, and
-/// a node that is alone.
+/// What people type first for ordinary jobs does what they mean: with `swarmctl`, and a node that
+/// is alone.
 final class TypedJobsIT {
   private static final String ZONE = "acme.example";
 

@@ -2,7 +2,6 @@ package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.FreePort;
@@ -22,7 +21,7 @@ final class UnreachablePrimaryIT {
 
   @Test
   void anotherNodeAsks() throws Exception {
-    Bind.PROGRAM.missing().ifPresent(missing -> assumeTrue(false, missing));
+    Bind.PROGRAM.assumeInstalled();
     var text =
         new StringBuilder(
             "$TTL 60\n@ SOA ns.example.net. host 1 7200 3600 1209600 60\n@ NS ns.example.net.\n");

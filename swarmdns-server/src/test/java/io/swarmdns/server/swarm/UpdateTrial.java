@@ -28,6 +28,9 @@ final class UpdateTrial implements AutoCloseable {
   private static final int TRIES_MAX = 40;
   private static final int PAUSE_MILLIS = 300;
 
+  /// Without a pause the clients would take the processors from the node that restarts.
+  private static final int BETWEEN_UPDATES_MILLIS = 100;
+
   private final Daemons swarm;
   private final List<Daemon> nodes;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -56,6 +59,7 @@ final class UpdateTrial implements AutoCloseable {
           threads.submit(() -> {
             while (!isOver) {
               send(number);
+              Thread.sleep(BETWEEN_UPDATES_MILLIS);
             }
             return null;
           }));

@@ -1,7 +1,6 @@
 package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Program;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +22,7 @@ record ZoneVerifier(Path directory) {
   /// Skips a test where a tool is missing.
   static void assumeThere() {
     for (var program : List.of(PROGRAM, OF_DIGESTS)) {
-      assumeTrue(program.missing().isEmpty(), () -> program.missing().orElseThrow());
+      program.assumeInstalled();
     }
   }
 

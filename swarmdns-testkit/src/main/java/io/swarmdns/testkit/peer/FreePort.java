@@ -1,16 +1,57 @@
 package io.swarmdns.testkit.peer;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 
-/// A port on loopback that nobody has at this moment, for a server that is about to start.
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// Reserves a port for a server that is about to start, or that stops and starts again.
+///
+/// A port obtained by binding port 0 is not safe for that: once it is closed, the kernel may give
+/// it to any outgoing connection. These ports lie below the ephemeral range. Concurrent test JVMs
+/// avoid each other's ports by locking the byte with the port's number in a shared file until they
+/// exit.
 public final class FreePort {
+  private static final int FIRST = 10_100;
+  private static final int LAST = 19_999;
+
+  private static @Nullable FileChannel reservations;
+  private static int next = FIRST;
+
   private FreePort() {}
 
-  public static int choose() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  /// Returns a port that is free for both TCP and UDP, and that no other test has received.
+  public static synchronized int choose() throws IOException {
+    if (reservations == null) {
+      var name = "swarmdns-test-ports-" + System.getProperty("user.name");
+      reservations =
+          FileChannel.open(Path.of(System.getProperty("java.io.tmpdir"), name), CREATE, WRITE);
+    }
+    while (next <= LAST) {
+      int port = next++;
+      if (reservations.tryLock(port, 1, false) != null && isUnused(port)) {
+        return port;
+      }
+    }
+    throw new IOException("no port from " + FIRST + " to " + LAST + " is free");
+  }
+
+  private static boolean isUnused(int port) throws IOException {
+    try (var tcp = new ServerSocket();
+        var _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+      tcp.setReuseAddress(false); // also avoid ports with connections in TIME_WAIT
+      tcp.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      return true;
+    } catch (BindException _) {
+      return false;
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /// An executable of the system and the Debian package that brings it.
 ///
@@ -32,6 +33,11 @@ public record Program(String name, String debianPackage) {
     return find().isPresent()
         ? Optional.empty()
         : Optional.of(name + " is not installed (Debian package " + debianPackage + ")");
+  }
+
+  /// Skips the calling test if the program is not installed. In CI the test fails instead.
+  public void assumeInstalled() {
+    missing().ifPresent(Assumptions::abort);
   }
 
   /// How it ended, and what it wrote on both its outputs.

@@ -2,6 +2,7 @@ package io.swarmdns.testkit.peer;
 
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
@@ -94,9 +95,13 @@ public final class RunningServer implements AutoCloseable {
   }
 
   /// What the server has logged so far, at most its last few thousand characters.
-  public String logTail() throws IOException {
-    String text = Files.readString(log);
-    return text.substring(Math.max(0, text.length() - LOG_TAIL_CHARACTERS));
+  public String logTail() {
+    try {
+      String text = Files.readString(log);
+      return text.substring(Math.max(0, text.length() - LOG_TAIL_CHARACTERS));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /// The zones that the server answered for when it had started. It may have refused others.

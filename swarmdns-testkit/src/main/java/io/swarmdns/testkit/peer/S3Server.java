@@ -1,5 +1,6 @@
 package io.swarmdns.testkit.peer;
 
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// A store that speaks S3, as a process of its own. The build has put its jar into this module's
 /// `target/servers`.
@@ -21,7 +21,6 @@ public final class S3Server implements AutoCloseable {
   public static final String SECRET = "secret";
 
   private static final Path JARS = Path.of("../swarmdns-testkit/target/servers");
-  private static final int SECONDS_MAX = 60;
 
   private final Process process;
   private final int port;
@@ -34,7 +33,12 @@ public final class S3Server implements AutoCloseable {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
-        List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-jar", JARS.resolve(jar).toString()));
+        List.of(
+            "-Xmx512m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-jar",
+            JARS.resolve(jar).toString()));
     command.addAll(arguments);
     process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
@@ -79,17 +83,18 @@ public final class S3Server implements AutoCloseable {
   }
 
   /// Waits until it listens.
-  public void await() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-    while (true) {
-      try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        return;
-      } catch (IOException e) {
-        if (!process.isAlive() || System.nanoTime() > deadline) {
-          throw new IOException("the store does not start: " + Files.readString(log), e);
-        }
-        Thread.sleep(50);
-      }
+  public void await() throws IOException {
+    if (!Poll.holdsWithin(Poll.TIMEOUT, () -> !process.isAlive() || isListening())
+        || !process.isAlive()) {
+      throw new IOException("the S3 server did not start: " + Files.readString(log));
+    }
+  }
+
+  private boolean isListening() {
+    try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return true;
+    } catch (IOException _) {
+      return false;
     }
   }
 

@@ -1,7 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.Knot;
@@ -26,7 +25,7 @@ final class ConformanceTest {
   @Test
   void answersEqualThoseOfNsdKnotOrBind(@TempDir Path directory) throws Exception {
     for (Program program : List.of(Nsd.PROGRAM, Knot.PROGRAM, Bind.PROGRAM)) {
-      assumeTrue(program.missing().isEmpty(), () -> program.missing().orElse(""));
+      program.assumeInstalled();
     }
     List<Contestant> peers =
         List.of(

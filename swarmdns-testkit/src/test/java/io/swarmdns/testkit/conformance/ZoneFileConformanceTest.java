@@ -2,7 +2,6 @@ package io.swarmdns.testkit.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.zone.check.LoadedZone;
@@ -178,7 +177,7 @@ final class ZoneFileConformanceTest {
 
   @BeforeAll
   static void bindIsInstalled() {
-    assumeTrue(CHECKER.missing().isEmpty(), () -> CHECKER.missing().orElse(""));
+    CHECKER.assumeInstalled();
   }
 
   /// Our reading in hexadecimal, read by BIND, is BIND's own reading.
@@ -201,7 +200,7 @@ final class ZoneFileConformanceTest {
   /// NSD 4.6 knows fewer types than BIND, and not the text of all that it knows.
   @Test
   void whatIsWrittenIsReadByNsd() throws Exception {
-    assumeTrue(NSD_CHECKER.missing().isEmpty(), () -> NSD_CHECKER.missing().orElse(""));
+    NSD_CHECKER.assumeInstalled();
     Path written = write("written", written(write("text", GOOD)));
     assertEquals(0, run(List.of(NSD_CHECKER.path(), ORIGIN.toString(), written.toString())));
   }

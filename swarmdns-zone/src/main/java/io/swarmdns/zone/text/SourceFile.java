@@ -43,10 +43,15 @@ public record SourceFile(Path path, long sizeBytes, FileTime changeTime, String 
   /// Waits until whatever is written to the file from now on changes how it looks: a few
   /// milliseconds if it was changed a moment ago. To be called before it is read.
   void awaitClockStep() {
-    var age = Duration.between(changeTime.toInstant(), Instant.now());
-    // A time to come is another machine's, and says nothing.
-    if (!age.isNegative() && age.compareTo(CLOCK_STEP) < 0) {
-      LockSupport.parkNanos(CLOCK_STEP.minus(age).toNanos());
-    }
+    LockSupport.parkNanos(untilClockStep(Instant.now()).toNanos());
+  }
+
+  /// The time that [#awaitClockStep] waits.
+  Duration untilClockStep(Instant now) {
+    var age = Duration.between(changeTime.toInstant(), now);
+    // A time in the future comes from the clock of another machine.
+    return age.isNegative() || age.compareTo(CLOCK_STEP) >= 0
+        ? Duration.ZERO
+        : CLOCK_STEP.minus(age);
   }
 }

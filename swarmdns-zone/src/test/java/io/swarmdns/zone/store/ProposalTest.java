@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.zone.memory.Region;
@@ -12,7 +11,6 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Refusal.Kind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -346,10 +344,10 @@ class ProposalTest {
     }
   }
 
-  /// Deleted one by one in whatever order, no deletion looks at all those before it.
+  /// `scripts/bench deletion` measures that the time per deletion does not grow with their number.
   @ParameterizedTest
   @ValueSource(strings = {"ascending", "descending", "shuffled", "at once"})
-  void allNamesBelowAnEmptyNonTerminalAreDeletedInTime(String order) {
+  void allNamesBelowAnEmptyNonTerminalAreDeletedInAnyOrder(String order) {
     int count = 30_000;
     var labels =
         new ArrayList<>(
@@ -361,16 +359,11 @@ class ProposalTest {
       Collections.shuffle(labels, new Random(1));
     }
     var edits = labels.stream().map(label -> RRsetEdit.delete(name(ONE, label), RrType.A)).toList();
-    // A second or two; a minute and more where each looks at all before it.
-    assertTimeout(
-        Duration.ofSeconds(60),
-        () -> {
-          if (order.equals("at once")) {
-            store.commit(List.of(new ZoneChange.Edit(ONE, edits)));
-          } else {
-            edits.forEach(edit -> store.commit(List.of(new ZoneChange.Edit(ONE, List.of(edit)))));
-          }
-        });
+    if (order.equals("at once")) {
+      store.commit(List.of(new ZoneChange.Edit(ONE, edits)));
+    } else {
+      edits.forEach(edit -> store.commit(List.of(new ZoneChange.Edit(ONE, List.of(edit)))));
+    }
     assertEquals("one.test.", dump(store, ONE).strip().split("\n", -1)[0].split(" ", -1)[0]);
     assertEquals(1, dump(store, ONE).strip().split("\n", -1).length);
   }

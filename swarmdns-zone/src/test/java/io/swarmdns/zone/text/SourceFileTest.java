@@ -10,6 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -73,12 +74,11 @@ final class SourceFileTest {
 
   @Test
   void whatWasWrittenAMomentAgoIsReadWhenTheClockOfFilesHasGoneOn() {
-    var written = Instant.now();
-    new SourceFile(directory, 1, FileTime.from(written), "").awaitClockStep();
-    assertTrue(Instant.now().isAfter(written.plusMillis(9)));
-    long begun = System.nanoTime();
-    new SourceFile(directory, 1, FileTime.from(written.plusSeconds(60)), "").awaitClockStep();
-    new SourceFile(directory, 1, FIXED, "").awaitClockStep();
-    assertTrue(System.nanoTime() - begun < 1_000_000_000L);
+    var written = Instant.parse("2026-01-01T00:00:00Z");
+    var file = new SourceFile(directory, 1, FileTime.from(written), "");
+    assertEquals(Duration.ofMillis(10), file.untilClockStep(written));
+    assertEquals(Duration.ofMillis(3), file.untilClockStep(written.plusMillis(7)));
+    assertEquals(Duration.ZERO, file.untilClockStep(written.plusMillis(10)));
+    assertEquals(Duration.ZERO, file.untilClockStep(written.minusSeconds(60)));
   }
 }

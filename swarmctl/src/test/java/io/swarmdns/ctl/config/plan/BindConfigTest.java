@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -270,11 +271,15 @@ class BindConfigTest {
   }
 
   @Test
+  @DisabledIfSystemProperty(
+      named = "user.name",
+      matches = "root",
+      disabledReason = "root can read every file")
   void aKeyThatMayNotBeReadIsNamed() throws IOException {
     config.with("named.conf", "include \"$DIR/rndc.key\";").with("rndc.key", "");
     var key = directory.resolve("rndc.key");
     assertTrue(key.toFile().setReadable(false, false));
-    assumeTrue(!Files.isReadable(key), "root reads everything");
+
     assertTrue(config.refusal("named.conf").contains("you may not read it"));
   }
 

@@ -9,6 +9,8 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
@@ -22,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,16 +87,15 @@ class ReleasedLogTest {
             log,
             "n1.1",
             "127.0.0.1",
-            RatisCluster.freePort(),
+            FreePort.choose(),
             SWARM,
             certificates.node("n1.1"),
             certificates.trust(),
             certificates);
     assertTrue(RatisLog.exists(options));
     try (var _ = RatisLog.restart(options, state)) {
-      while (!serials().equals(SERIALS)) { // it applies the last entries once it leads
-        TimeUnit.MILLISECONDS.sleep(20);
-      }
+      // The node applies the last entries once it leads.
+      Poll.until("all entries are applied", () -> serials().equals(SERIALS));
     }
     assertFalse(state.upgradeNeeded());
     assertEquals(

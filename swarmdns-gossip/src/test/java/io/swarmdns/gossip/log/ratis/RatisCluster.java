@@ -11,9 +11,9 @@ import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.NotLeaderException;
 import io.swarmdns.gossip.log.RecordingMachine;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -29,14 +29,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 
 /// Ratis nodes in this process, on loopback, with a directory each.
-final class RatisCluster implements LogCluster {
-  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(90);
+final class RatisCluster implements LogCluster, AutoCloseable {
 
   static {
     // Ratis tells a lot about nodes that come and go, which is what tests do.
@@ -71,7 +71,7 @@ final class RatisCluster implements LogCluster {
   }
 
   RatisLogOptions options(String peerId) throws Exception {
-    return options(peerId, freePort());
+    return options(peerId, FreePort.choose());
   }
 
   private RatisLogOptions options(String peerId, int port) throws Exception {
@@ -85,12 +85,6 @@ final class RatisCluster implements LogCluster {
             certificates.node(peerId),
             certificates.trust(),
             certificates));
-  }
-
-  static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   @Override
@@ -130,21 +124,20 @@ final class RatisCluster implements LogCluster {
   /// On a busy machine the lead may pass on between any two calls, and a new member is given up
   /// that writes a large snapshot: who keeps the members tries again, too.
   private void atLeader(Function<ReplicatedLog, CompletableFuture<?>> call) throws Exception {
-    long begun = System.nanoTime();
-    while (true) {
-      try {
-        call.apply(log(leader())).get(90, TimeUnit.SECONDS);
-        return;
-      } catch (ExecutionException e) {
-        boolean hasNotHappened =
-            e.getCause() instanceof NotLeaderException
-                || e.getCause() instanceof LogUnavailableException;
-        if (!hasNotHappened || System.nanoTime() - begun > WAIT_NANOS) {
-          throw e;
-        }
-        Thread.sleep(100);
-      }
-    }
+    Poll.until(
+        "a leader accepts the request",
+        () -> {
+          try {
+            call.apply(log(leader())).get(90, TimeUnit.SECONDS);
+            return true;
+          } catch (ExecutionException e) {
+            if (e.getCause() instanceof NotLeaderException
+                || e.getCause() instanceof LogUnavailableException) {
+              return false;
+            }
+            throw e;
+          }
+        });
   }
 
   @Override
@@ -178,6 +171,17 @@ final class RatisCluster implements LogCluster {
     return node(id).machine;
   }
 
+  Engine engine(String id) throws ReflectiveOperationException {
+    return (Engine) field(field(node(id).log, "session"), "engine");
+  }
+
+  /// Reads a private field.
+  static Object field(Object owner, String name) throws ReflectiveOperationException {
+    var field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return Objects.requireNonNull(field.get(owner));
+  }
+
   LogDirectory directory(String id) {
     return new LogDirectory(node(id).options.directory(), group);
   }
@@ -209,15 +213,13 @@ final class RatisCluster implements LogCluster {
 
   @Override
   public void await(String what, Condition condition) throws Exception {
-    long deadline = System.nanoTime() + WAIT_NANOS;
-    while (!condition.holds()) {
-      if (System.nanoTime() - deadline > 0) {
-        var states = new StringBuilder();
-        nodes.forEach((id, node) -> states.append("\n").append(id).append(node.log.status()));
-        throw new AssertionError("waited in vain: " + what + states);
-      }
-      Thread.sleep(5);
-    }
+    Poll.until(() -> what + states(), Poll.TIMEOUT, condition::holds);
+  }
+
+  private String states() {
+    var states = new StringBuilder();
+    nodes.forEach((id, node) -> states.append("\n").append(id).append(node.log.status()));
+    return states.toString();
   }
 
   /// Waits until the node has kept how far its log is synced: it does so a few times a second.
@@ -248,7 +250,10 @@ final class RatisCluster implements LogCluster {
 
   @Override
   public void close() {
-    nodes.values().forEach(node -> node.log.close());
+    // Concurrently, because Ratis waits up to a second for each log's worker thread.
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      nodes.values().forEach(node -> threads.execute(node.log::close));
+    }
   }
 
   static void copy(Path from, Path to) throws IOException {

@@ -210,6 +210,9 @@ final class RatisDamageTest {
   /// Its leader goes on looking for who it was, and finds it: with a snapshot, too.
   @Test
   void aNodeThatLostALargeLogGetsItAgainWhereItWas() throws Exception {
+    // The log is purged once it is twice this size.
+    var snapshots = new RatisLogOptions.Snapshots(20_000, 16L << 20);
+    cluster = new RatisCluster(directory, options -> options.with(snapshots));
     cluster.start(3);
     String leader = cluster.leader();
     String lost = leader.equals("n2") ? "n1" : "n2";

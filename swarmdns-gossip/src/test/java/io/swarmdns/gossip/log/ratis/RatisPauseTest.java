@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.gossip.log.LogListener;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.util.TimeDuration;
@@ -16,18 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class RatisPauseTest {
   @TempDir Path directory;
 
-  private static Object field(Object of, String name) throws Exception {
-    var field = of.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return Objects.requireNonNull(field.get(of));
-  }
-
   /// Tells Ratis of a pause, as it would notice it itself.
   @SuppressWarnings("unchecked")
-  private static void pause(RatisLog log, TimeDuration pause) throws Exception {
-    var engine = (Engine) field(field(log, "session"), "engine");
-    var monitor = field(engine.server, "pauseMonitor");
-    ((CheckedConsumer<TimeDuration, Exception>) field(monitor, "handler")).accept(pause);
+  private static void pause(Engine engine, TimeDuration pause) throws Exception {
+
+    var monitor = RatisCluster.field(engine.server, "pauseMonitor");
+    ((CheckedConsumer<TimeDuration, Exception>) RatisCluster.field(monitor, "handler"))
+        .accept(pause);
   }
 
   @Test
@@ -45,7 +39,7 @@ final class RatisPauseTest {
                   losses.incrementAndGet();
                 }
               });
-      pause(cluster.node("n0").log, TimeDuration.valueOf(5, TimeUnit.SECONDS));
+      pause(cluster.engine("n0"), TimeDuration.valueOf(5, TimeUnit.SECONDS));
       for (int i = 0; i < 20; i++) {
         cluster.log("n0").propose(new byte[] {1}).get(90, TimeUnit.SECONDS);
         Thread.sleep(20);

@@ -2,19 +2,19 @@ package io.swarmdns.gossip.log.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogRole;
+import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,13 +122,11 @@ final class RatisPromisesTest {
     cluster.kill(leader);
     cut(followers.getFirst(), end);
     followers.forEach(this::restart);
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(4);
-    while (System.nanoTime() < until) {
-      for (var id : followers) {
-        assertNotEquals(LogRole.LEADER, cluster.log(id).status().role());
-      }
-      Thread.sleep(20);
-    }
+    Poll.throughout(
+        Duration.ofSeconds(4),
+        "no follower is elected",
+        () ->
+            followers.stream().noneMatch(id -> cluster.log(id).status().role() == LogRole.LEADER));
     cluster.restart(leader);
     assertEquals(leader, cluster.leader());
     for (var id : followers) { // without another edit

@@ -3,6 +3,7 @@ package io.swarmdns.gossip.log.ratis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.gossip.log.RecordingMachine;
+import io.swarmdns.testkit.time.Poll;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,10 +45,11 @@ final class SnapshotRhythmTest {
     rhythm.applied(at(), ENTRY.length);
   }
 
-  private void awaitSnapshot(int expected) throws InterruptedException {
-    while (rhythm.isWriting() || store.newest().map(SnapshotFile::index).orElse(-1L) != expected) {
-      Thread.sleep(5); // another thread writes it, and the timeout ends a vain wait
-    }
+  private void awaitSnapshot(int expected) {
+    Poll.until(
+        "snapshot " + expected + " is written",
+        () ->
+            !rhythm.isWriting() && store.newest().map(SnapshotFile::index).orElse(-1L) == expected);
   }
 
   @Test

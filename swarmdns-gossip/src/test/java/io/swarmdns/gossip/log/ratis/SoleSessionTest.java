@@ -11,6 +11,8 @@ import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.RecordingMachine;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.time.Poll;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -131,12 +133,12 @@ final class SoleSessionTest {
     for (int i = 0; i < 40; i++) {
       propose(i + "x".repeat(1_000_000)).get(60, TimeUnit.SECONDS);
     }
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (log.committedAfter(-1, 1).isPresent()) {
-      assertTrue(System.nanoTime() - end < 0, "the first entries are still there");
-      propose("more").get(60, TimeUnit.SECONDS);
-      Thread.sleep(10);
-    }
+    Poll.until(
+        "the first entries are purged",
+        () -> {
+          propose("more").get(60, TimeUnit.SECONDS);
+          return log.committedAfter(-1, 1).isEmpty();
+        });
     var before = machine.texts();
     restart();
     assertEquals(before, machine.texts());
@@ -159,16 +161,15 @@ final class SoleSessionTest {
   void othersCanJoinTheSameLogLater() throws Exception {
     var entries = fill(20);
     log.close();
-    int port = RatisCluster.freePort();
+    int port = FreePort.choose();
     var self = new LogMember(SELF, "127.0.0.1", port, Vote.VOTER);
     RatisRecovery.makeOnlyVoter(directory, group, self, RatisRecovery.Damage.REFUSED);
     options = options(port);
     restart();
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (log.status().role() != LogRole.LEADER) {
-      assertTrue(System.nanoTime() - end < 0, () -> log.status().toString());
-      Thread.sleep(10);
-    }
+    Poll.until(
+        () -> "the node leads: " + log.status(),
+        Poll.TIMEOUT,
+        () -> log.status().role() == LogRole.LEADER);
     propose("among others").get(60, TimeUnit.SECONDS);
     entries.add("among others");
     assertEquals(entries, machine.texts());

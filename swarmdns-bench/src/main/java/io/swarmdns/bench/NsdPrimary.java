@@ -1,0 +1,33 @@
+package io.swarmdns.bench;
+
+import io.swarmdns.testkit.peer.Nsd;
+import io.swarmdns.testkit.peer.ServerKind;
+import io.swarmdns.testkit.peer.ZoneFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/// NSD as the primary server of one zone, which any loopback address may transfer.
+///
+/// @param moreConfiguration is appended to nsd.conf
+record NsdPrimary(String moreConfiguration) implements ServerKind {
+  /// The line of a `zone:` section that allows transfers.
+  static final String ALLOW_TRANSFER = "  provide-xfr: 127.0.0.0/8 NOKEY\n";
+
+  @Override
+  public String name() {
+    return "nsd";
+  }
+
+  @Override
+  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    var command = new Nsd().prepare(directory, port, zones);
+    Files.writeString(
+        directory.resolve("nsd.conf"),
+        ALLOW_TRANSFER + moreConfiguration,
+        StandardOpenOption.APPEND);
+    return command;
+  }
+}

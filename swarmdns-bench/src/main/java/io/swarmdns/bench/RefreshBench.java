@@ -1,0 +1,99 @@
+package io.swarmdns.bench;
+
+import io.grpc.StatusException;
+import io.swarmdns.bench.swarm.NodeAdmin;
+import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/// Measures whether secondary zones with unresponsive primary servers delay the refresh of a zone
+/// whose primary server responds.
+@Command(
+    name = "refresh",
+    description = "Time to refresh a secondary zone while the primaries of many others are silent.",
+    mixinStandardHelpOptions = true,
+    footer = "%nExample:%n  scripts/bench refresh --zones 1000")
+final class RefreshBench implements Callable<Integer> {
+  private static final String ZONE = "live.test.";
+  private static final int SILENT_SERVERS = 200;
+  private static final int ROUNDS = 20;
+
+  /// Half of the time that a node waits for one silent server.
+  private static final double MILLIS_MAX = 3_000;
+
+  @ParentCommand
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  Bench bench;
+
+  @Mixin SwarmBed bed = new SwarmBed();
+
+  @Option(names = "--zones", description = "with a silent primary; default: ${DEFAULT-VALUE}")
+  int zones = 5_000;
+
+  @Override
+  public Integer call() throws Exception {
+    Quiet.warnUnless();
+    Path home = bench.freshDirectory("refresh");
+    var text = "@ 60 SOA ns.test. host.test. 1 4h 1h 2w 5m\n@ 60 NS ns.test.\n";
+    var zone = new ZoneFile(ZONE, Files.writeString(home.resolve("zone"), text));
+    int port = FreePort.choose();
+    var silent = new ArrayList<DatagramSocket>();
+    try (var _ = RunningServer.start(new NsdPrimary(""), home, port, List.of(zone));
+        var swarm = bed.found(bench, home, 1)) {
+      var admin = swarm.node(0).admin();
+      var primary =
+          FollowPrimariesRequest.newBuilder().setOrigin(ZONE).addAddresses("127.0.0.1:" + port);
+      admin.once(stub -> stub.followPrimaries(primary.setMustBeNew(true).build()));
+      var alone = refreshMillis(admin);
+      for (int i = 1; i <= SILENT_SERVERS; i++) {
+        silent.add(new DatagramSocket(0, InetAddress.ofLiteral("127.0.21." + i)));
+      }
+      for (int i = 0; i < zones; i++) {
+        var server = silent.get(i % SILENT_SERVERS);
+        admin.follow(
+            "z" + i + ".silent.test.",
+            server.getLocalAddress().getHostAddress() + ":" + server.getLocalPort());
+      }
+      var beside = refreshMillis(admin);
+      System.out.printf(
+          Locale.ROOT,
+          "RESULT refresh case=%d alone_p50_ms=%.0f p50_ms=%.0f max_ms=%.0f%n",
+          zones,
+          alone.median(),
+          beside.median(),
+          beside.max());
+      return beside.max() < MILLIS_MAX ? 0 : 1;
+    } finally {
+      silent.forEach(DatagramSocket::close);
+    }
+  }
+
+  private static Samples refreshMillis(NodeAdmin admin) throws StatusException {
+    var zone = ZoneRequest.newBuilder().setOrigin(ZONE).build();
+    var millis = new Samples();
+    for (int round = 0; round < ROUNDS; round++) {
+      long startNanos = System.nanoTime();
+      long request = admin.soon().refreshZone(zone).getSource().getAsked();
+      Poll.until(
+          "the primary server has confirmed " + ZONE,
+          () -> admin.soon().getPrimaries(zone).getContact().getTaken() >= request);
+      millis.add((System.nanoTime() - startNanos) / 1e6);
+    }
+    return millis;
+  }
+}

@@ -1,0 +1,53 @@
+package io.swarmdns.gossip.log.ratis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.testkit.time.Poll;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CacheEvictionTest {
+  /// Enough for more closed segments than the cache may hold.
+  private static final int ENTRIES = 20;
+
+  /// The test holds the read lock so that both threads queue for the write lock, the closing thread
+  /// first. Without [CacheEviction] the log never closes, and its directory stays locked.
+  @Test
+  void aLogClosesWhileItsCacheIsBeingEvicted(@TempDir Path directory) throws Exception {
+    try (var cluster = new RatisCluster(directory, options -> options)) {
+      cluster.start(1);
+      for (int i = 0; i < ENTRIES; i++) {
+        cluster.propose("x".repeat(1_000_000));
+      }
+      var log = (SegmentedRaftLog) cluster.engine("n0").division().orElseThrow().getRaftLog();
+
+      CompletableFuture<Void> closed;
+      try (var _ = log.readLock()) {
+        closed = CompletableFuture.runAsync(() -> cluster.stop("n0"));
+        Poll.until("the closing thread waits for the lock", CacheEvictionTest::isClosingBlocked);
+        for (long index = 1; index <= log.getLastCommittedIndex(); index++) {
+          var _ = log.get(index); // a cache miss wakes the eviction thread
+        }
+      }
+      closed.get(Poll.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+
+      cluster.restart("n0");
+      cluster.propose("after the restart");
+      assertEquals(ENTRIES + 1, cluster.machine("n0").size());
+    }
+  }
+
+  private static boolean isClosingBlocked() {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(thread -> thread.getKey().getState() == Thread.State.WAITING)
+        .flatMap(thread -> Arrays.stream(thread.getValue()))
+        .anyMatch(frame ->
+            frame.getClassName().equals(SegmentedRaftLog.class.getName())
+                && frame.getMethodName().equals("close"));
+  }
+}

@@ -1,0 +1,19 @@
+package io.swarmdns.server;
+
+import io.swarmdns.server.swarm.JavaProgram.Ran;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+
+/// Runs a short command of `swarmdnsd`, such as `init` or `join`, in the JVM of the test.
+public final class InProcessDaemonCommand {
+  private InProcessDaemonCommand() {}
+
+  public static Ran run(List<String> arguments) {
+    var text = new StringWriter();
+    var output = new PrintWriter(text);
+    int code =
+        Main.commandLine().setOut(output).setErr(output).execute(arguments.toArray(String[]::new));
+    return new Ran(code, text.toString());
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.testkit.junit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.swarmdns.testkit.time;
+
+import org.jspecify.annotations.NullMarked;
