@@ -15,6 +15,7 @@ import io.swarmdns.gossip.log.SavedSnapshot;
 import io.swarmdns.gossip.log.ratis.Proposals.Proposal;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,8 @@ final class SoleSession implements LogSession {
   private static final int SEGMENT_BYTES = 16 << 20;
   private static final long FIRST_TERM = 1;
   private static final Logger LOG = LoggerFactory.getLogger(SoleSession.class);
+
+  private static final int READ_ATTEMPTS_MAX = 10;
 
   private final LogMember self;
   private final LogStateMachine machine;
@@ -350,6 +353,19 @@ final class SoleSession implements LogSession {
 
   @Override
   public Optional<CommittedEntries> committedAfter(long index, long bytesMax) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return readSegments(index, bytesMax);
+      } catch (NoSuchFileException e) {
+        // The writing thread has purged or closed a segment since the files were listed.
+        if (attempt == READ_ATTEMPTS_MAX) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private Optional<CommittedEntries> readSegments(long index, long bytesMax) throws IOException {
     long last = applied.getIndex(); // before the files are listed, so that it is in them
     var segments = SegmentFile.all(directory.current()).iterator();
     var entries = new HashMap<Long, LogEntryProto>();
