@@ -192,7 +192,7 @@ class SigningDeviceIT {
     var export = node.ctl("dnssec", "export", ZONE, directory.resolve("out").toString());
     assertTrue(export.text().contains("the device gives no keys away"), export.text());
     var before = sorted(node);
-    assertTrue(setPolicy(node, "--propagation", "1h")); // keeps the old key while keys are counted
+    assertTrue(setPolicy(node, "--propagation", "3600")); // keeps the old key during the count
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       // Each command generates a key, and all but one lose the race to commit it.
       Callable<String> roll = () -> node.ctl("dnssec", "roll", ZONE, "--zsk").mustSucceed();

@@ -49,7 +49,7 @@ public record SourceFile(Path path, long sizeBytes, FileTime changeTime, String 
   /// The time that [#awaitClockStep] waits.
   Duration untilClockStep(Instant now) {
     var age = Duration.between(changeTime.toInstant(), now);
-    // A time in the future comes from the clock of another machine.
+    // A change time in the future comes from the clock of another machine.
     return age.isNegative() || age.compareTo(CLOCK_STEP) >= 0
         ? Duration.ZERO
         : CLOCK_STEP.minus(age);
