@@ -157,7 +157,7 @@ public final class DirectoryVault extends OwnVault {
     while (!Files.exists(there) && there.getParent() != null) {
       there = there.getParent();
     }
-    return Files.getFileStore(there).getUsableSpace();
+    return there.toFile().getUsableSpace();
   }
 
   /// For [Retention], which decides what is needed no more, and for what was never given to

@@ -22,7 +22,6 @@ import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -100,8 +99,9 @@ public final class Uploader {
               + " MiB that go through the swarm's log, some 50 million records: delegate a part of"
               + " its names to a zone of their own");
     }
-    try {
-      long free = Files.getFileStore(state.uploadDirectory()).getUsableSpace();
+    var directory = state.uploadDirectory().toFile();
+    if (directory.exists()) { // otherwise it is created for the first part
+      long free = directory.getUsableSpace();
       if (free < COPIES_ON_DISK * bytes) {
         return refused(
             Refused.Kind.DISK_FULL,
@@ -111,8 +111,6 @@ public final class Uploader {
                 + mebibytes(free)
                 + " MiB left: free space there");
       }
-    } catch (IOException e) {
-      return Optional.empty(); // not there yet: it is made for the first part
     }
     return Optional.empty();
   }

@@ -75,7 +75,8 @@ final class ImportText implements AutoCloseable {
   }
 
   private static void checkSpace(Path where) throws IOException {
-    long free = Files.getFileStore(where).getUsableSpace();
+    // Not Files.getFileStore, which fails in a chroot whose root is not a mount point.
+    long free = where.toFile().getUsableSpace();
     if (free < FREE_BYTES_MIN) {
       throw new NoRoom(
           "this node's disk has "

@@ -7,8 +7,6 @@ import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.server.observe.SwarmSummary;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
@@ -92,10 +90,7 @@ record Summary(
   }
 
   private OptionalLong freeBytes() {
-    try {
-      return OptionalLong.of(Files.getFileStore(files.dataDirectory()).getUsableSpace());
-    } catch (IOException e) {
-      return OptionalLong.empty();
-    }
+    var directory = files.dataDirectory().toFile();
+    return directory.exists() ? OptionalLong.of(directory.getUsableSpace()) : OptionalLong.empty();
   }
 }
