@@ -315,7 +315,7 @@ class HostilePeerTest {
     Identity renewed = renew(a.identity);
     a.trust.renew(renewed.chain(), Instant.now(), new IdentityDirectory(directory));
     assertEquals(renewed.certificate(), a.trust.identity().certificate());
-    Poll.until("gossip goes on", () -> b.membership.counters().received().sum() > received + 5);
+    Poll.until("gossip continues", () -> b.membership.counters().received().sum() > received + 5);
     assertTrue(b.events.stream().noneMatch(event -> event.startsWith("left")), "" + b.events);
     // Connections made from now on show the new certificate, and are accepted.
     PeerChannels channels = new PeerChannels(a.trust);

@@ -9,8 +9,10 @@ import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogUnavailableException;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.NotLeaderException;
+import io.swarmdns.gossip.log.OutcomeUnknownException;
 import io.swarmdns.gossip.log.RecordingMachine;
 import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.gossip.log.ratis.RatisLogOptions.Timing;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +46,17 @@ final class RatisCluster implements LogCluster, AutoCloseable {
     ((Logger) LoggerFactory.getLogger("org.apache.ratis"))
         .setLevel(Level.valueOf(System.getProperty("swarmdns.test.ratis.log", "OFF")));
   }
+
+  /// Twice the election timeouts of a local network, because all nodes pause together when this JVM
+  /// collects garbage or waits for a processor.
+  static final Timing TIMING =
+      new Timing(
+          Timing.NEAR.electionMin().multipliedBy(2),
+          Timing.NEAR.electionMax().multipliedBy(2),
+          Timing.NEAR.stepDownWait(),
+          Timing.NEAR.requestTimeout(),
+          Timing.NEAR.memberChangeTimeout(),
+          Timing.NEAR.startTimeout());
 
   final TestCertificates certificates;
   private final Path root;
@@ -77,14 +91,15 @@ final class RatisCluster implements LogCluster, AutoCloseable {
   private RatisLogOptions options(String peerId, int port) throws Exception {
     return adjust.apply(
         RatisLogOptions.of(
-            root.resolve(peerId),
-            peerId,
-            "127.0.0.1",
-            port,
-            group,
-            certificates.node(peerId),
-            certificates.trust(),
-            certificates));
+                root.resolve(peerId),
+                peerId,
+                "127.0.0.1",
+                port,
+                group,
+                certificates.node(peerId),
+                certificates.trust(),
+                certificates)
+            .with(TIMING));
   }
 
   @Override
@@ -113,29 +128,38 @@ final class RatisCluster implements LogCluster, AutoCloseable {
 
   /// Makes a change through whoever leads.
   void change(MemberChange change) throws Exception {
-    atLeader(log -> log.changeMembers(change));
+    atLeader(log -> log.changeMembers(change), leader -> log(leader).members());
   }
 
   /// Appends an entry through whoever leads.
   void propose(String entry) throws Exception {
-    atLeader(log -> log.propose(entry.getBytes(StandardCharsets.UTF_8)));
+    atLeader(
+        log -> log.propose(entry.getBytes(StandardCharsets.UTF_8)),
+        leader -> Collections.frequency(machine(leader).texts(), entry));
   }
 
-  /// On a busy machine the lead may pass on between any two calls, and a new member is given up
-  /// that writes a large snapshot: who keeps the members tries again, too.
-  private void atLeader(Function<ReplicatedLog, CompletableFuture<?>> call) throws Exception {
+  /// Makes a request exactly once, as a real client does. On a busy machine, leadership can change
+  /// at any moment.
+  ///
+  /// @param effect what the request changes at a node. After an unknown outcome, it shows at the
+  ///   next leader whether the request was committed
+  private void atLeader(
+      Function<ReplicatedLog, CompletableFuture<?>> call, Function<String, Object> effect)
+      throws Exception {
     Poll.until(
         "a leader accepts the request",
         () -> {
+          String leader = leader();
+          Object before = effect.apply(leader);
           try {
-            call.apply(log(leader())).get(90, TimeUnit.SECONDS);
+            call.apply(log(leader)).get(90, TimeUnit.SECONDS);
             return true;
           } catch (ExecutionException e) {
-            if (e.getCause() instanceof NotLeaderException
-                || e.getCause() instanceof LogUnavailableException) {
-              return false;
-            }
-            throw e;
+            return switch (e.getCause()) {
+              case NotLeaderException _, LogUnavailableException _ -> false;
+              case OutcomeUnknownException _ -> !effect.apply(leader()).equals(before);
+              case null, default -> throw e;
+            };
           }
         });
   }

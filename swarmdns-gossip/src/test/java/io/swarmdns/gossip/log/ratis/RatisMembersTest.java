@@ -195,7 +195,7 @@ final class RatisMembersTest {
           && members.getPreviousPeers().isEmpty()
           && members.getPeer(node) != null) {
         happened = true;
-        LockSupport.parkNanos(RatisLogOptions.Timing.NEAR.electionMax().multipliedBy(2).toNanos());
+        LockSupport.parkNanos(RatisCluster.TIMING.electionMax().multipliedBy(2).toNanos());
       }
       return FilterReply.NEUTRAL;
     }
