@@ -7,15 +7,16 @@
 
 readonly QUICK=target/quick
 readonly BUILD_LOG=$QUICK/build.log
-# Its modification time is the start of the last call of track_changes.
+# The source files at the start of the last call of track_changes, which is also its modification time.
 readonly BUILD_STAMP=$QUICK/stamp
 # The unpacked distribution, without AOT caches.
 readonly DISTRIBUTION=swarmdns-dist/$QUICK/install
 
 # javac runs inside Maven and Error Prone is loaded again for each module, so the optimizing compiler
-# takes more time than it saves.
+# takes more time than it saves, and verifying the bytecode of the plugins is a large part of the work.
 readonly MAVEN_JVM_OPTIONS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Xms512m
-  -XX:+UseTransparentHugePages -Xlog:disable --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
+  -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:disable
+  --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
 
 maven() { MAVEN_OPTS="$MAVEN_JVM_OPTIONS ${MAVEN_OPTS:-}" mvn -B "$@"; }
 
@@ -49,16 +50,17 @@ recompile_alone() {
 # depend on it for any edit, but misses an edit that an earlier build of fewer modules has compiled. So
 # edits inside method bodies are compiled alone, and after any other edit the dependent classes are deleted.
 track_changes() {
-  local all=() edited=() structural='' module stale=''
+  local all=() edited=() deleted=() structural='' module stale=''
   mkdir -p $QUICK
-  touch $BUILD_STAMP.new
+  mapfile -t all < <(modules)
+  find "${all[@]/%//src}" -name '*.java' | sort > $BUILD_STAMP.new
   if [ -e $BUILD_STAMP ]; then
-    mapfile -t all < <(modules)
     mapfile -t edited < <(find "${all[@]/%//src}" -name '*.java' -newer $BUILD_STAMP)
     structural=$(find pom.xml "${all[@]/%//pom.xml}" proto/src -type f -newer $BUILD_STAMP)
-    if [ -n "$structural" ] || { [ "${#edited[@]}" -gt 0 ] && ! recompile_alone "${edited[@]}"; }; then
+    mapfile -t deleted < <(comm -23 $BUILD_STAMP $BUILD_STAMP.new)
+    if [ -n "$structural${deleted[*]}" ] || { [ "${#edited[@]}" -gt 0 ] && ! recompile_alone "${edited[@]}"; }; then
       for module in "${all[@]}"; do
-        [[ -z $structural && " ${edited[*]}" != *" $module/src/main/"* ]] || stale=1
+        [[ -z $structural && " ${edited[*]} ${deleted[*]}" != *" $module/src/main/"* ]] || stale=1
         [ -z "$stale" ] || rm -rf "$module/$QUICK"/{classes,test-classes}
       done
     fi
