@@ -74,7 +74,7 @@
     <!-- Most tests run for seconds, so G1 and the optimizing compiler would cost more than they save.
          The thresholds leave that compiler only the hottest code, such as ciphers. -->
     <test.jit>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=100000 -XX:Tier4BackEdgeThreshold=400000</test.jit>
-    <test.jvm.flags>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:-UsePerfData ${test.jit}</test.jvm.flags>
+    <test.jvm.flags>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:-UsePerfData ${test.jit} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dswarmdns.shared-jvm=true</test.jvm.flags>
     <!-- JVMs at once for tests that mostly wait. More than 1 needs Maven itself on JDK 25, as scripts/test
          has it: Surefire then loads the test classes to deal them out. -->
     <waiting.forks>1</waiting.forks>

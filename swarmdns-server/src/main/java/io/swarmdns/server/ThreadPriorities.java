@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class ThreadPriorities {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadPriorities.class);
 
+  /// A system property for tests, whose nodes do not own all threads of the JVM.
+  private static final String SHARED_JVM = "swarmdns.shared-jvm";
+
   /// A tenth of an event loop's share.
   private static final int BACKGROUND_NICE = 10;
 
@@ -52,7 +55,7 @@ final class ThreadPriorities {
   ///
   /// @param node this node's name
   static void lowerAllButEventLoops(String node) {
-    if (!Files.isDirectory(Nice.TASKS)) {
+    if (Boolean.getBoolean(SHARED_JVM) || !Files.isDirectory(Nice.TASKS)) {
       return;
     }
     try (var tasks = Files.newDirectoryStream(Nice.TASKS)) {

@@ -102,7 +102,7 @@ class SecondariesTest {
 
       made(edit(node, address(ZONE, "192.0.2.7")));
       long serial = Asking.zone(node, ZONE).getSerial();
-      Poll.until("it is told", () -> secondary.told.size() == 2);
+      Poll.until("the secondary has received NOTIFY", () -> secondary.told.size() == 2);
       assertEquals(serial, secondary.told.get(1).serial());
       Poll.until("it has followed", () -> status().getZonesBehind() == 0);
 
@@ -157,7 +157,7 @@ class SecondariesTest {
       node.liveNodes.put("n2", "");
       long begin = System.currentTimeMillis();
       made(edit(node, address(ZONE, "192.0.2.7")));
-      Poll.until("it is told", () -> secondary.told.size() == 2);
+      Poll.until("the secondary has received NOTIFY", () -> secondary.told.size() == 2);
       long pause = secondary.told.get(1).atMillis() - begin;
       assertTrue(pause >= 4_900 && pause < 10_000, "told after " + pause + " ms");
     }
@@ -170,7 +170,7 @@ class SecondariesTest {
       add(secondary.address(), "", "example.org");
       made(edit(node, creation("example.net.")));
       made(edit(node, creation("sub.example.org.")));
-      Poll.until("it is told", () -> !secondary.told.isEmpty());
+      Poll.until("the secondary has received NOTIFY", () -> !secondary.told.isEmpty());
       assertEquals("sub.example.org.", secondary.told.getFirst().zone());
       assertEquals(1, secondary.told.size());
       var remove = RemoveSecondaryRequest.newBuilder().setAddress(secondary.address()).build();
@@ -197,9 +197,9 @@ class SecondariesTest {
           "name servers receive no NOTIFY by default",
           secondary.told::isEmpty);
       add("ns", "");
-      Poll.until("it is told", () -> !secondary.told.isEmpty());
+      Poll.until("the secondary has received NOTIFY", () -> !secondary.told.isEmpty());
       made(edit(node, address(ZONE, "192.0.2.7")));
-      Poll.until("it is told of the change", () -> secondary.told.size() == 2);
+      Poll.until("the secondary has received NOTIFY", () -> secondary.told.size() == 2);
     }
   }
 

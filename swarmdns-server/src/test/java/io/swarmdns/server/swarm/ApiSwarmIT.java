@@ -96,7 +96,7 @@ final class ApiSwarmIT {
   @Test
   void notesOutlastAllThatHappensToAZoneAndAreInNoAnswer(@TempDir Path home) throws Exception {
     ZoneVerifier.assumeThere();
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcessExcept("n1")) {
       swarm.configure(ApiClient.CONFIGURATION);
       var node = swarm.found("n1");
       var api = ApiClient.of(swarm, node, "all", "--level", "owner");

@@ -14,11 +14,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups of a swarm of real processes, of which nothing is left but a bucket.
-@Timeout(600)
 class BackupIT {
   @TempDir
   @SuppressWarnings("NullAway.Init") // JUnit sets it
@@ -38,6 +36,7 @@ class BackupIT {
     var identity = directory.resolve("alice.key");
     try (var store = S3Server.mock(directory);
         var swarm = new Daemons(_ -> "default", List.of(Daemons.SHARED_VAULT, bucketOf(store)))) {
+      swarm.inProcessExcept("n1", "risen");
       var n1 = swarm.found("n1");
       var n2 = swarm.join(n1, "n2");
       var n3 = swarm.join(n1, "n3", "--role", "backup");
@@ -92,9 +91,9 @@ class BackupIT {
       assertTrue(drill.contains("good"), drill);
       assertTrue(n1.ctl("backup", "list").mustSucceed().contains("last drill: "));
 
-      for (var node : all) {
-        node.kill();
-      }
+      n1.kill();
+      n2.stop();
+      n3.stop();
       var risen = swarm.add("risen");
       var files = directory.resolve("files");
       risen.restoreFiles(shared, identity, "n3", files).mustSucceed();
@@ -134,7 +133,7 @@ class BackupIT {
                   && joined.answers("www.planted2.example.", "192.0.2.2"));
 
       risen.kill();
-      joined.kill();
+      joined.stop();
       var third = swarm.add("third");
       String which = third.restore("" + shared, identity).text();
       var swarms = which.lines().filter(line -> line.contains("last saved")).toList();

@@ -1,11 +1,13 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.server.InProcessDaemonCommand;
+import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.swarm.JavaProgram.Ran;
 import io.swarmdns.testkit.peer.SoftToken;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.URI;
@@ -31,8 +33,8 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/// A `swarmdnsd` as a process of its own, with a directory and a loopback address of its own, on
-/// which it has the usual ports.
+/// A node with its own directory and loopback address, on which it uses the default ports. It runs
+/// as a `swarmdnsd` process, or as an [InProcessNode].
 final class Daemon implements AutoCloseable {
   private static final int DNS_PORT = 5300;
   private static final int SWARM_PORT = 7530;
@@ -49,6 +51,8 @@ final class Daemon implements AutoCloseable {
   private final Path directory;
 
   private @Nullable Process process;
+  private boolean isInProcess;
+  private @Nullable InProcessNode inProcess;
 
   /// @param address of 127.0.0.0/8
   /// @param directory made when missing; its path must be short, because a socket lies there
@@ -142,11 +146,17 @@ final class Daemon implements AutoCloseable {
   }
 
   void init() {
-    InProcessDaemonCommand.run(command("init")).mustSucceed();
+    runInThisJvm(command("init")).mustSucceed();
   }
 
   Ran join(String token) {
-    return InProcessDaemonCommand.run(command("join", token));
+    return runInThisJvm(command("join", token));
+  }
+
+  private static Ran runInThisJvm(List<String> command) {
+    var ran = InProcessDaemonCommand.run(command);
+    InProcessNode.reattachLogs();
+    return ran;
   }
 
   /// Founds a swarm with what a vault holds.
@@ -170,9 +180,22 @@ final class Daemon implements AutoCloseable {
         .toList();
   }
 
+  /// Makes [#start] run the node in the JVM of the test.
+  void runInProcess() {
+    isInProcess = true;
+  }
+
   /// Starts it and does not wait.
   void start() throws IOException {
-    start(Map.of(SoftToken.VARIABLE, tokens().toString()));
+    if (!isInProcess) {
+      start(Map.of(SoftToken.VARIABLE, tokens().toString()));
+      return;
+    }
+    try {
+      inProcess = new InProcessNode(configuration(), log());
+    } catch (ConfigurationException e) {
+      throw new AssertionError(e);
+    }
   }
 
   void start(Map<String, String> environment) throws IOException {
@@ -186,6 +209,10 @@ final class Daemon implements AutoCloseable {
 
   /// SIGTERM.
   void stop() throws InterruptedException {
+    if (inProcess != null) {
+      close();
+      return;
+    }
     var ending = running();
     ending.destroy();
     end(ending);
@@ -201,7 +228,7 @@ final class Daemon implements AutoCloseable {
   private Process running() {
     var now = process;
     if (now == null) {
-      throw new IllegalStateException(name + " does not run");
+      throw new IllegalStateException(name + " does not run as a process");
     }
     return now;
   }
@@ -212,7 +239,7 @@ final class Daemon implements AutoCloseable {
 
   boolean isAlive() {
     var now = process;
-    return now != null && now.isAlive();
+    return inProcess != null || (now != null && now.isAlive());
   }
 
   /// swarmctl over this node's socket.
@@ -312,6 +339,11 @@ final class Daemon implements AutoCloseable {
     var now = process;
     if (now != null) {
       now.destroyForcibly().onExit().join(); // its files can be deleted only then
+    }
+    try (var _ = inProcess) {
+      inProcess = null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

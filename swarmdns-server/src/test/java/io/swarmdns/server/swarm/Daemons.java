@@ -11,12 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A swarm of real processes on this machine. Addresses are of a random network of the loopback's,
-/// so that several runs at once do not meet.
+/// A cluster of real nodes on this machine. Addresses are of a random network of the loopback's, so
+/// that several runs at once do not meet.
 final class Daemons implements AutoCloseable {
   /// How long anything may take on a slow machine.
   static final Duration LONG = Poll.TIMEOUT;
@@ -32,6 +33,7 @@ final class Daemons implements AutoCloseable {
   private final Path directory;
   private int moves;
   private String more = "";
+  private Predicate<String> inProcess = _ -> false;
   private final String network;
   private final List<Daemon> all = new ArrayList<>();
 
@@ -59,12 +61,27 @@ final class Daemons implements AutoCloseable {
     more = sections;
   }
 
+  /// Runs the nodes that are added from now on as [InProcessNode]s, except those with these names.
+  /// A node needs a process if the test kills it or sets its environment.
+  Daemons inProcessExcept(String... names) {
+    inProcess = Predicate.not(List.of(names)::contains);
+    return this;
+  }
+
+  /// Runs all nodes that are added from now on as [InProcessNode]s.
+  Daemons inProcess() {
+    return inProcessExcept();
+  }
+
   /// A node that is none of the swarm yet.
   Daemon add(String name) throws IOException {
     var daemon =
         new Daemon(
             name, regions.apply(name), network + (all.size() + 1), directory.resolve(name), vaults);
     daemon.configure(more);
+    if (inProcess.test(name)) {
+      daemon.runInProcess();
+    }
     all.add(daemon);
     return daemon;
   }
@@ -140,7 +157,7 @@ final class Daemons implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    all.forEach(Daemon::close);
+    all.reversed().forEach(Daemon::close);
     try (var files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);

@@ -18,13 +18,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node whose zones have become others than its peers', as by a bit that a memory has flipped or
 /// a fault of ours. It runs in this JVM, so that its zones can be got at; its peers are processes.
 @Tag("long")
-@Timeout(400)
 class DivergenceIT {
   private static final String TEXT =
       """

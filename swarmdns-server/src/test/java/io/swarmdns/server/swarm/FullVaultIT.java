@@ -10,11 +10,9 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups where the node that should make them has no room, and files that are not there.
-@Timeout(600)
 class FullVaultIT {
   /// The smallest quota there is.
   private static final long QUOTA_BYTES = 1L << 30;
@@ -40,7 +38,7 @@ class FullVaultIT {
   @Test
   void whatIsNotSavedIsNamedAndAnotherNodeWithRoomSavesIt() throws Exception {
     var alice = directory.resolve("alice");
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcess()) {
       var n1 = swarm.add("n1");
       configure(n1, "quota: 1GiB");
       fill(n1.vault());

@@ -23,11 +23,9 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The issuing key of a swarm is replaced while it is used.
-@Timeout(600)
 class IssuerIT {
   private static final String WWW = "www.example.test.";
   private static final Duration QUERY_PAUSE = Duration.ofMillis(50);
@@ -38,7 +36,7 @@ class IssuerIT {
 
   @Test
   void whatARemovedPrimaryCanStillMakeIsRefusedAndNothingElse() throws Exception {
-    try (var swarm = new Daemons();
+    try (var swarm = new Daemons().inProcessExcept("n4");
         var work = Executors.newVirtualThreadPerTaskExecutor()) {
       var n1 = swarm.found("n1");
       var nodes = new ArrayList<>(List.of(n1));

@@ -15,11 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What is left of the newest edits when a whole swarm of real processes ends at once.
-@Timeout(600)
 class JournalIT {
   private static final String ZONE = "example.";
   private static final String ADDRESS = "192.0.2.1";

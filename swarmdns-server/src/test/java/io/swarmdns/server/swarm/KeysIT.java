@@ -21,7 +21,7 @@ final class KeysIT {
 
   @BeforeAll
   static void start() throws Exception {
-    swarm = new Daemons();
+    swarm = new Daemons().inProcess();
     node = swarm.add("n1");
     Files.createDirectories(node.configuration().resolveSibling("zones"));
     node.start();

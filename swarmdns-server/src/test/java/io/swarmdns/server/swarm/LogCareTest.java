@@ -180,7 +180,7 @@ class LogCareTest {
     awaitMark(log);
     machine.before = this::damage;
     var _ = log.propose(POISON.getBytes(StandardCharsets.UTF_8));
-    Poll.until("it has begun anew", () -> begunAnew.get() == 1);
+    Poll.until("the log has been recreated", () -> begunAnew.get() == 1);
     assertEquals("n1.2", opening().peerId());
     assertTrue(log.status().health().follows(), log.status().toString());
     assertTrue(log.members().isEmpty(), "it waits to be added");

@@ -29,7 +29,7 @@ final class ManyZonesIT {
     }
     Files.writeString(zones.resolve("large.test.zone"), TEXT + "$GENERATE 1-3000 h$ A 192.0.2.2\n");
     Files.writeString(zones.resolve("0\\04725.2.0.192.in-addr.arpa.zone"), TEXT);
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcess()) {
       var first = swarm.found("n1");
       var node = swarm.join(first, "n2");
       swarm.until("it has joined", node::isReady);

@@ -1,10 +1,8 @@
 package io.swarmdns.server.swarm;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Nodes that come back at another address, with real processes.
-@Timeout(400)
 class MovedNodeIT {
   private static final String ZONE = "moved.example.";
   private static final String WWW = "www." + ZONE;

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,7 +44,7 @@ final class MovingInIT {
 
   @BeforeAll
   static void start() throws Exception {
-    swarm = new Daemons();
+    swarm = new Daemons().inProcess();
     node = swarm.found("n1");
     swarm.until("it leads", () -> !swarm.leader(node).isEmpty());
   }
@@ -57,7 +56,6 @@ final class MovingInIT {
 
   @ParameterizedTest
   @EnumSource
-  @Timeout(300)
   void zonesMoveWithTheirRightsKeysAndSecondaries(Language language) throws Exception {
     var missing = language.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));

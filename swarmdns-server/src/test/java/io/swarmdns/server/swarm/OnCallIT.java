@@ -11,7 +11,7 @@ import org.xbill.DNS.Rcode;
 final class OnCallIT {
   @Test
   void aNodeTellsOfAnothersTroubleAndOfItsSilence() throws Exception {
-    try (var swarm = new Daemons();
+    try (var swarm = new Daemons().inProcessExcept("n2");
         var thread = Executors.newSingleThreadExecutor()) {
       var asked = swarm.found("n1");
       var other = swarm.join(asked, "n2");

@@ -18,7 +18,8 @@ final class PageIT {
   void peopleDoTheirWork(@TempDir Path home) throws Exception {
     new Program("chromium", "chromium").assumeInstalled();
     new Program("npm", "npm").assumeInstalled();
-    try (var swarm = new Daemons(name -> name.equals("n3") ? "america" : "europe")) {
+    try (var swarm =
+        new Daemons(name -> name.equals("n3") ? "america" : "europe").inProcessExcept("n3")) {
       int provider = FreePort.choose();
       swarm.configure(
           ApiClient.CONFIGURATION

@@ -29,7 +29,7 @@ final class PastedConfigurationIT {
 
   @BeforeAll
   static void found() throws Exception {
-    swarm = new Daemons();
+    swarm = new Daemons().inProcess();
     node = swarm.found("n1");
     create("ours.example");
     var refused = node.ctl("zone", "show", "ours.example", "--peer", "bind");

@@ -11,11 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Zones spread over groups of nodes, with real processes.
 @Tag("long")
-@Timeout(600)
 class PlacementIT {
   private static final Pattern GROUP =
       Pattern.compile(

@@ -68,7 +68,7 @@ final class PowerDnsApiIT {
                 "@ 60 SOA ns.example.net. kim 1 1 2 3000 4\n@ 60 NS ns.example.net.\n"));
     peer = RunningServer.start(new PowerDns(home, api), home, FreePort.choose(), List.of(zone));
     theirs = new ApiClient("http://127.0.0.1:" + port, "k");
-    swarm = new Daemons();
+    swarm = new Daemons().inProcess();
     swarm.configure(ApiClient.CONFIGURATION);
     node = swarm.add("alone");
     Files.createDirectory(node.data().resolveSibling("zones"));

@@ -196,7 +196,7 @@ class RightsIT {
 
   @Test
   void theManualSaysWhoMayDoWhat() throws Exception {
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcess()) {
       var primary = swarm.found("p");
       var backup = swarm.join(primary, "b", "--role", "backup");
       var witness = swarm.join(primary, "w", "--role", "witness");

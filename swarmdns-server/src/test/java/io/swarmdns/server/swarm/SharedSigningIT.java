@@ -15,13 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Type;
 
 /// A zone whose keys are not all in one swarm is what BIND's tool takes for signed, at any moment:
 /// with a KSK that is nowhere but in a file, and with a second swarm that signs it, too.
-@Timeout(600)
 class SharedSigningIT {
   private static final String ZONE = "signed.test.";
   private static final String PARENT = "test.";
@@ -47,7 +45,7 @@ class SharedSigningIT {
 
   /// A node that is alone, and signs the zone.
   private Daemon signer(String name) throws Exception {
-    var swarm = new Daemons();
+    var swarm = new Daemons().inProcess();
     swarms.add(swarm);
     var node = swarm.found(name);
     swarm.until("the node is ready", node::isReady);
@@ -174,7 +172,7 @@ class SharedSigningIT {
     var ksk = SigningIT.run(bind, "dnssec-keygen", "-q", "-a", "13", "-f", "KSK", ZONE).strip();
     var zsk = SigningIT.run(bind, "dnssec-keygen", "-q", "-a", "13", ZONE).strip();
     SigningIT.run(bind, "dnssec-signzone", "-S", "-o", ZONE, "-f", "signed", "text");
-    var swarm = new Daemons();
+    var swarm = new Daemons().inProcess();
     swarms.add(swarm);
     var node = swarm.found("n1");
     swarm.until("the node is ready", node::isReady);

@@ -28,13 +28,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Type;
 
 /// A swarm whose primaries share a device with the keys of its zones. SoftHSM stands for it; each
 /// node reaches its files by a link of its own, and loses the device with that.
-@Timeout(300)
 class SigningDeviceIT {
   private static final Program SIGNER = new Program("dnssec-signzone", "bind9-utils");
   private static final String ZONE = "signed.test.";

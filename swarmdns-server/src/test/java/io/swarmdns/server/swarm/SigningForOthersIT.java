@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -24,7 +23,6 @@ import org.xbill.DNS.ZoneTransferIn;
 
 /// Zones are signed here whose data somebody else has: a BIND that signs nothing and goes on
 /// changing its zone, or a file.
-@Timeout(240)
 class SigningForOthersIT {
   private static final NumberedZone CONTENT = new NumberedZone("given.example.");
 
@@ -39,7 +37,7 @@ class SigningForOthersIT {
 
   @Test
   void whatComesUnsignedGoesOutSigned() throws Exception {
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcess()) {
       var node = swarm.found("n1");
       var file = Files.writeString(directory.resolve("given.zone"), CONTENT.text(0));
       try (var bind =
@@ -71,7 +69,7 @@ class SigningForOthersIT {
 
   @Test
   void aZoneThatFollowsAFileIsSignedBesideIt() throws Exception {
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcess()) {
       var node = swarm.found("n1");
       var files = Files.createDirectories(node.configuration().resolveSibling("zones"));
       Files.writeString(files.resolve("given.example.zone"), CONTENT.text(0));

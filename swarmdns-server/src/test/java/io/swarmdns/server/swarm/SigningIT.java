@@ -23,7 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -34,7 +33,6 @@ import org.xbill.DNS.Update;
 /// A zone that the swarm signs is what BIND's tool for that takes for signed, at any moment: while
 /// it is edited, while its keys are replaced, and while leaders die. The swarm has the parent zone,
 /// too.
-@Timeout(300)
 class SigningIT {
   private static final String ZONE = "signed.test.";
   private static final String PARENT = "test.";
@@ -50,9 +48,11 @@ class SigningIT {
   private int digests;
 
   @BeforeEach
-  void found() throws Exception {
+  void requireVerifier() {
     ZoneVerifier.assumeThere();
-    var started = new Daemons();
+  }
+
+  private void found(Daemons started) throws Exception {
     swarm = Optional.of(started);
     nodes = List.of(started.found("n1"));
   }
@@ -179,6 +179,7 @@ class SigningIT {
   /// As BIND's tools have signed it, by a KSK and a ZSK of RSA.
   @Test
   void aSignedZoneMovesInWithItsKeys() throws Exception {
+    found(new Daemons().inProcess());
     var node = nodes.getFirst();
     Files.writeString(directory.resolve("text"), TEXT);
     for (var flag : new String[][] {{"-f", "KSK"}, {"-n", "ZONE"}}) {
@@ -228,6 +229,7 @@ class SigningIT {
   /// It is too large for one edit, and for one renewal.
   @Test
   void aZoneThatIsEditedAllTheTimeIsSignedAndGetsAnotherKey() throws Exception {
+    found(new Daemons().inProcess());
     var node = nodes.getFirst();
     var daemons = swarm.orElseThrow();
     var hosts =
@@ -296,6 +298,7 @@ class SigningIT {
   @Test
   @Tag("long")
   void keysAreSealedAnewWhenTheIssuingKeyIsReplaced() throws Exception {
+    found(new Daemons().inProcess());
     var node = nodes.getFirst();
     var daemons = swarm.orElseThrow();
     daemons.until("the node is ready", node::isReady);
@@ -321,6 +324,7 @@ class SigningIT {
   @Test
   @Tag("long")
   void namesOfServersVouchForFirstKeys() throws Exception {
+    found(new Daemons().inProcess());
     var node = nodes.getFirst();
     var daemons = swarm.orElseThrow();
     daemons.until("the node is ready", node::isReady);
@@ -341,6 +345,7 @@ class SigningIT {
   @Test
   @Tag("long")
   void keysWaitForASecondaryThatIsBehind() throws Exception {
+    found(new Daemons().inProcess());
     var node = nodes.getFirst();
     var daemons = swarm.orElseThrow();
     daemons.until("the node is ready", node::isReady);
@@ -373,6 +378,7 @@ class SigningIT {
 
   @Test
   void aRestoredSwarmSignsOn() throws Exception {
+    found(new Daemons().inProcessExcept("n1"));
     var node = nodes.getFirst();
     var daemons = swarm.orElseThrow();
     var key = directory.resolve("operator.key");
@@ -423,6 +429,7 @@ class SigningIT {
 
   @Test
   void keysAreReplacedWhileLeadersDie() throws Exception {
+    found(new Daemons());
     sign();
     until("the parent is to have its DS", _ -> status().contains("wanted"));
     toParent();

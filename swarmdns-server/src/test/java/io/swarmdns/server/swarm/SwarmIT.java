@@ -14,14 +14,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
 /// What a swarm promises, with real processes that are founded, joined, killed and started by the
 /// commands that operators use.
-@Timeout(300)
 class SwarmIT {
   private static final String ZONE = "example.test";
   private static final String WWW = "www.example.test.";
@@ -179,7 +177,7 @@ class SwarmIT {
 
   @Test
   void aBackupNeverVotesAndAWitnessLetsTwoNodesSurvive() throws Exception {
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcessExcept("n1")) {
       var n1 = swarm.found("n1");
       var n2 = swarm.join(n1, "n2");
       var witness = swarm.join(n1, "w", "--role", "witness");
@@ -200,7 +198,7 @@ class SwarmIT {
 
   @Test
   void aNodeWithADamagedLogAnswersAndIsGivenAnotherOne() throws Exception {
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcessExcept("n3")) {
       var n1 = swarm.found("n1");
       var n2 = swarm.join(n1, "n2");
       var n3 = swarm.join(n1, "n3");

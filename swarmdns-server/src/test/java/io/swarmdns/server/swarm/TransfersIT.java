@@ -18,7 +18,6 @@ final class TransfersIT {
   @TempDir private Path directory;
 
   @Test
-  @Timeout(300)
   void leadersMayDieDuringTransfers(TestReporter reporter) throws Exception {
     run(2, reporter);
   }

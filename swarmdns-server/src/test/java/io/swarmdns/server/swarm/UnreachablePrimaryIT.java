@@ -29,7 +29,7 @@ final class UnreachablePrimaryIT {
       text.append("h" + i + " A 192.0.2.1\n");
     }
     var zone = new ZoneFile(ZONE, Files.writeString(directory.resolve("text"), text));
-    try (var swarm = new Daemons()) {
+    try (var swarm = new Daemons().inProcessExcept("n2")) {
       var leader = swarm.found("n1");
       var other = swarm.join(leader, "n2");
       var deaf =

@@ -44,7 +44,7 @@ final class UpdateClientsIT {
 
   @BeforeAll
   static void aNodeWithAZoneAndAKey() throws Exception {
-    swarm = new Daemons();
+    swarm = new Daemons().inProcess();
     node = swarm.add("n1");
     Files.createDirectories(node.configuration().resolveSibling("zones"));
     node.start();

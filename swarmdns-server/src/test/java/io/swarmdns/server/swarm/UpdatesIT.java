@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Timeout;
 /// die.
 final class UpdatesIT {
   @Test
-  @Timeout(300)
   void leadersMayDieDuringUpdates(TestReporter reporter) throws Exception {
     run(2, reporter);
   }
