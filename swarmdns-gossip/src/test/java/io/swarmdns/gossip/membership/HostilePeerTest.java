@@ -222,9 +222,12 @@ class HostilePeerTest {
     open.add(channel::shutdownNow);
     StreamEnd end = new StreamEnd();
     StreamObserver<GossipFrame> stream = GossipGrpc.newStub(channel).exchange(end);
-    long before = a.membership.counters().received().sum();
-    stream.onNext(syncOf("m", m));
-    Poll.until("received", () -> a.membership.counters().received().sum() > before);
+    // Only this stream raises that counter, so it shows that the server has accepted the stream.
+    long before = a.membership.counters().dropped(DropReason.NOT_ITS_OWN);
+    stream.onNext(syncOf("b", b.identity));
+    Poll.until(
+        "the stream is open",
+        () -> a.membership.counters().dropped(DropReason.NOT_ITS_OWN) > before);
     swarm.revoke(m);
     a.server.endRevoked();
     assertEquals(Status.Code.UNAUTHENTICATED, end.await().getCode());

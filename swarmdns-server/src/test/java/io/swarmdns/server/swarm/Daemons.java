@@ -151,6 +151,26 @@ final class Daemons implements AutoCloseable {
     Poll.until(() -> what + "\n" + logs(), LONG, condition::call);
   }
 
+  /// Waits until the nodes are ready and have all learned that from each other. `--wait live` does
+  /// not wait for a node that gossip still reports as starting.
+  void untilReady(List<Daemon> nodes) throws Exception {
+    until("all nodes are ready", () -> nodes.stream().allMatch(Daemon::isReady));
+    for (var node : nodes) {
+      until(node.name() + " sees all nodes as ready", () -> seesReady(node, nodes));
+    }
+  }
+
+  private static boolean seesReady(Daemon at, List<Daemon> nodes) {
+    var rows =
+        at.ctl("node", "list").text().lines().map(row -> List.of(row.split("\\s+"))).toList();
+    return nodes.stream()
+        .allMatch(node ->
+            rows.stream()
+                .anyMatch(row ->
+                    row.getFirst().equals(node.name())
+                        && row.containsAll(List.of("ready", "yes"))));
+  }
+
   String logs() {
     return all.stream().map(Daemon::logTail).collect(Collectors.joining("\n"));
   }

@@ -43,7 +43,7 @@ class IssuerIT {
       for (var name : List.of("n2", "n3", "n4")) {
         nodes.add(swarm.join(n1, name));
       }
-      swarm.until("all are ready", () -> nodes.stream().allMatch(Daemon::isReady));
+      swarm.untilReady(nodes);
       n1.ctl("zone", "create", "example.test", "--ns", "ns.example.net.").mustSucceed();
       n1.ctl("record", "set", "example.test", "www", "A", "192.0.2.1", "--wait", "live")
           .mustSucceed();

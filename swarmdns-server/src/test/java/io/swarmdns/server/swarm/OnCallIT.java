@@ -3,6 +3,7 @@ package io.swarmdns.server.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Rcode;
@@ -15,7 +16,7 @@ final class OnCallIT {
         var thread = Executors.newSingleThreadExecutor()) {
       var asked = swarm.found("n1");
       var other = swarm.join(asked, "n2");
-      swarm.until("it is ready", other::isReady);
+      swarm.untilReady(List.of(asked, other));
       asked
           .ctl("zone", "create", "here.example", "--ns", "ns.example.net.", "--wait", "live")
           .mustSucceed();

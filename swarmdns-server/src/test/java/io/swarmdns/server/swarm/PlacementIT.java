@@ -41,7 +41,7 @@ class PlacementIT {
       for (int i = 2; i <= 5; i++) {
         all.add(swarm.join(first, "n" + i));
       }
-      swarm.until("all are ready", () -> all.stream().allMatch(Daemon::isReady));
+      swarm.untilReady(all);
       first.ctl("group", "spread", "3", "--copies", "2").mustSucceed();
       for (int group = 1; group <= 3; group++) {
         int number = group;

@@ -55,7 +55,7 @@ class SwarmIT {
       n2.start();
       var n3 = swarm.join(n1, "n3");
       var all = List.of(n1, n2, n3);
-      swarm.until("all are ready", () -> all.stream().allMatch(Daemon::isReady));
+      swarm.untilReady(all);
       n1.ctl("apply", zoneFile.toString(), "--yes").mustSucceed();
       swarm.until("all vote", () -> voters(n1) == 3);
 
@@ -115,7 +115,7 @@ class SwarmIT {
     for (var node : all.subList(1, all.size())) {
       node.start();
     }
-    swarm.until("all are ready again", () -> all.stream().allMatch(Daemon::isReady));
+    swarm.untilReady(all);
     edit(first, "192.0.2.4", "--wait", "live");
     all.forEach(node -> assertTrue(node.answers(WWW, "192.0.2.4"), node.name()));
   }
@@ -145,7 +145,7 @@ class SwarmIT {
       node.start();
     }
     swarm.until("all answer", () -> all.stream().allMatch(node -> node.answers(WWW, "192.0.2.4")));
-    swarm.until("all are ready again", () -> all.stream().allMatch(Daemon::isReady));
+    swarm.untilReady(all);
   }
 
   private static void aNodeThatIsRemovedIsRefused(Daemons swarm, Daemon at, Daemon removed)
