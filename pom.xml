@@ -458,6 +458,10 @@
           <argLine>${jvm.flags} ${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
+          <!-- Some file names are not ASCII. The launcher sets the same locale if there is none. -->
+          <environmentVariables>
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <systemPropertyVariables>
             <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
           </systemPropertyVariables>
@@ -473,6 +477,9 @@
           <argLine>${jvm.flags} ${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
+          <environmentVariables>
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <properties>
             <configurationParameters>${test.limits}</configurationParameters>
           </properties>

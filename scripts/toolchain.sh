@@ -6,11 +6,11 @@ readonly JDK_PACKAGE=openjdk-$JDK_MIN-jdk-headless
 readonly MAVEN_VERSION=3.9.11
 
 # Tools that are not installed as system packages go here.
-readonly TOOL_CACHE=${SWARMDNS_TOOL_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/swarmdns}
+readonly TOOL_CACHE=${SWARM_TOOL_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/swarmdns}
 # These variables select a mirror, or another directory of installed JDKs.
-readonly ADOPTIUM_API=${SWARMDNS_ADOPTIUM_API:-https://api.adoptium.net}
-readonly APACHE_ARCHIVE=${SWARMDNS_APACHE_ARCHIVE:-https://archive.apache.org/dist}
-readonly SYSTEM_JDKS=${SWARMDNS_SYSTEM_JDKS:-/usr/lib/jvm}
+readonly ADOPTIUM_API=${SWARM_ADOPTIUM_API:-https://api.adoptium.net}
+readonly APACHE_ARCHIVE=${SWARM_APACHE_ARCHIVE:-https://archive.apache.org/dist}
+readonly SYSTEM_JDKS=${SWARM_SYSTEM_JDKS:-/usr/lib/jvm}
 
 has_command() { command -v "$1" > /dev/null; }
 
