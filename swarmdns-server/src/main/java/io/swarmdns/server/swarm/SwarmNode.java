@@ -78,6 +78,7 @@ import org.slf4j.LoggerFactory;
 /// (DRAINING). Thread-safe otherwise.
 public final class SwarmNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SwarmNode.class);
+  private static final Duration WORKERS_WAIT = Duration.ofSeconds(5);
 
   /// How often the leader's duties and the node's own phase are looked at.
   private static final Rounds.Pace PACE =
@@ -639,7 +640,19 @@ public final class SwarmNode implements AutoCloseable {
   public void close() {
     groups.close();
     timer.shutdownNow();
-    workers.shutdown();
     channels.close();
+    stopWorkers();
+  }
+
+  /// A backup in progress must not write to the data directory after its lock is released.
+  private void stopWorkers() {
+    workers.shutdownNow();
+    try {
+      if (!workers.awaitTermination(WORKERS_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+        LOG.warn("background work has not stopped after {} s", WORKERS_WAIT.toSeconds());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
