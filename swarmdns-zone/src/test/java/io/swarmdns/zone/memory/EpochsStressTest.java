@@ -2,7 +2,6 @@ package io.swarmdns.zone.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,10 +58,9 @@ class EpochsStressTest {
     for (int i = 0; i < readers; i++) {
       bodies.add(this::read);
     }
-    run(bodies);
+    run(bodies, () -> batches.get() > 1000 && retirements.get() > 1000);
     assertEquals(0, epochs.collect());
     memory.release();
-    assertTrue(batches.get() > 1000 && retirements.get() > 1000, "too little happened");
   }
 
   @Test
@@ -73,7 +72,7 @@ class EpochsStressTest {
     for (int i = 0; i < 2; i++) {
       bodies.add(() -> readLeased(published));
     }
-    run(bodies);
+    run(bodies, () -> true);
     published.get().release();
     assertEquals(before, Region.bytesInUse());
   }
@@ -183,10 +182,11 @@ class EpochsStressTest {
         });
   }
 
-  private void run(List<Runnable> bodies) throws InterruptedException {
+  /// Runs for the configured time, and on a busy machine until enough has happened.
+  private void run(List<Runnable> bodies, BooleanSupplier isEnough) throws InterruptedException {
     var threads = bodies.stream().map(this::thread).toList();
     long end = System.nanoTime() + RUN_NANOS;
-    while (!stop && System.nanoTime() < end) {
+    while (!stop && (System.nanoTime() < end || !isEnough.getAsBoolean())) {
       Thread.sleep(10);
     }
     stop = true;
