@@ -33,8 +33,11 @@ public final class FeatureLevel {
   /// the log is committed.
   public static final int HTTP = 8;
 
+  /// From this level on, a placement group that has lost its quorum can be recovered from one node.
+  public static final int RECOVERY = 9;
+
   /// The highest that this build knows.
-  public static final int OURS = 8;
+  public static final int OURS = 9;
 
   private FeatureLevel() {}
 
