@@ -92,7 +92,12 @@ public final class SwimMembership implements Membership {
     MemberFile.Content last = file.read();
     long boot = Math.max(clock.millis(), last.boot() + 1);
     this.identity = new MemberIdentity(subject.name(), subject.enrolment(), boot);
-    file.write(boot, last.members());
+    try {
+      file.write(boot, last.members());
+    } catch (IOException e) {
+      // A node with a full disk must start. The boot number also follows the clock.
+      LOG.warn("cannot write {}; starting anyway: {}", settings.memberFile(), e.getMessage());
+    }
     MemberAddress address = new MemberAddress(Optional.of(subject.name()), settings.advertised());
     this.filter =
         new FrameFilter(
