@@ -213,6 +213,11 @@ public final class Settings {
         .orElse(WANTED_VOTERS);
   }
 
+  /// The number of founders that a new cluster waits for before it accepts changes; 0 afterwards.
+  public int awaitedFounders() {
+    return get(Kind.SWARM, ONLY).map(setting -> setting.getSwarm().getAwaitedFounders()).orElse(0);
+  }
+
   /// How many groups new zones are spread over; 0: none, they are in group 0, on every node.
   public int placedGroups() {
     return get(Kind.SWARM, ONLY).map(setting -> setting.getSwarm().getPlacedGroups()).orElse(0);
