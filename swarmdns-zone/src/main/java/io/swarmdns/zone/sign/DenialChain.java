@@ -26,6 +26,11 @@ interface DenialChain extends ChainPatch.Chain {
   /// Whether a name is to have a link.
   boolean covers(NameContent name);
 
+  /// Whether a name has a link in this version.
+  default boolean hasLink(NameContent name) {
+    return covers(name);
+  }
+
   /// The data of a link's record.
   ///
   /// @param next the key of the next

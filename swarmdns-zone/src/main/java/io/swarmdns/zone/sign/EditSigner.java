@@ -91,11 +91,13 @@ public record EditSigner(SigningPlan plan, NameHash hasher) implements ZoneSigne
     private final List<RRsetEdit> edits = new ArrayList<>();
     private final NameSignatures signatures;
     private final boolean begins;
+    private final boolean isOptOut;
 
     /// @param base with a chain that is kept; empty: there is none
     Edit(Optional<ZoneVersion> base, ZoneVersion next, SigningPlan.Denial denial) {
       this.next = next;
       begins = base.isEmpty();
+      isOptOut = denial == SigningPlan.Denial.NSEC3_OPT_OUT;
       signatures = new NameSignatures(next.origin(), plan);
       rrsets = new NodeRRsets(next.origin());
       chain = DenialChain.of(denial, base.orElse(next));
@@ -114,10 +116,13 @@ public record EditSigner(SigningPlan plan, NameHash hasher) implements ZoneSigne
     List<RRsetEdit> edits(Collection<DomainName> touched) {
       var byKey = new TreeMap<byte[], DomainName>(Arrays::compareUnsigned);
       touched.forEach(name -> byKey.put(chain.key(name), name));
+      if (isOptOut && !begins) {
+        unlinkedAncestors(touched).forEach(name -> byKey.put(chain.key(name), name));
+      }
       var bitmaps = new HashMap<DomainName, byte[]>();
       byKey.forEach((key, name) -> {
         var now = content(name);
-        boolean wasLink = chain.covers(before.apply(name));
+        boolean wasLink = !begins && chain.hasLink(before.apply(name));
         if (chain.covers(now)) {
           bitmaps.put(chain.owner(key), now.bitmap(chain.type()));
           if (wasLink) {
@@ -154,6 +159,21 @@ public record EditSigner(SigningPlan plan, NameHash hasher) implements ZoneSigne
                 keepsLink ? kept(name) : link == null ? Map.of() : Map.of(chain.type(), link));
           });
       return edits;
+    }
+
+    /// The empty non-terminals that an imported opt-out chain omits. They need a link as soon as a
+    /// name below them has one (RFC 5155 §7.1).
+    private List<DomainName> unlinkedAncestors(Collection<DomainName> touched) {
+      var ancestors = new HashSet<DomainName>();
+      for (var name : touched) {
+        if (chain.covers(content(name))) {
+          for (var at = name; !at.equals(next.origin()); ) {
+            at = at.parent().orElseThrow();
+            ancestors.add(at);
+          }
+        }
+      }
+      return ancestors.stream().filter(name -> !chain.hasLink(before.apply(name))).toList();
     }
 
     /// The link that a name has already. The SOA may want another TTL by now (RFC 9077 §3).

@@ -71,6 +71,13 @@ final class Nsec3Chain implements DenialChain {
         && !(isOptOut && name.isDelegation() && !name.data().containsKey(RrType.DS));
   }
 
+  /// With opt-out, another signer may have kept links for insecure delegations, or omitted those of
+  /// the empty non-terminals above them (RFC 5155 §7.1). So the chain itself is consulted.
+  @Override
+  public boolean hasLink(NameContent name) {
+    return version.chains().nsec3Matching(key(name.owner())) != 0;
+  }
+
   @Override
   public ChainPatch.@Nullable Link before(byte[] key) {
     byte[] below = key.clone();

@@ -21,12 +21,14 @@ import io.swarmdns.zone.store.ZoneChange;
 import io.swarmdns.zone.store.ZoneSigner;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
+import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +39,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A zone that is edited over and over is signed as the same zone is that is signed at once.
 class EditSignerTest {
   private static final DomainName ORIGIN = DomainName.parse("example.test.");
+  private static final DomainName DELEGATION = DomainName.parse("shop.region." + ORIGIN);
   private static final String[] LABELS = {"a", "b", "*", "x0", "\\000", "\\001\\002", "zz"};
   private static final int[] TYPES = {
     RrType.A, RrType.A, RrType.TXT, RrType.NS, RrType.DS, RrType.DNAME, 1234
@@ -377,5 +381,71 @@ class EditSignerTest {
     assertEquals(List.of(ORIGIN), due);
     commit(store, new ZoneChange.Sign(ORIGIN, due, false));
     assertEquals(List.of(), due(store, now.get()));
+  }
+
+  /// Signs the changes at the apex, and leaves the rest of the chain as it is.
+  private record ApexSigner(EditSigner signer) implements ZoneSigner.Signing {
+    @Override
+    public boolean hasBegun(ZoneVersion zone) {
+      return signer.hasBegun(zone);
+    }
+
+    @Override
+    public boolean isOurs(int type, boolean atApex) {
+      return signer.isOurs(type, atApex);
+    }
+
+    @Override
+    public List<RRsetEdit> apex(DomainName origin, boolean begins) {
+      return signer.apex(origin, begins);
+    }
+
+    @Override
+    public List<RRsetEdit> begin(ZoneVersion zone) {
+      return signer.begin(zone);
+    }
+
+    @Override
+    public List<RRsetEdit> complete(
+        ZoneVersion base, ZoneVersion next, Collection<DomainName> touched) {
+      return signer.complete(base, next, List.of(ORIGIN));
+    }
+  }
+
+  /// An opt-out zone as BIND signs it: the empty non-terminal above an insecure delegation has no
+  /// NSEC3 record (RFC 5155 §7.1).
+  private ZoneStore optOutZone() {
+    var store = store(signer(Denial.NSEC3_OPT_OUT));
+    try (var builder = new ZoneBuilder(ORIGIN, hasher)) {
+      add(builder, ORIGIN, RrType.SOA, soa(1));
+      add(builder, ORIGIN, RrType.NS, DomainName.parse("ns.other.").wire());
+      commit(store, new ZoneChange.Replace(builder.build()));
+    }
+    commit(store, new ZoneChange.Sign(ORIGIN, List.of(), true));
+    store.signBy(
+        _ -> Optional.of(new ApexSigner(new EditSigner(plan(Denial.NSEC3_OPT_OUT), hasher))));
+    var delegation =
+        new RRsetEdit(DELEGATION, RrType.NS, 300, List.of(DomainName.parse("ns.other.").wire()));
+    commit(store, new ZoneChange.Edit(ORIGIN, List.of(delegation)));
+    store.signBy(signer(Denial.NSEC3_OPT_OUT));
+    return store;
+  }
+
+  private void isSignedAsAWholeAfter(RRsetEdit edit) {
+    var store = optOutZone();
+    commit(store, new ZoneChange.Edit(ORIGIN, List.of(edit)));
+    assertEquals(lines(signedAsImage(store, Denial.NSEC3_OPT_OUT)), lines(store));
+  }
+
+  @Test
+  void anEmptyNonTerminalWithoutALinkCanBeRemoved() {
+    isSignedAsAWholeAfter(RRsetEdit.delete(DELEGATION, RrType.NS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"region.", "www.region.", "a.b.region."})
+  void anEmptyNonTerminalWithoutALinkGetsOneWithSignedData(String name) {
+    isSignedAsAWholeAfter(
+        new RRsetEdit(DomainName.parse(name + ORIGIN), RrType.A, 300, List.of(new byte[4])));
   }
 }
