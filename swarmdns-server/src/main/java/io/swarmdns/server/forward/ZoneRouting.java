@@ -21,6 +21,7 @@ import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.WholeImport;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
@@ -118,6 +119,7 @@ public final class ZoneRouting implements ServerInterceptor {
     return switch (message) {
       case ZoneRequest zone -> places.groupOrNone(zone.getOrigin());
       case SignZoneRequest zone -> places.groupOrNone(zone.getOrigin());
+      case SignatureRequest zone -> places.groupOrNone(zone.getOrigin());
       case ReadZoneRequest zone -> places.groupOrNone(zone.getOrigin());
       case ExportRequest zone -> places.groupOrNone(zone.getOrigin());
       case HistoryRequest zone when zone.hasGroup() -> zone.getGroup();
