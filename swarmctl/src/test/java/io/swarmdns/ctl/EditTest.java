@@ -10,9 +10,11 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.NodeLive;
+import io.swarmdns.proto.NodeRequest;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.TextProblem;
@@ -23,6 +25,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -623,5 +626,67 @@ class EditTest {
     var failed = withEditor("exit 3\n").run("zone", "edit", "example.org");
     assertTrue(failed.err().contains("ended with code 3"), failed.err());
     assertEquals(1, failed.code());
+  }
+
+  /// The first line is invalid, so the refusal shows that no line was processed.
+  @Test
+  void anOversizedBatchIsRefusedBeforeItsLinesAreProcessed() throws Exception {
+    var batch = write("batch", "nonsense\n" + "set www A 192.0.2.3\n".repeat(10_000)).toString();
+    var run = cli.run("record", "batch", "example.org", batch, "--output", "json");
+    assertEquals(3, run.code(), run.err());
+    assertTrue(run.err().contains("10001 operations; at most 10000"), run.err());
+    assertTrue(run.out().contains("TOO_LARGE"), run.out());
+    assertEquals(List.of(), swarm.changesets);
+  }
+
+  @Test
+  void aBatchAtTheLimitIsSentAndItsLinesAreIndependent() throws Exception {
+    var text =
+        "# comment\n\nset a A 192.0.2.1 192.0.2.2 --ttl 5m\ndelete b A 192.0.2.1\ndelete c\n"
+            + "set www A 192.0.2.3\n".repeat(9_997);
+    var run = cli.run("record", "batch", "example.org", write("batch", text).toString());
+    assertEquals(0, run.code(), run.err());
+    var operations = swarm.changesets.getFirst().getZones(0).getOperations().getOperationsList();
+    assertEquals(10_000, operations.size());
+    assertEquals(300, operations.getFirst().getSet().getTtlSeconds());
+    assertTrue(operations.get(2).hasRemoveName());
+    assertFalse(operations.get(3).getSet().hasTtlSeconds());
+    assertEquals(List.of("192.0.2.3"), operations.get(3).getSet().getRecordsList());
+  }
+
+  /// Runs `node undrain` at a node that finds no leader for the given number of calls.
+  private Cli.Run undrainDuringElection(int refusals, String timeout) throws Exception {
+    var calls = new AtomicInteger();
+    var electing =
+        new AdminGrpc.AdminImplBase() {
+          @Override
+          public void undrainNode(NodeRequest request, StreamObserver<Done> to) {
+            if (calls.incrementAndGet() > refusals) {
+              swarm.undrainNode(request, to);
+            } else {
+              to.onError(
+                  Status.UNAVAILABLE
+                      .withDescription("no edits can be made now: no node leads now")
+                      .asException());
+            }
+          }
+        };
+    var path = directory.resolve("electing.sock");
+    try (var _ = FakeNode.onSocket(path, electing)) {
+      return new Cli(directory).socket(path).run("node", "undrain", "ns2", "--timeout", timeout);
+    }
+  }
+
+  @Test
+  void aChangeOfSettingsIsRetriedDuringAnElection() throws Exception {
+    var run = undrainDuringElection(2, "2m");
+    assertEquals(0, run.code(), run.err());
+  }
+
+  @Test
+  void aChangeOfSettingsFailsWithoutALeaderWithinTheTimeout() throws Exception {
+    var run = undrainDuringElection(Integer.MAX_VALUE, "3s");
+    assertEquals(4, run.code());
+    assertTrue(run.err().contains("no node leads"), run.err());
   }
 }

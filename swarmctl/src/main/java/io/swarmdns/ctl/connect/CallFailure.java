@@ -21,6 +21,8 @@ public record CallFailure(Kind kind, String message) {
     NOBODY_THERE,
     /// Nobody was reached at present.
     NOT_SENT,
+    /// The node found no leader, and did not make the change.
+    NO_LEADER,
     /// The connection was lost, or the node gave no answer: what was asked may have been done.
     CUT,
     /// The node has said no, and that a node of another role may say yes.
@@ -35,9 +37,16 @@ public record CallFailure(Kind kind, String message) {
   private static final Metadata.Key<String> ASK_ANOTHER =
       Metadata.Key.of("swarmdns-ask-another", Metadata.ASCII_STRING_MARSHALLER);
 
+  /// Nodes of all versions put this into the status of a change that found no leader.
+  private static final String NO_LEADER_TEXT = "no edits can be made now";
+
   /// Judges the failure of a call to an endpoint.
   public static CallFailure of(Endpoint endpoint, StatusException failure) {
     Status status = failure.getStatus();
+    if (status.getCode() == Status.Code.UNAVAILABLE
+        && String.valueOf(status.getDescription()).contains(NO_LEADER_TEXT)) {
+      return new CallFailure(Kind.NO_LEADER, endpoint + ": " + description(status));
+    }
     return switch (status.getCode()) {
       case UNAVAILABLE, CANCELLED, UNKNOWN, INTERNAL, ABORTED, DEADLINE_EXCEEDED ->
           connection(endpoint, status);
@@ -133,7 +142,7 @@ public record CallFailure(Kind kind, String message) {
   /// Whether another node, or the same one later, may do better.
   public boolean worthAnother() {
     return switch (kind) {
-      case NOBODY_THERE, NOT_SENT, CUT, WRONG_NODE -> true;
+      case NOBODY_THERE, NOT_SENT, NO_LEADER, CUT, WRONG_NODE -> true;
       case REFUSED, BROKEN -> false;
     };
   }
@@ -141,7 +150,7 @@ public record CallFailure(Kind kind, String message) {
   public Failure toFailure() {
     var code =
         switch (kind) {
-          case NOBODY_THERE, NOT_SENT, CUT -> ExitCode.UNREACHABLE;
+          case NOBODY_THERE, NOT_SENT, NO_LEADER, CUT -> ExitCode.UNREACHABLE;
           case WRONG_NODE, REFUSED -> ExitCode.REFUSED;
           case BROKEN -> ExitCode.FAILED;
         };

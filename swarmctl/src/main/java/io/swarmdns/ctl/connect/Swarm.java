@@ -19,6 +19,11 @@ public final class Swarm implements AutoCloseable {
     R ask(AdminBlockingV2Stub admin) throws StatusException, InterruptedException;
   }
 
+  /// An upper bound on the time that a node searches for a leader before it refuses a change.
+  private static final Duration LEADER_SEARCH = Duration.ofMillis(2_500);
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
   private final List<AskedNode> nodes;
   private final Duration timeout;
 
@@ -53,19 +58,29 @@ public final class Swarm implements AutoCloseable {
     return ask(question, false);
   }
 
+  /// Repeats the round over all nodes within the timeout while a node reports that it has no
+  /// leader.
   private <R> R ask(Question<R> question, boolean repeatable) throws InterruptedException {
-    var failures = new ArrayList<CallFailure>();
-    for (AskedNode node : nodes) {
-      try {
-        return question.ask(
-            node.admin().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
-      } catch (StatusException e) {
-        CallFailure failure = node.judge(e);
-        refuse(failure, repeatable);
-        failures.add(failure);
+    long startNanos = System.nanoTime();
+    while (true) {
+      var failures = new ArrayList<CallFailure>();
+      for (AskedNode node : nodes) {
+        try {
+          return question.ask(
+              node.admin().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (StatusException e) {
+          CallFailure failure = node.judge(e);
+          refuse(failure, repeatable);
+          failures.add(failure);
+        }
       }
+      var remaining = timeout.minusNanos(System.nanoTime() - startNanos);
+      if (failures.stream().noneMatch(failure -> failure.kind() == CallFailure.Kind.NO_LEADER)
+          || remaining.compareTo(LEADER_SEARCH) < 0) {
+        throw nobody(failures);
+      }
+      Thread.sleep(RETRY_PAUSE);
     }
-    throw nobody(failures);
   }
 
   private static void refuse(CallFailure failure, boolean repeatable) {

@@ -54,12 +54,17 @@ public final class EditReport implements EditListener {
     if (!undeletes && outcome instanceof EditOutcome.Done(Committed committed, var _)) {
       new ChangesShown(session).of(committed);
     }
+    return finish(outcome, call.requestId());
+  }
+
+  /// Reports the outcome of a single edit, as JSON too if that is the output format.
+  public ExitCode finish(EditOutcome outcome, RequestId id) {
     if (session.isJson()) {
       var json = session.json().object();
-      fields(json, outcome, call.requestId());
+      fields(json, outcome, id);
       json.endObject().end();
     }
-    return conclude(outcome, call.requestId());
+    return conclude(outcome, id);
   }
 
   private ExitCode plan(EditCall call) throws InterruptedException {

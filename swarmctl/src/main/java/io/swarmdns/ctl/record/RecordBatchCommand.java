@@ -7,6 +7,7 @@ import io.swarmdns.ctl.command.Version;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
+import io.swarmdns.ctl.edit.EditOutcome;
 import io.swarmdns.ctl.edit.EditReport;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -14,12 +15,16 @@ import io.swarmdns.ctl.typed.ShellWords;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,6 +50,12 @@ import picocli.CommandLine.Parameters;
       "  END"
     })
 final class RecordBatchCommand extends SwarmCommand {
+  /// The nodes' limit on the operations and preconditions of one change.
+  private static final int STEPS_MAX = 10_000;
+
+  /// One parser for each verb: building a parser takes far longer than parsing a line.
+  private final Map<String, CommandLine> parsers = new HashMap<>();
+
   @Mixin private ZoneArgument zone = new ZoneArgument();
   @Mixin private EditOptions edit = new EditOptions();
 
@@ -69,8 +80,13 @@ final class RecordBatchCommand extends SwarmCommand {
   protected ExitCode run(Session session) throws InterruptedException, IOException {
     var lines = lines();
     var changeset = edit.changeset(zone.origin());
+    long changes = lines.stream().filter(line -> !ShellWords.of(line).isEmpty()).count();
     var operations = new ArrayList<Operation>();
     for (int i = 0; i < lines.size(); i++) {
+      long steps = changes + changeset.getPreconditionsCount();
+      if (steps > STEPS_MAX) {
+        return refuse(session, changeset.build(), steps);
+      }
       var words = ShellWords.of(lines.get(i));
       if (!words.isEmpty()) {
         operations.add(operation(session, i + 1, words, changeset));
@@ -90,22 +106,41 @@ final class RecordBatchCommand extends SwarmCommand {
         .make(new ChangesetCall(changeset.build(), edit.level()));
   }
 
-  private Operation operation(
-      Session session, int line, List<String> words, Changeset.Builder changeset)
-      throws InterruptedException {
+  /// Reports the refusal that a node would send.
+  private ExitCode refuse(Session session, Changeset changeset, long steps) {
+    var refused =
+        Refused.newBuilder()
+            .setKind(Refused.Kind.TOO_LARGE)
+            .addProblems(
+                TextProblem.newBuilder()
+                    .setMessage(steps + " operations; at most " + STEPS_MAX)
+                    .setAdvice("split it, or import the zone"));
+    return new EditReport(session, edit, "")
+        .finish(
+            new EditOutcome.Declined(refused.build()),
+            new ChangesetCall(changeset, edit.level()).requestId());
+  }
+
+  private static CommandLine parser(String verb) {
     RecordEdit command =
-        switch (words.getFirst()) {
+        switch (verb) {
           case "set" -> new RecordSetCommand();
           case "add" -> new RecordAddCommand();
           case "delete", "rm" -> new RecordDeleteCommand();
-          default ->
-              throw Failure.usage(
-                  "line " + line + ": '" + words.getFirst() + "' is not set, add or delete");
+          default -> throw Failure.usage("'" + verb + "' is not set, add or delete");
         };
+    return new CommandLine(command).setExpandAtFiles(false);
+  }
+
+  private Operation operation(
+      Session session, int line, List<String> words, Changeset.Builder changeset)
+      throws InterruptedException {
     var arguments = new ArrayList<>(words);
     arguments.set(0, zone.origin());
     try {
-      new CommandLine(command).setExpandAtFiles(false).parseArgs(arguments.toArray(new String[0]));
+      var parser = parsers.computeIfAbsent(words.getFirst(), RecordBatchCommand::parser);
+      parser.parseArgs(arguments.toArray(new String[0])); // resets the previous line's values
+      RecordEdit command = parser.getCommand();
       command.checkArguments();
       if (command.isForMany()) {
         throw Failure.usage("a batch is of one zone: --zones is not possible");

@@ -395,6 +395,7 @@ public final class LeaderClient {
       var _ = timer.schedule(this::step, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    /// swarmctl recognizes this refusal by its first words, and retries.
     private static EditOutcome noLeader(String reason) {
       return new EditOutcome.NotMade(
           ZoneMessages.refused(
