@@ -59,6 +59,7 @@ final class RefusalText {
               "refused: the zone gets its content by itself, and is not edited here";
           case NOT_ALLOWED -> "refused: this identity may not edit it";
           case NO_LEADER -> "refused: there is no leader at present, nobody accepts edits";
+          case INTERNAL -> "refused: internal error at the leader; nothing was changed";
           case HEAP_FULL -> "refused: the swarm is short of memory";
           case DISK_FULL -> "refused: a disk of the swarm is nearly full; free space on its nodes";
           case OVERLOADED -> "refused for the moment; try again later";

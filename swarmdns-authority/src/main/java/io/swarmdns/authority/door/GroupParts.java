@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /// The parts of a placement group at a node that holds it, for the services that people and
 /// programs use.
@@ -22,6 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 /// @param leader brings edits to whoever leads the group
 /// @param preview of edits that are not made
 /// @param waits for edits to be live on the nodes that hold the group
+/// @param editorStalled whether this node's editor has work and makes no progress
 public record GroupParts(
     int number,
     ZoneStore store,
@@ -30,7 +32,8 @@ public record GroupParts(
     LeaderClient leader,
     LiveWaits waits,
     ProgressBoard board,
-    EditPreview preview) {
+    EditPreview preview,
+    BooleanSupplier editorStalled) {
 
   private static final Duration CATCHING_UP_MAX = Duration.ofSeconds(4);
 

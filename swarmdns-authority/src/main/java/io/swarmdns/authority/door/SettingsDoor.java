@@ -63,15 +63,13 @@ public record SettingsDoor(
     }
   }
 
-  /// Ends the call unless every node knows what is to be written.
+  /// Ends the call unless every node knows what is to be written. The admin service may repeat the
+  /// call once the level is reached, so this check must precede all side effects.
   ///
   /// @param level a [io.swarmdns.authority.state.FeatureLevel]
   public static void requireLevel(Settings now, int level) {
     if (now.featureLevel() < level) {
-      throw CallFailure.of(
-          Status.FAILED_PRECONDITION,
-          "not every node is known to understand this: try again in a moment, or upgrade those that do"
-              + " not; one that is off may be an old one, too");
+      throw new FeatureLevelTooLow(level);
     }
   }
 
@@ -84,6 +82,7 @@ public record SettingsDoor(
     return switch (kind) {
       case PRECONDITION, STALE, MOVING -> Status.ABORTED;
       case OVERLOADED, DISK_FULL, HEAP_FULL, TOO_LARGE -> Status.RESOURCE_EXHAUSTED;
+      case INTERNAL -> Status.INTERNAL;
       case NOT_ALLOWED -> Status.PERMISSION_DENIED;
       case NO_LEADER, KIND_UNSPECIFIED, UNRECOGNIZED -> Status.UNAVAILABLE;
       case NO_SUCH_ZONE,

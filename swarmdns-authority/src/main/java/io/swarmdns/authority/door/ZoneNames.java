@@ -181,6 +181,7 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
           TOO_LARGE,
           NO_SUCH_SERIAL,
           OTHER_GROUP,
+          INTERNAL,
           EXPIRED ->
           true;
     };

@@ -80,7 +80,7 @@ public final class ChangesetParser {
       for (var zone : changeset.getZonesList()) {
         zones.add(zone(zone));
       }
-    } catch (ChangesetRefused e) {
+    } catch (ChangesetRefused | RuntimeException | Error e) {
       zones.forEach(ChangesetParser::release);
       throw e;
     }

@@ -68,15 +68,19 @@ public record EditRequest(
 
   /// The same with other versions for its whole zones.
   ///
-  /// @param change takes the count on each, and gives one back
+  /// @param change takes the count on each, and gives one back. If it throws, it must leave the
+  ///   count untouched; all versions of the request are then released
   public EditRequest withVersions(UnaryOperator<ZoneVersion> change) {
-    var changed = new ArrayList<ZoneEditRequest>(zones.size());
-    for (var zone : zones) {
-      changed.add(
+    var changed = new ArrayList<>(zones);
+    try {
+      changed.replaceAll(zone ->
           zone instanceof ZoneEditRequest.Whole whole
               ? new ZoneEditRequest.Whole(
                   change.apply(whole.version()), whole.mustBeNew(), whole.upload(), whole.history())
               : zone);
+    } catch (RuntimeException | Error e) {
+      release(changed);
+      throw e;
     }
     return new EditRequest(
         requestId, madeMillis, author, node, scope, comment, source, preconditions, changed);
@@ -84,6 +88,10 @@ public record EditRequest(
 
   /// Gives back what the request holds, when it is not handed to an editor.
   public void release() {
+    release(zones);
+  }
+
+  private static void release(List<ZoneEditRequest> zones) {
     for (var zone : zones) {
       if (zone instanceof ZoneEditRequest.Whole whole) {
         whole.version().release();

@@ -27,12 +27,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The group's one editor, of use on the leader: checks requests against the newest proposed
 /// versions, one after the other, and puts the finished results of many into one entry of the log
@@ -40,7 +45,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safe. All decisions are made in tasks of one serial executor, so that a simulation
 /// decides when they run.
+///
+/// A failure while one request is prepared rejects only that request. After any other failure the
+/// editor discards its proposals and reports an unknown outcome, so that clients retry.
 public final class Editor {
+  private static final Logger LOG = LoggerFactory.getLogger(Editor.class);
+
   /// Entries under way at most: while one is made durable, the next is on its way to the others.
   private static final int ENTRIES_MAX = 2;
 
@@ -55,6 +65,9 @@ public final class Editor {
 
   /// How far the clock may be put back without the log's time going back, too.
   private static final long CLOCK_STEP_MAX_MILLIS = 60_000;
+
+  /// After this many failures without a commit, only a commit counts as progress.
+  private static final int PERSISTENT_FAILURES = 3;
 
   private final GroupState state;
   private final OwnEntries own;
@@ -72,6 +85,15 @@ public final class Editor {
   private final Deque<Task> queue = new ArrayDeque<>();
   private final Map<ByteString, CompletableFuture<EditOutcome>> waiting = new HashMap<>();
   private volatile boolean leads;
+
+  /// Tasks that were passed to the serial executor and have not finished.
+  private final AtomicInteger turns = new AtomicInteger();
+
+  /// See [#progress].
+  private final AtomicLong steps = new AtomicLong();
+
+  /// Failures since the last commit that no single request caused.
+  private final AtomicInteger failures = new AtomicInteger();
 
   // Of the serial executor's tasks alone.
   private long leadership;
@@ -97,6 +119,10 @@ public final class Editor {
 
     /// A part of a large zone; its outcome has no zones.
     record Part(UploadPart part, CompletableFuture<EditOutcome> outcome) implements Task {}
+
+    /// A request that failed before it reached the editor.
+    record Failed(ByteString request, EditOutcome refusal, CompletableFuture<EditOutcome> outcome)
+        implements Task {}
   }
 
   /// A task that was decided against.
@@ -127,12 +153,12 @@ public final class Editor {
         new LogListener() {
           @Override
           public void leadershipGained(long term) {
-            serial.execute(Editor.this::begin);
+            inOneTurn(Editor.this::begin);
           }
 
           @Override
           public void leadershipLost(long term) {
-            serial.execute(Editor.this::end);
+            inOneTurn(Editor.this::end);
           }
         });
   }
@@ -201,7 +227,81 @@ public final class Editor {
 
   /// Runs a task between two entries: all that it submits can go into one.
   public void inOneTurn(Runnable task) {
-    serial.execute(task);
+    turns.incrementAndGet();
+    serial.execute(() -> {
+      try {
+        task.run();
+      } catch (RuntimeException | Error e) {
+        recover(e);
+      } finally {
+        turns.decrementAndGet();
+      }
+    });
+  }
+
+  /// Empties the queue as well: a request schedules a turn only if it finds the queue empty.
+  private void recover(Throwable failure) {
+    LOG.error("the editor failed; pending changes are retried", failure);
+    failures.incrementAndGet();
+    stalled = true;
+    var outcome = editorFailed(failure);
+    var unconfirmed = List.copyOf(refusals);
+    refusals.clear();
+    unconfirmed.forEach(refusal -> finish(refusal.task(), outcome));
+    drain(outcome);
+    own.discard();
+  }
+
+  private static EditOutcome editorFailed(Throwable failure) {
+    return new EditOutcome.Unknown("the leader's editor failed: " + failure);
+  }
+
+  /// Rejects a request whose preparation failed outside the editor, unless another attempt of the
+  /// same request is pending or committed.
+  public CompletableFuture<EditOutcome> reject(ByteString request, Throwable failure) {
+    var outcome = new CompletableFuture<EditOutcome>();
+    return enqueue(request, new Task.Failed(request, internalError(failure), outcome))
+        .orElse(outcome);
+  }
+
+  private static EditOutcome internalError(Throwable failure) {
+    LOG.error("preparing a change failed; the change is rejected", failure);
+    return refused(
+        Refused.Kind.INTERNAL,
+        "the leader failed to prepare this change: "
+            + cause(failure)
+            + "; see the leader's log for details");
+  }
+
+  /// A number that changes whenever the editor makes progress; empty while it has no work. Does not
+  /// wait for the editor's thread.
+  public OptionalLong progress() {
+    synchronized (lock) {
+      boolean idle = turns.get() == 0 && queue.isEmpty() && waiting.isEmpty() && !isFailing();
+      return idle ? OptionalLong.empty() : OptionalLong.of(steps.get());
+    }
+  }
+
+  private void advance() {
+    if (!isFailing()) {
+      steps.incrementAndGet();
+    }
+  }
+
+  private boolean isFailing() {
+    return failures.get() >= PERSISTENT_FAILURES;
+  }
+
+  /// Reports an unknown outcome to all waiting clients, without waiting for the editor's thread.
+  /// Queued requests are dropped. The others stay registered, so that a retry is not applied twice.
+  public void releaseClients(String reason) {
+    var outcome = new EditOutcome.Unknown(reason);
+    drain(outcome);
+    List<CompletableFuture<EditOutcome>> started;
+    synchronized (lock) {
+      started = List.copyOf(waiting.values());
+    }
+    started.forEach(future -> future.complete(outcome));
   }
 
   /// Whether a request is done or under way: it must not be refused when it comes again.
@@ -245,7 +345,7 @@ public final class Editor {
         return Optional.empty(); // a task of the executor is on its way already
       }
     }
-    serial.execute(this::work);
+    inOneTurn(this::work);
     return Optional.empty();
   }
 
@@ -268,17 +368,22 @@ public final class Editor {
   }
 
   private void begin() {
+    leads = true; // first, so that the next request retries whatever fails below
     leadership = numbers.getAsLong();
     sequence = 0;
     stalled = false;
     own.begin(leadership);
-    leads = true;
     work();
   }
 
   private void end() {
     leads = false;
+    failures.set(0);
     own.discard();
+    drain(notLeader());
+  }
+
+  private void drain(EditOutcome outcome) {
     List<Task> left;
     synchronized (lock) {
       left = List.copyOf(queue);
@@ -288,7 +393,7 @@ public final class Editor {
       if (task instanceof Task.Edit(var request, var _)) {
         request.release();
       }
-      finish(task, notLeader());
+      finish(task, outcome);
     }
   }
 
@@ -307,11 +412,17 @@ public final class Editor {
         begin();
         return;
       }
-      var batch = nextBatch();
-      if (batch == null) {
-        return;
+      var batch = new Batch();
+      try {
+        fill(batch);
+        if (batch.tasks.isEmpty()) {
+          return;
+        }
+        propose(batch);
+      } catch (RuntimeException | Error e) {
+        batch.tasks.forEach(task -> finish(task, editorFailed(e)));
+        throw e;
       }
-      propose(batch);
     }
   }
 
@@ -323,8 +434,7 @@ public final class Editor {
     int bytes;
   }
 
-  private @Nullable Batch nextBatch() {
-    var batch = new Batch();
+  private void fill(Batch batch) {
     var changesets = ChangesetBatch.newBuilder();
     while (batch.tasks.size() < BATCH_MAX && batch.bytes < batchBytesMax) {
       Task task;
@@ -333,74 +443,111 @@ public final class Editor {
         if (task == null || (!(task instanceof Task.Edit) && !batch.tasks.isEmpty())) {
           break;
         }
-        if (needsRest(task) && (entriesUnderWay > 0 || !batch.tasks.isEmpty())) {
+        if ((entriesUnderWay > 0 || !batch.tasks.isEmpty()) && needsRest(task)) {
           break;
         }
         queue.removeFirst();
       }
       switch (task) {
-        case Task.Edit edit -> add(edit, batch, changesets);
+        case Task.Edit edit -> {
+          try {
+            add(edit, batch, changesets);
+          } catch (RuntimeException | Error e) {
+            refuse(edit, internalError(e));
+          }
+          advance();
+        }
+        case Task.Failed failed -> refuse(task, failed.refusal());
         case Task.Setting(var change, var _) -> {
           batch.tasks.add(task);
           batch.entry.setSettings(change);
-          return batch;
+          return;
         }
         case Task.Part(var part, var _) -> {
           batch.tasks.add(task);
           batch.entry.setUpload(part);
-          return batch;
+          return;
         }
       }
     }
     batch.entry.setChangesets(changesets);
-    return batch.tasks.isEmpty() ? null : batch;
   }
 
   /// Whether the task is decided by what is committed: history knows nothing of what is proposed.
   private boolean needsRest(Task task) {
-    return task instanceof Task.Edit(var request, var _) && translator.readsHistory(request);
+    try {
+      return task instanceof Task.Edit(var request, var _) && translator.readsHistory(request);
+    } catch (RuntimeException | Error e) {
+      // Waiting is always safe. If the failure persists, preparing the edit rejects it.
+      LOG.warn("cannot determine whether a change depends on history: {}", e.toString());
+      return true;
+    }
   }
 
+  /// Adds an edit to the batch or refuses it. Leaves nothing of the edit behind when it throws.
   private void add(Task.Edit edit, Batch batch, ChangesetBatch.Builder changesets) {
-    var request = edit.request();
-    var done = state.outcome(request.requestId());
-    if (done.isPresent()) {
-      request.release();
-      finish(edit, outcome(done.get(), true));
+    var prepared = prepare(edit);
+    if (prepared.isEmpty()) {
       return;
     }
-    var tooOld = objectionToAge(request);
-    if (tooOld.isPresent()) {
-      request.release();
-      refuse(edit, tooOld.get());
-      return;
-    }
-    switch (translator.translate(request)) {
-      case RequestTranslator.Denied(var refused) -> {
-        request.release();
-        refuse(edit, new EditOutcome.NotMade(refused));
+    var proposal = prepared.get();
+    boolean added = false;
+    try {
+      var finished = translator.finished(edit.request(), proposal);
+      if (isTooLarge(finished)) {
+        refuse(edit, tooLarge(finished));
+        return;
       }
-      case RequestTranslator.Changes(var changes) -> {
-        switch (own.propose(changes, translator.preconditions(request))) {
-          case null -> {
-            stalled = true;
-            finish(edit, notLeader());
-          }
-          case io.swarmdns.zone.store.Refusal refusal ->
-              refuse(edit, new EditOutcome.NotMade(ZoneMessages.refused(refusal)));
-          case Proposal proposal -> {
-            var finished = translator.finished(request, proposal);
-            if (isTooLarge(finished)) {
-              own.withdraw(proposal);
-              refuse(edit, tooLarge(finished));
-              return;
+      changesets.addChangesets(finished);
+      batch.tasks.add(edit);
+      batch.proposals.add(proposal);
+      batch.bytes += finished.getSerializedSize();
+      added = true;
+    } finally {
+      if (!added) {
+        own.withdraw(proposal);
+      }
+    }
+  }
+
+  /// Validates and signs an edit; empty if that already decides the outcome.
+  private Optional<Proposal> prepare(Task.Edit edit) {
+    var request = edit.request();
+    boolean ownsVersions = true;
+    try {
+      var done = state.outcome(request.requestId());
+      if (done.isPresent()) {
+        finish(edit, outcome(done.get(), true));
+        return Optional.empty();
+      }
+      var tooOld = objectionToAge(request);
+      if (tooOld.isPresent()) {
+        refuse(edit, tooOld.get());
+        return Optional.empty();
+      }
+      switch (translator.translate(request)) {
+        case RequestTranslator.Denied(var refused) ->
+            refuse(edit, new EditOutcome.NotMade(refused));
+        case RequestTranslator.Changes(var changes) -> {
+          var preconditions = translator.preconditions(request);
+          ownsVersions = false; // the store releases them, even if it throws
+          switch (own.propose(changes, preconditions)) {
+            case null -> {
+              stalled = true;
+              finish(edit, notLeader());
             }
-            batch.tasks.add(edit);
-            batch.proposals.add(proposal);
-            batch.bytes += finished.getSerializedSize();
-            changesets.addChangesets(finished);
+            case io.swarmdns.zone.store.Refusal refusal ->
+                refuse(edit, new EditOutcome.NotMade(ZoneMessages.refused(refusal)));
+            case Proposal proposal -> {
+              return Optional.of(proposal);
+            }
           }
         }
+      }
+      return Optional.empty();
+    } finally {
+      if (ownsVersions) {
+        request.release();
       }
     }
   }
@@ -417,13 +564,13 @@ public final class Editor {
     if (refusals.isEmpty()) {
       return;
     }
+    var confirmed = log.spreadCommit();
     var decided = List.copyOf(refusals);
     refusals.clear();
     var _ =
-        log.spreadCommit()
-            .whenComplete((_, failure) ->
-                decided.forEach(refusal ->
-                    finish(refusal.task(), failure == null ? refusal.outcome() : unmade(failure))));
+        confirmed.whenComplete((_, failure) ->
+            decided.forEach(refusal ->
+                finish(refusal.task(), failure == null ? refusal.outcome() : unmade(failure))));
   }
 
   /// What became of an attempt of which nothing was proposed.
@@ -469,12 +616,13 @@ public final class Editor {
     CompletableFuture<Long> committed;
     try {
       committed = log.propose(bytes);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
+      LOG.error("appending to the log failed; pending changes are retried", e);
+      failures.incrementAndGet();
       committed = CompletableFuture.failedFuture(e);
     }
     var _ =
-        committed.whenComplete(
-            (index, failure) -> serial.execute(() -> settled(batch, index, failure)));
+        committed.whenComplete((index, failure) -> inOneTurn(() -> settled(batch, index, failure)));
   }
 
   private void settled(Batch batch, @Nullable Long index, @Nullable Throwable failure) {
@@ -493,6 +641,7 @@ public final class Editor {
         }
       }
     } else {
+      failures.set(0);
       long at = index == null ? -1 : index;
       for (var task : batch.tasks) {
         if (task instanceof Task.Part) {
@@ -500,14 +649,17 @@ public final class Editor {
         } // the others were told when it was applied
       }
     }
+    advance();
     work();
   }
 
+  private static Throwable cause(Throwable failure) {
+    var cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
+  }
+
   private EditOutcome outcome(Throwable failure) {
-    var cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    var cause = cause(failure);
     return switch (cause) {
       case NotLeaderException notLeader -> new EditOutcome.NotLeader(notLeader.leader());
       case LogOverloadedException overloaded ->
@@ -538,6 +690,7 @@ public final class Editor {
         switch (task) {
           case Task.Edit edit -> edit.request().requestId();
           case Task.Setting setting -> setting.change().getRequestId();
+          case Task.Failed failed -> failed.request();
           case Task.Part _ -> ByteString.EMPTY;
         };
     synchronized (lock) {

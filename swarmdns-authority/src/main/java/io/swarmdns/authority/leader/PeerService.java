@@ -149,7 +149,15 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     return lane.submit(request);
   }
 
+  /// Never throws: an exception would end the stream that carries other nodes' edits.
   private CompletableFuture<EditOutcome> edit(SubmitRequest request) {
+    return CompletableFuture.completedFuture(request)
+        .thenCompose(this::prepare)
+        .exceptionallyCompose(
+            failure -> editor.reject(request.getChangeset().getRequestId(), failure));
+  }
+
+  private CompletableFuture<EditOutcome> prepare(SubmitRequest request) {
     if (!editor.leads()) {
       return CompletableFuture.completedFuture(notLeader());
     }

@@ -141,6 +141,10 @@ public final class Uploader {
     zone.ifPresent(ZoneVersion::retain);
     var _ =
         CompletableFuture.supplyAsync(() -> uploadInTurn(header, stream, zone), workers)
+            .exceptionallyCompose(failure -> {
+              abandon(request);
+              return editor.reject(request, failure);
+            })
             .whenComplete((result, failure) -> {
               zone.ifPresent(ZoneVersion::release);
               underWay.remove(request);
@@ -303,8 +307,14 @@ public final class Uploader {
     return switch (read(header, source, request)) {
       case Refusal(var refused) -> refused;
       case Request(var edit) -> {
-        abandonLeft();
-        var failed = editor.tooOld(edit).or(() -> sendParts(header, stream, edit));
+        Optional<EditOutcome> failed;
+        try {
+          abandonLeft();
+          failed = editor.tooOld(edit).or(() -> sendParts(header, stream, edit));
+        } catch (RuntimeException | Error e) {
+          edit.release();
+          throw e;
+        }
         if (failed.isPresent()) {
           edit.release();
           abandon(request);

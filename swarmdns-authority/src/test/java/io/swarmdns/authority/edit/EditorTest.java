@@ -25,6 +25,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -34,6 +35,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.Test;
 /// The editor of a leader whose log commits when the test says so.
 final class EditorTest {
   private static final String ZONE = "example.org.";
+  private static final DomainName BROKEN = DomainName.parse("broken.example.");
   private static final ByteString MOVE = ByteString.copyFromUtf8("a move");
 
   private final NameHash hasher = new NameHash(5);
@@ -57,14 +61,20 @@ final class EditorTest {
   private final Editor editor =
       new Editor(state, own, log, Runnable::run, () -> now, () -> 7, () -> FeatureLevel.OURS);
   private long requests;
+  private long nanos;
+  private final StallDetector detector = new StallDetector(editor, () -> nanos);
 
   /// Applies entries one by one.
   private final class SlowLog extends UnaskedLog {
     private final Deque<Runnable> underWay = new ArrayDeque<>();
     private long index;
+    private boolean broken;
 
     @Override
     public CompletableFuture<Long> propose(byte[] entry) {
+      if (broken) {
+        throw new IllegalStateException("injected");
+      }
       var committed = new CompletableFuture<Long>();
       underWay.add(() -> {
         state.apply(1, ++index, entry);
@@ -257,5 +267,116 @@ final class EditorTest {
   void aZoneThatHasMovedHereIsEdited() throws ChangesetRefused {
     isMade(place(PlacedZone.newBuilder().setMovesFrom(3).setMove(MOVE)));
     isMade(edit(anotherAddress(), ByteString.EMPTY));
+  }
+
+  /// Queues three edits behind a change of settings, so that they are prepared for one entry.
+  private void onlyTheMiddleEditIsRejected(Runnable breakTheMiddleEdit) throws ChangesetRefused {
+    var settings = place(PlacedZone.newBuilder());
+    var first = setAddress(requestId(), "192.0.2.1", now);
+    var failing =
+        editor.submit(
+            parser.parse(
+                Changeset.newBuilder()
+                    .setRequestId(requestId())
+                    .addZones(anotherAddress().setOrigin(ZONE))
+                    .addZones(creation().setOrigin(BROKEN.toString()))
+                    .build(),
+                "alice",
+                Scope.ALL));
+    var last = setAddress(requestId(), "192.0.2.3", now);
+    breakTheMiddleEdit.run();
+    isMade(settings);
+    assertTrue(first.isDone() && failing.isDone() && last.isDone());
+    assertEquals(Refused.Kind.INTERNAL, refusal(failing));
+    var before = assertInstanceOf(EditOutcome.Committed.class, first.join());
+    var after = assertInstanceOf(EditOutcome.Committed.class, last.join());
+    assertEquals(before.index(), after.index());
+    assertEquals(before.zones().getFirst().getSerial() + 1, after.zones().getFirst().getSerial());
+    assertEquals(0, store.proposalCount());
+    assertFalse(state.has(BROKEN));
+    assertEquals(OptionalLong.empty(), editor.progress());
+  }
+
+  /// The editor consults the zone files both before and after the store has made the proposal.
+  private void failZoneFilesWithProposals(int proposals) {
+    state.shareWith(
+        new GroupState.ZoneFiles(
+            "",
+            origin -> {
+              if (origin.equals(BROKEN) && store.proposalCount() == proposals) {
+                throw new IllegalArgumentException("injected");
+              }
+              return false;
+            }));
+  }
+
+  @Test
+  void aFailureBeforeTheProposalRejectsOnlyThatEdit() throws ChangesetRefused {
+    onlyTheMiddleEditIsRejected(() -> failZoneFilesWithProposals(1));
+  }
+
+  @Test
+  void aFailureAfterTheProposalRejectsOnlyThatEdit() throws ChangesetRefused {
+    onlyTheMiddleEditIsRejected(() -> failZoneFilesWithProposals(2));
+  }
+
+  @Test
+  void aFailedRetryOfACommittedRequestIsNotRejected() throws ChangesetRefused {
+    var request = requestId();
+    isMade(setAddress(request, "192.0.2.1", now));
+    isRepeated(editor.reject(request, new IllegalStateException("injected")));
+  }
+
+  private void checkAfter(Duration time) {
+    detector.check();
+    nanos += time.toNanos();
+    detector.check();
+  }
+
+  @Test
+  void anEditorThatIsIdleOrAdvancesIsNotStalled() throws ChangesetRefused {
+    checkAfter(StallDetector.STALL_AFTER.multipliedBy(2));
+    assertFalse(detector.isStalled());
+    for (int i = 0; i < 3; i++) {
+      var edit = setAddress(requestId(), "192.0.2." + i, now);
+      checkAfter(StallDetector.STALL_AFTER.minusSeconds(1));
+      assertFalse(detector.isStalled());
+      isMade(edit);
+    }
+  }
+
+  @Test
+  void aStallReleasesClientsAndNothingIsAppliedTwice() throws ChangesetRefused {
+    var request = requestId();
+    var proposed = setAddress(request, "192.0.2.1", now);
+    var _ = setAddress(requestId(), "192.0.2.2", now);
+    var queued = setAddress(requestId(), "192.0.2.3", now);
+    checkAfter(StallDetector.STALL_AFTER);
+    assertTrue(detector.isStalled());
+    for (var edit : List.of(proposed, queued, setAddress(request, "192.0.2.1", now))) {
+      assertTrue(edit.isDone());
+      assertInstanceOf(EditOutcome.Unknown.class, edit.join());
+    }
+    log.commit();
+    assertEquals(3, log.index, "the zone's creation and the two proposed edits");
+    isRepeated(setAddress(request, "192.0.2.1", now));
+    detector.check();
+    assertFalse(detector.isStalled());
+  }
+
+  @Test
+  void anEditorThatKeepsFailingIsStalledUntilItCommits() throws ChangesetRefused {
+    log.broken = true;
+    for (int i = 0; i < 3; i++) {
+      checkAfter(StallDetector.STALL_AFTER);
+      assertFalse(detector.isStalled());
+      assertInstanceOf(EditOutcome.Unknown.class, setAddress(requestId(), "192.0.2.1", now).join());
+    }
+    checkAfter(StallDetector.STALL_AFTER);
+    assertTrue(detector.isStalled());
+    log.broken = false;
+    isMade(setAddress(requestId(), "192.0.2.1", now));
+    detector.check();
+    assertFalse(detector.isStalled());
   }
 }

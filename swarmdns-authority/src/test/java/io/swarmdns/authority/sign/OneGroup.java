@@ -78,6 +78,7 @@ final class OneGroup {
         leader,
         new LiveWaits(board, Map::of),
         board,
-        new EditPreview(parser, state, store));
+        new EditPreview(parser, state, store),
+        () -> false);
   }
 }

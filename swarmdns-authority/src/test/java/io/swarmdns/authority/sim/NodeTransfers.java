@@ -76,7 +76,15 @@ final class NodeTransfers {
             () -> MICROS_A_MILLI * process.nowMicros());
     var parts =
         new GroupParts(
-            0, store, state, log, leader, waits, board, new EditPreview(parser, state, store));
+            0,
+            store,
+            state,
+            log,
+            leader,
+            waits,
+            board,
+            new EditPreview(parser, state, store),
+            () -> false);
     var sockets = new SimSockets(process, threads, outside::at);
     new Secondaries(
             state,

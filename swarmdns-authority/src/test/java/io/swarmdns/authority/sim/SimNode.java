@@ -97,6 +97,7 @@ final class SimNode {
       SimNetwork network,
       Oracle oracle,
       Optional<OutsideWorld> outside,
+      EditorFaults faults,
       Start start) {
     this.machine = machine;
     this.process = process;
@@ -106,9 +107,10 @@ final class SimNode {
     this.lastCall = session; // an answer to the node before this start is nobody's
     this.peerId = PeerIds.of(machine.name(), machine.beginning());
     hasher = new NameHash(process.random().nextLong());
-    store = new ZoneStore(hasher, new ZoneChecks(hasher));
+    store = new ZoneStore(hasher, faults.validator(new ZoneChecks(hasher)));
     var own = new OwnEntries(store);
     state = new GroupState(store, own);
+    faults.injectInto(store, state);
     gossip = new GossipView(process.random());
     var observed = oracle.observe(this, state);
     var self = new LogMember(peerId, machine.name(), machine.logPort(), LogMember.Vote.LISTENER);
@@ -129,11 +131,17 @@ final class SimNode {
         new Editor(
             state,
             own,
-            new OverheardLog(log, editorsEars),
+            new OverheardLog(faults.log(log), editorsEars),
             serial,
-            machine.clock(),
-            () -> process.random().nextLong(),
-            () -> FeatureLevel.OURS);
+            faults.clock(machine.clock()),
+            () -> {
+              faults.at(EditorFaults.Stage.LEADERSHIP);
+              return process.random().nextLong();
+            },
+            () -> {
+              faults.at(EditorFaults.Stage.ENTRY_FORMAT);
+              return FeatureLevel.OURS;
+            });
     waits = new LiveWaits(board, this::liveNodes);
     var judged =
         new JudgedLog(
@@ -215,6 +223,11 @@ final class SimNode {
   /// Edits of which nobody has been told here what became of them.
   int answersOwed() {
     return answersOwed;
+  }
+
+  /// Whether the editor has no work left, so that it will not be reported as stalled.
+  boolean isEditorIdle() {
+    return editor.progress().isEmpty();
   }
 
   /// Waits for the live acknowledgement that have not ended.

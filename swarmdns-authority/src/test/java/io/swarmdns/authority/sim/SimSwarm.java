@@ -61,6 +61,7 @@ final class SimSwarm {
 
   private static final int SECOND = 1_000_000;
   private static final int NODES_MAX = 9;
+  private static final int BUSY_CLIENTS = 6;
   private static final int STARTING_SECONDS_MAX = 60;
   private static final int GOSSIP_MICROS = 500_000;
 
@@ -75,6 +76,7 @@ final class SimSwarm {
   private final SimNetwork network;
   private final Oracle oracle;
   private final Workload workload;
+  private final EditorFaults editorFaults;
   private final List<SimMachine> machines = new ArrayList<>();
   private final List<SimClient> clients = new ArrayList<>();
   private final Set<String> notWanted = new HashSet<>();
@@ -99,7 +101,9 @@ final class SimSwarm {
   /// Long logs take as long as many short ones.
   private static final int LONG_ONE_IN = 100;
 
-  private SimSwarm(long seed, java.util.function.@Nullable Consumer<String> reader) {
+  private SimSwarm(
+      long seed, java.util.function.@Nullable Consumer<String> reader, EditorFaults editorFaults) {
+    this.editorFaults = editorFaults;
     queue = new EventQueue();
     random = new SplittableRandom(seed);
     trace = reader == null ? Trace.hashed(queue) : Trace.readBy(queue, reader);
@@ -124,6 +128,12 @@ final class SimSwarm {
 
   /// Runs one seed and tells what happens.
   static Result run(long seed, java.util.function.@Nullable Consumer<String> reader) {
+    return run(seed, reader, EditorFaults.none());
+  }
+
+  /// Runs one seed with exceptions in the editors, in addition to the other faults.
+  static Result run(
+      long seed, java.util.function.@Nullable Consumer<String> reader, EditorFaults editorFaults) {
     new PlacementQuestions(seed).ask();
     new KeeperQuestions(seed).ask();
     new LiveQuestions(seed, seed % MANY_DIGESTS_IN == 0).ask();
@@ -131,7 +141,7 @@ final class SimSwarm {
     if (seed % LONG_ONE_IN == 1) {
       new StateQuestions(seed).ask();
     }
-    var swarm = new SimSwarm(seed, reader);
+    var swarm = new SimSwarm(seed, reader, editorFaults);
     try (var _ = new TracedLog(swarm.trace)) {
       try {
         swarm.live();
@@ -171,10 +181,13 @@ final class SimSwarm {
       enrol(machine);
     }
     waitFor("all are members", STARTING_SECONDS_MAX, this::isComplete);
-    int clientCount = random.nextInt(1, 4);
+    // Editor faults need edits that share an entry, or that wait behind each other.
+    int clientCount = editorFaults.isEnabled() ? BUSY_CLIENTS : random.nextInt(1, 4);
+    int thinkMicrosMax = editorFaults.isEnabled() ? SECOND / 4 : 3 * SECOND;
     for (int i = 0; i < clientCount; i++) {
       var client =
-          new SimClient("c" + i, this, queue, random, trace, random.nextInt(200_000, 3 * SECOND));
+          new SimClient(
+              "c" + i, this, queue, random, trace, random.nextInt(200_000, thinkMicrosMax));
       clients.add(client);
       client.start();
     }
@@ -185,10 +198,12 @@ final class SimSwarm {
     });
     var faults = new Faults(this, queue, random, trace, random.nextInt(1, 9) * SECOND);
     faults.start();
+    editorFaults.start();
     int seconds = random.nextInt(10) == 0 ? 120 : random.nextInt(8, 40);
     queue.runUntil(queue.nowMicros() + (long) seconds * SECOND);
     trace.add("", "peace");
     faults.stop();
+    editorFaults.stop();
     heal();
     outside.ifPresent(OutsideWorld::calm);
     long peaceMicros = queue.nowMicros();
@@ -397,7 +412,8 @@ final class SimSwarm {
     trace.add(machine.name(), "starts", how, PeerIds.of(machine.name(), machine.beginning()));
     var process = new SimProcess(machine.name(), queue, random);
     network.listen(process);
-    machine.runs(new SimNode(machine, process, network, oracle, outside, how), process);
+    machine.runs(
+        new SimNode(machine, process, network, oracle, outside, editorFaults, how), process);
   }
 
   private void setUp(int wantedVoters) {
@@ -844,6 +860,9 @@ final class SimSwarm {
       }
       if (!node.isReady()) {
         return machine.name() + " is not ready";
+      }
+      if (editorFaults.isEnabled() && !node.isEditorIdle()) {
+        return "the editor of " + machine.name() + " still has work";
       }
     }
     return "";

@@ -1,9 +1,11 @@
 package io.swarmdns.authority.sim;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +21,7 @@ class SimulationTest {
   private static final long FIRST = Long.getLong("sim.from", 1);
 
   private static final long LAST = Long.getLong("sim.to", 100);
+  private static final long LAST_WITH_EDITOR_FAULTS = Long.getLong("sim.editor.to", 9);
   private static final int FAILURES_TOLD_MAX = 20;
 
   @Test
@@ -48,6 +51,19 @@ class SimulationTest {
   @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142})
   void whatWasMendedStaysMended(long seed) {
     SimSwarm.run(seed);
+  }
+
+  /// The usual checks also find proposals, zone memory and waiting clients that are left behind.
+  @Test
+  void exceptionsAtEveryStageOfTheEditorBreakNoPromise() {
+    var fired = EnumSet.noneOf(EditorFaults.Stage.class);
+    for (long seed = 2; seed <= LAST_WITH_EDITOR_FAULTS; seed++) {
+      long current = seed;
+      var faults = EditorFaults.of(seed);
+      assertDoesNotThrow(() -> SimSwarm.run(current, null, faults), "seed " + seed);
+      fired.addAll(faults.fired());
+    }
+    assertEquals(EnumSet.allOf(EditorFaults.Stage.class), fired);
   }
 
   /// For people: prints the trace of the seed that the command line asks for.

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.door.FeatureLevelTooLow;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -41,6 +42,34 @@ final class Calls {
   /// Answers with what the work returns.
   <T> void answer(Outlet<T> outlet, Callable<T> work) {
     var _ = run(outlet, () -> outlet.end(work.call()));
+  }
+
+  /// Like [#answer(Outlet, Callable)], but repeats work that needs a higher feature level once the
+  /// cluster has that level.
+  <T> void answer(Outlet<T> outlet, FeatureLevelWait levels, Callable<T> work) {
+    answer(
+        outlet,
+        () -> {
+          while (true) {
+            try {
+              return work.call();
+            } catch (FeatureLevelTooLow e) {
+              if (!awaitWithoutTurn(levels, e.required())) {
+                throw e;
+              }
+            }
+          }
+        });
+  }
+
+  /// Waiting calls must not delay others, such as `status`.
+  private boolean awaitWithoutTurn(FeatureLevelWait levels, int level) throws InterruptedException {
+    turns.release();
+    try {
+      return levels.await(level);
+    } finally {
+      turns.acquireUninterruptibly();
+    }
   }
 
   /// Does work in the context of the current call; failures end the outlet.

@@ -47,6 +47,7 @@ public final class ApiFailure extends RuntimeException {
           case PRECONDITION, SERIAL -> 412;
           case NOT_ALLOWED -> 403;
           case TOO_LARGE -> 413;
+          case INTERNAL -> 500;
           case NO_LEADER, DISK_FULL, HEAP_FULL, OVERLOADED, STALE, MOVING -> 503;
           case MALFORMED,
               INVALID,

@@ -4,6 +4,7 @@ import io.swarmdns.authority.door.GroupParts;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.leader.GroupCalls;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerService;
@@ -111,6 +112,7 @@ final class PlacementGroup implements AutoCloseable {
       Opened opened,
       CurrentLog log,
       Editor editor,
+      EditorMonitor monitor,
       ProgressExchange progress,
       PeerService service,
       LeaderClient leader) {}
@@ -213,7 +215,10 @@ final class PlacementGroup implements AutoCloseable {
         new PeerService(editor, parser, uploader, log, progress, settings, authority, sending);
     var leader =
         new LeaderClient(shared.name(), log, service, uploader, stubs, shared.timer(), sending);
-    joined = new Joined(open, log, editor, progress, service, leader);
+    var monitor =
+        new EditorMonitor(
+            new StallDetector(editor, System::nanoTime), log, this::peerId, shared.workers());
+    joined = new Joined(open, log, editor, monitor, progress, service, leader);
   }
 
   private Opened opened() {
@@ -251,7 +256,8 @@ final class PlacementGroup implements AutoCloseable {
   /// What services need of it.
   GroupParts parts(LiveWaits waits) {
     var preview = new EditPreview(parser, state, store);
-    return new GroupParts(number, store, state, log(), leader(), waits, board, preview);
+    return new GroupParts(
+        number, store, state, log(), leader(), waits, board, preview, joined().monitor::isStalled);
   }
 
   /// Who this node is in the log.
@@ -320,6 +326,9 @@ final class PlacementGroup implements AutoCloseable {
   /// Does what is due. To be called a few times a second, by one thread.
   void tick() {
     var now = followed;
+    if (now != null) {
+      joined().monitor.check(now.peers::hasRoom);
+    }
     var members = keeper;
     if (now != null && members != null) {
       members.tick();

@@ -1,11 +1,14 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.authority.door.GroupParts;
+import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.server.observe.Outlook;
 import io.swarmdns.server.observe.SwarmSummary;
+import io.swarmdns.server.trouble.Trouble;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,6 +31,23 @@ public record SwarmView(SwarmParts parts, PeerClocks clocks) {
     int withoutLeader = (int) held().filter(group -> group.log().leader().isEmpty()).count();
     return Optional.of(
         new Outlook.OfSwarm(heard, clocks.last().ahead(), settings.wantedVoters(), withoutLeader));
+  }
+
+  /// One warning for each placement group whose editor at this node makes no progress.
+  public List<Trouble> stalledEditors() {
+    return held()
+        .filter(group -> group.editorStalled().getAsBoolean())
+        .map(group ->
+            new Trouble(
+                "editor " + group.number(),
+                "the editor of placement group "
+                    + group.number()
+                    + " has made no progress for more than "
+                    + StallDetector.STALL_AFTER.toSeconds()
+                    + " s",
+                "Changes fail until another voter leads the group. Check this node's log, disk and"
+                    + " signing device, then restart the node"))
+        .toList();
   }
 
   private Stream<GroupParts> held() {

@@ -68,7 +68,8 @@ final class TestGroup implements AutoCloseable {
             leader,
             new LiveWaits(board, () -> Map.copyOf(liveNodes)),
             board,
-            new EditPreview(parser, state, store));
+            new EditPreview(parser, state, store),
+            () -> false);
   }
 
   @Override
