@@ -1,5 +1,12 @@
-# A swarm of five nodes in three regions, the fifth a backup:  docker compose up
+# A cluster of five nodes in three regions, the fifth a backup:  docker compose up
 # They answer on ports 5301 to 5305 of this machine (PORT_N1 and so on change that). docs/compose.md shows what to try.
+x-cluster: &cluster
+  # The nodes found a cluster once all of them run with empty volumes. A node whose volume is lost replaces itself.
+  SWARMDNS_SWARM_BOOTSTRAP_PEERS: n1,n2,n3,n4,n5/backup
+  SWARMDNS_SWARM_BOOTSTRAP_SECRET_FILE: /bootstrap/secret
+  # The number of placement groups that the zones are spread over; 0: all zones are on all nodes.
+  ZONE_GROUPS: ${ZONE_GROUPS:-3}
+
 x-node: &node
   image: swarmdns:0.1.0
   build:
@@ -8,7 +15,7 @@ x-node: &node
       BASE_IMAGE: ${BASE_IMAGE:-debian:12-slim}
       BUILD_IMAGE: ${BUILD_IMAGE:-maven:3-eclipse-temurin-25}
       ARCHIVE: ${ARCHIVE:-}
-  # Founds the swarm or joins it when the node's volume is empty, then runs the node.
+  # Creates the shared secret, runs the node, and loads the demo zones into a new cluster.
   entrypoint: [bash, /opt/swarmdns/config/compose/node.sh]
   init: true
   networks: [swarm]
@@ -31,15 +38,11 @@ services:
     <<: *node
     hostname: n1
     environment:
+      <<: *cluster
       SWARMDNS_NODE_NAME: n1
       SWARMDNS_ANSWERS_NSID: n1
       SWARMDNS_SWARM_ADDRESS: n1
       SWARMDNS_SWARM_REGION: europe
-      # Makes this the node that founds, and names those that it makes tokens for.
-      FOUNDS_FOR: n2 n3 n4
-      BACKUPS: n5
-      # How many groups of nodes the zones are spread over; 0: all zones are on all nodes.
-      ZONE_GROUPS: ${ZONE_GROUPS:-3}
     ports: ["${PORT_N1:-5301}:53/udp", "${PORT_N1:-5301}:53/tcp"]
     volumes: ["n1:/var/lib/swarmdns", "bootstrap:/bootstrap"]
 
@@ -47,6 +50,7 @@ services:
     <<: *node
     hostname: n2
     environment:
+      <<: *cluster
       SWARMDNS_NODE_NAME: n2
       SWARMDNS_ANSWERS_NSID: n2
       SWARMDNS_SWARM_ADDRESS: n2
@@ -58,6 +62,7 @@ services:
     <<: *node
     hostname: n3
     environment:
+      <<: *cluster
       SWARMDNS_NODE_NAME: n3
       SWARMDNS_ANSWERS_NSID: n3
       SWARMDNS_SWARM_ADDRESS: n3
@@ -69,6 +74,7 @@ services:
     <<: *node
     hostname: n4
     environment:
+      <<: *cluster
       SWARMDNS_NODE_NAME: n4
       SWARMDNS_ANSWERS_NSID: n4
       SWARMDNS_SWARM_ADDRESS: n4
@@ -80,6 +86,7 @@ services:
     <<: *node
     hostname: n5
     environment:
+      <<: *cluster
       SWARMDNS_NODE_NAME: n5
       SWARMDNS_ANSWERS_NSID: n5
       SWARMDNS_SWARM_ADDRESS: n5
@@ -96,5 +103,5 @@ volumes:
   n3:
   n4:
   n5:
-  # Tokens on their way from the founder to those that join, for seconds.
+  # The bootstrap secret.
   bootstrap:

@@ -329,6 +329,30 @@ swarm:
   # [bytes, or KiB, MiB, GiB; from 1MiB to 1024MiB] SWARMDNS_SWARM_DISK_FREE_MIN
   #disk-free-min: 256MiB
 
+  # Lets swarmdnsd run found a cluster, join it, or replace a member whose disk was lost,
+  # without init and join. Use the same values on all nodes.
+  bootstrap:
+    # Every node that may join, including this one, such as ns1.example.net or
+    # n3=192.0.2.3/witness. NAME defaults to the first label of a host name, PORT to swarm.port,
+    # and ROLE to primary. Empty: bootstrap is off.
+    # [list of: [NAME=]HOST[:PORT][/ROLE]] SWARMDNS_SWARM_BOOTSTRAP_PEERS
+    #peers: []
+
+    # Names or hosts of the peers that must all be running and empty before a cluster is
+    # founded. Empty: all peers.
+    # [list of: text of at most 255 characters] SWARMDNS_SWARM_BOOTSTRAP_FOUNDERS
+    #founders: []
+
+    # File with the shared secret (openssl rand -hex 32), or up to four, one on each line,
+    # during a rotation. Changes to the file take effect at once.
+    # [path, or empty for none] SWARMDNS_SWARM_BOOTSTRAP_SECRET_FILE
+    #secret-file: ""
+
+    # Whether a new cluster may be founded. Set it to false once the cluster exists: the loss of
+    # every disk looks like a first installation.
+    # [true or false] SWARMDNS_SWARM_BOOTSTRAP_FOUND
+    #found: true
+
 # Queries that this node cannot answer itself go to a node of its swarm that can. Of no meaning
 # for a node alone.
 relay:

@@ -2,6 +2,10 @@
 # Whether the node in this container is READY: its own health endpoint says it.
 set -euo pipefail
 
+# The founder is not healthy before it has loaded the demo zones.
+data=${SWARMDNS_NODE_DATA_DIRECTORY:-/var/lib/swarmdns/data}
+[ ! -e "$data/bootstrap/founded" ] || [ -e "${data%/*}/zones-loaded" ]
+
 exec 3<> /dev/tcp/127.0.0.1/9153
 printf 'GET /ready HTTP/1.0\r\n\r\n' >&3
 IFS= read -r -t 4 status <&3

@@ -1,28 +1,73 @@
 #!/usr/bin/env bash
-# The entry point of the containers in docker-compose.yml. A node whose volume is empty becomes one of
-# the swarm first: the one with FOUNDS_FOR founds it and puts a token into the shared volume for each
-# node named there or in BACKUPS; the others wait for theirs, join, and take it away.
+# The entry point of the containers in docker-compose.yml. The nodes form their cluster through
+# swarm.bootstrap; this script creates the shared secret and loads the demo zones.
+#
+# Older compose files set no SWARMDNS_SWARM_BOOTSTRAP_PEERS. There, the node with FOUNDS_FOR founds the
+# cluster, and writes a join token into the shared volume for each node in FOUNDS_FOR or BACKUPS.
+# "node.sh admit NODE", run in a primary node's container, writes a token for a founder that lost its volume.
 set -euo pipefail
 
 readonly DATA=${SWARMDNS_NODE_DATA_DIRECTORY:?}
 readonly CONFIG=/opt/swarmdns/config/compose/swarmdns.yaml
 readonly ZONES=/opt/swarmdns/config/demo/zones
 readonly ZONES_LOADED=${DATA%/*}/zones-loaded
-readonly TOKENS=/bootstrap
+readonly SHARED=/bootstrap
 readonly WAIT_SECONDS_MAX=600
+# How long a founder waits for containers that have not started yet.
+readonly START_SECONDS_MAX=10
 umask 077
 
-# What the first node sees to in the background, once it answers swarmctl: the first
-# zones, and a token for each node that is not one of the swarm yet.
-bootstrap() {
-  local node
-  until_done swarmctl zone list --timeout 5s
+# Runs a command until it succeeds. After a timeout, prints its last output and fails.
+until_done() {
+  local output start=$SECONDS
+  until output=$("$@" 2>&1); do
+    if [ $((SECONDS - start)) -ge $WAIT_SECONDS_MAX ]; then
+      printf '%s\n' "$output" "gave up: $*" >&2
+      return 1
+    fi
+    sleep 1
+  done
+}
+
+# Only for the node that founded the cluster: any other node would overwrite changed zones.
+load_zones() {
   if [ ! -e "$ZONES_LOADED" ]; then
     if [ "${ZONE_GROUPS:-0}" -gt 0 ]; then
       until_done swarmctl group spread "$ZONE_GROUPS"
     fi
-    until_done swarmctl apply "$ZONES" --yes --comment "first zones"
+    until_done swarmctl apply "$ZONES" --yes --wait live --comment "first zones"
     touch "$ZONES_LOADED"
+  fi
+}
+
+# All containers may get here at once. Only the first link succeeds, and its file is complete.
+create_secret() {
+  local file=${SWARMDNS_SWARM_BOOTSTRAP_SECRET_FILE:-} draft
+  if [[ $file == "$SHARED"/* && ! -e $file ]]; then
+    draft=$(mktemp "$file.XXXXXX")
+    od -An -N32 -tx1 /dev/urandom | tr -d ' \n' > "$draft"
+    echo >> "$draft"
+    ln "$draft" "$file" 2> /dev/null || [ -e "$file" ]
+    rm "$draft"
+  fi
+}
+
+load_zones_if_founder() {
+  until [ -e "$DATA/identity/root.pem" ] && [ ! -e "$DATA/bootstrap/founding" ]; do
+    sleep 0.5
+  done
+  if [ -e "$DATA/bootstrap/founded" ]; then
+    load_zones
+  fi
+}
+
+# The remaining functions serve the older compose files.
+
+admit_all() {
+  local node
+  until_done swarmctl zone list --timeout 5s
+  if [ -e "$DATA/identity/first-admin" ]; then
+    load_zones
   fi
   for node in $FOUNDS_FOR; do
     admit "$node" primary
@@ -32,39 +77,27 @@ bootstrap() {
   done
 }
 
-# admit NODE ROLE: gives it a token, unless it is one of the swarm.
+# admit NODE ROLE: writes a token for the node, unless it is a member.
 admit() {
   if ! swarmctl node show "$1" > /dev/null 2>&1; then
     until_done token_for "$1" "$2"
-    echo "a token for $1 is in $TOKENS"
+    echo "a token for $1 is in $SHARED"
   fi
 }
 
-# Written under another name first: whoever waits for it reads all of it.
+# The file is renamed at the end, so that the waiting node never reads part of a token.
 token_for() {
   swarmctl token create --node "$1" --role "$2" --valid 1d -o json |
-    sed -n 's/.*"token": *"\([^"]*\)".*/\1/p' > "$TOKENS/.$1"
-  [ -s "$TOKENS/.$1" ] && mv "$TOKENS/.$1" "$TOKENS/$1.token"
-}
-
-# Runs a command until it succeeds; says what it said last when it does not in time.
-until_done() {
-  local said start=$SECONDS
-  until said=$("$@" 2>&1); do
-    if [ $((SECONDS - start)) -ge $WAIT_SECONDS_MAX ]; then
-      printf '%s\n' "$said" "gave up: $*" >&2
-      return 1
-    fi
-    sleep 1
-  done
+    sed -n 's/.*"token": *"\([^"]*\)".*/\1/p' > "$SHARED/.$1"
+  [ -s "$SHARED/.$1" ] && mv "$SHARED/.$1" "$SHARED/$1.token"
 }
 
 join() {
-  local token=$TOKENS/$SWARMDNS_NODE_NAME.token start=$SECONDS
-  echo "waiting for a token from the node that founds the swarm"
+  local token=$SHARED/$SWARMDNS_NODE_NAME.token start=$SECONDS
+  echo "waiting for a join token in $token"
   until [ -s "$token" ]; do
     if [ $((SECONDS - start)) -ge $WAIT_SECONDS_MAX ]; then
-      echo "no token has come; the founder's log says why" >&2
+      echo "no token has arrived; see the founder's log" >&2
       return 1
     fi
     sleep 0.5
@@ -73,14 +106,68 @@ join() {
   rm -f "$token"
 }
 
-if [ ! -d "$DATA/identity" ]; then
-  if [ -n "${FOUNDS_FOR:-}" ]; then
-    swarmdnsd init --config "$CONFIG"
+# Records "member" or "empty" for the founder: a member that is stopped or starting has no open port.
+announce() {
+  # A missing or full shared volume must not stop a member.
+  echo "$1" > "$SHARED/${SWARMDNS_NODE_NAME:-$HOSTNAME}.state" || true
+}
+
+# Prints "member", "empty", or nothing if the node is unknown. Only members listen on the control port.
+state_of() {
+  if timeout 2 bash -c ': <> "/dev/tcp/$0/$1"' "$1" "${SWARMDNS_SWARM_PORT:-7530}" 2> /dev/null; then
+    echo member
   else
-    join
+    cat "$SHARED/$1.state" 2> /dev/null || true
   fi
+}
+
+# Founds the cluster unless a named peer is a member. Then this node has lost its volume, and needs a token.
+found_or_rejoin() {
+  local name=$SWARMDNS_NODE_NAME start=$SECONDS node member unknown reported=
+  until [ -s "$SHARED/$name.token" ]; do
+    member= unknown=
+    for node in $FOUNDS_FOR ${BACKUPS:-}; do
+      case $(state_of "$node") in
+        member) member=$node && break ;;
+        empty) ;;
+        *) unknown=$node ;;
+      esac
+    done
+    if [ -z "$member" ] && { [ -z "$unknown" ] || [ $((SECONDS - start)) -ge $START_SECONDS_MAX ]; }; then
+      swarmdnsd init --config "$CONFIG"
+      return
+    fi
+    if [ -n "$member" ] && [ -z "$reported" ]; then
+      reported=yes
+      echo "not founding a cluster: $member is a cluster member, so $name has lost its volume. To let $name rejoin," \
+        "run in a primary node's container: swarmctl node remove $name --yes && bash $0 admit $name." \
+        "If that cluster is gone, delete $SHARED/*.state"
+    fi
+    sleep 1
+  done
+  join
+}
+
+if [ "${1:-}" = admit ]; then
+  token_for "${2:?usage: node.sh admit NODE}" primary
+  exit
 fi
-if [ -n "${FOUNDS_FOR:-}" ]; then
-  bootstrap &
+
+if [ -n "${SWARMDNS_SWARM_BOOTSTRAP_PEERS:-}" ]; then
+  create_secret
+  load_zones_if_founder &
+else
+  if [ ! -d "$DATA/identity" ]; then
+    announce empty
+    if [ -n "${FOUNDS_FOR:-}" ]; then
+      found_or_rejoin
+    else
+      join
+    fi
+  fi
+  announce member
+  if [ -n "${FOUNDS_FOR:-}" ]; then
+    admit_all &
+  fi
 fi
 exec swarmdnsd run --config "$CONFIG"

@@ -77,7 +77,7 @@ final class CheckConfigCommand implements Callable<Integer> {
     var files = new SwarmFiles(configuration.node().dataDirectory());
     try {
       new Options(configuration).swarm(files);
-      if (files.isAlone()) {
+      if (Bootstrap.ifNeeded(configuration, file).isEmpty() && files.isAlone()) {
         MemberMark.beside(file).requireNone(files.dataDirectory());
       }
       return Optional.empty();

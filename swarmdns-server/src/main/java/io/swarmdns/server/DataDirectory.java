@@ -41,9 +41,10 @@ final class DataDirectory implements AutoCloseable {
     return directory.resolve(IMAGE_FILE);
   }
 
-  /// Whether a node has had the directory before.
+  /// Whether a node has run in the directory before. Waiting for a cluster does not count.
   static boolean wasUsed(Path directory) {
-    return Files.exists(directory.resolve(LOCK_FILE));
+    return Files.exists(directory.resolve(LOCK_FILE))
+        && !Files.exists(BootstrapFiles.directory(directory));
   }
 
   /// Makes the directory if there is none, and takes it.

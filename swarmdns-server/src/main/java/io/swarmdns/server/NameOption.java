@@ -33,7 +33,7 @@ final class NameOption {
   }
 
   /// The host's name up to its first dot: a node's name has none.
-  private static String ofHost(Configuration configuration) {
+  static String ofHost(Configuration configuration) {
     String host = new Options(configuration).nodeName();
     int dot = host.indexOf('.');
     return (dot < 0 ? host : host.substring(0, dot)).toLowerCase(Locale.ROOT);

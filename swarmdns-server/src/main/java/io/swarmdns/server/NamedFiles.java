@@ -4,6 +4,7 @@ import io.swarmdns.authority.device.SigningDevice;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.files.Omission;
 import io.swarmdns.backup.files.TrialWalk;
+import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.frontend.Frontends;
 import io.swarmdns.server.swarm.SwarmFiles;
@@ -70,6 +71,15 @@ final class NamedFiles {
         .device()
         .ifPresent(
             options -> check("signing.device-library", device, () -> SigningDevice.check(options)));
+    var secret = new ArrayList<String>();
+    configuration
+        .bootstrap()
+        .plan()
+        .ifPresent(plan ->
+            check(
+                "swarm.bootstrap.secret-file",
+                secret,
+                new BootstrapSecret(plan.secretFile())::check));
     var unsaved =
         configuration.backup().include().stream()
             .flatMap(included ->
@@ -77,7 +87,7 @@ final class NamedFiles {
                     ? TrialWalk.of(files).stream()
                     : Stream.<Omission>empty()) // trying a command might change something
             .map(omission -> "backup.include: " + omission + ", and would not be saved");
-    return Stream.of(device.stream(), oddAddresses(configuration), unsaved)
+    return Stream.of(device.stream(), secret.stream(), oddAddresses(configuration), unsaved)
         .flatMap(each -> each)
         .toList();
   }
@@ -86,7 +96,8 @@ final class NamedFiles {
   private static boolean needsZones(Configuration configuration) {
     try {
       return configuration.swarm().follow()
-          || !new SwarmFiles(configuration.node().dataDirectory()).isMember();
+          || (configuration.bootstrap().plan().isEmpty()
+              && !new SwarmFiles(configuration.node().dataDirectory()).isMember());
     } catch (IOException _) {
       return true; // not to be read by whoever asks
     }

@@ -149,6 +149,7 @@ record Options(Configuration configuration) {
         swarm.follow(),
         swarm.freeBytesMin(),
         configuration.signing().device(),
+        configuration.bootstrap().plan(),
         Version.ours());
   }
 

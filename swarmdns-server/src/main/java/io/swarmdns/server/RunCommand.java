@@ -21,6 +21,8 @@ import picocli.CommandLine.Option;
     versionProvider = Version.class,
     footer = {
       "",
+      "With swarm.bootstrap.peers, a node without a cluster first founds or joins one.",
+      "",
       "Signals: SIGTERM and SIGINT end the node when what is in flight is answered, after 30 s",
       "at the latest; a second one ends it at once. SIGHUP reads the zones, the TLS certificate",
       "and what of the configuration can change while it runs; the log says which other changes",
@@ -61,11 +63,32 @@ final class RunCommand implements Callable<Integer> {
     }
     NamedFiles.oddAddresses(configuration).forEach(LOG::warn);
     try {
-      runUntilTold(configuration, signals);
+      if (bootstrap(configuration, signals)) {
+        runUntilTold(configuration, signals);
+      }
     } finally {
       Logging.close();
     }
     return 0;
+  }
+
+  /// @return false if a signal ended the node while it was waiting for a cluster
+  private boolean bootstrap(Configuration configuration, Signals signals)
+      throws IOException, InterruptedException {
+    try {
+      var bootstrap = Bootstrap.ifNeeded(configuration, config);
+      if (bootstrap.isPresent()) {
+        bootstrap.get().run();
+      }
+      return true;
+    } catch (InterruptedException | IOException e) {
+      if (signals.termination() == null) {
+        throw e;
+      }
+      Thread.interrupted(); // closing the log waits for its last lines
+      LOG.info("ended on {} while waiting for a cluster", signals.termination());
+      return false;
+    }
   }
 
   private void runUntilTold(Configuration configuration, Signals signals) throws Exception {

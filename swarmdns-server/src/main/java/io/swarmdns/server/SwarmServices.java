@@ -2,9 +2,11 @@ package io.swarmdns.server;
 
 import io.swarmdns.authority.secondary.Secondaries;
 import io.swarmdns.authority.sign.NameServerKeys;
+import io.swarmdns.gossip.identity.EnrolmentDesk;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.server.admin.AdminParts;
 import io.swarmdns.server.admin.AdminService;
+import io.swarmdns.server.admin.BootstrapEnrolment;
 import io.swarmdns.server.admin.IssuingDoor;
 import io.swarmdns.server.admin.NodeFacts;
 import io.swarmdns.server.admin.NodeSighting;
@@ -46,36 +48,42 @@ record SwarmServices(
   public SwarmNode.ForPeople of(SwarmParts parts) {
     var trust = parts.trust();
 
-    var admin =
-        new AdminService(
-            new AdminParts(
-                parts.name(),
-                trust.identity().root(),
-                parts.groups().apply(0).orElseThrow(),
-                parts.groups(),
-                parts.leaders(),
-                parts.peers()::control,
-                node ->
-                    parts
-                        .peers()
-                        .heard(node)
-                        .map(heard ->
-                            new NodeSighting(heard.metadata(), heard.alive(), heard.aliveMillis())),
-                parts.trails(),
-                parts.authority(),
-                new Issuing(parts),
-                parts.zoneKeys(),
-                nameServers,
-                clocks::last,
-                facts,
-                new ZoneTextLoader(parts.store().hasher(), parts.clock()),
-                parts.files().dataDirectory(),
-                backups::answering,
-                secondaries,
-                parts.workers(),
-                parts.timer(),
-                parts.clock(),
-                parts.random()));
-    return new SwarmNode.ForPeople(List.of(admin.forAllZones()), admin.desk(), admin::warnings);
+    var adminParts =
+        new AdminParts(
+            parts.name(),
+            trust.identity().root(),
+            parts.groups().apply(0).orElseThrow(),
+            parts.groups(),
+            parts.leaders(),
+            parts.peers()::control,
+            node ->
+                parts
+                    .peers()
+                    .heard(node)
+                    .map(heard ->
+                        new NodeSighting(heard.metadata(), heard.alive(), heard.aliveMillis())),
+            parts.trails(),
+            parts.authority(),
+            new Issuing(parts),
+            parts.zoneKeys(),
+            nameServers,
+            clocks::last,
+            facts,
+            new ZoneTextLoader(parts.store().hasher(), parts.clock()),
+            parts.files().dataDirectory(),
+            backups::answering,
+            secondaries,
+            parts.workers(),
+            parts.timer(),
+            parts.clock(),
+            parts.random());
+    var admin = new AdminService(adminParts);
+    var enrolment =
+        parts
+            .options()
+            .bootstrap()
+            .<EnrolmentDesk>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.desk()))
+            .orElseGet(admin::desk);
+    return new SwarmNode.ForPeople(List.of(admin.forAllZones()), enrolment, admin::warnings);
   }
 }

@@ -15,9 +15,11 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /// Joins a swarm: trades a token for an identity.
 public record Enroller(InstantSource clock) {
@@ -45,13 +47,53 @@ public record Enroller(InstantSource clock) {
   ///
   /// @throws IdentityException with each address and why it did not work
   public Joined join(JoinToken token, String name) throws IdentityException {
-    NodeName.check(name);
+    var request = EnrolRequest.newBuilder().setTokenSecret(ByteString.copyFrom(token.secret()));
     // One key for all attempts: a second one with a token that the first has spent is granted.
     KeyPair pair = SigningRequest.newKey();
+    return join(
+        token.fingerprint(), token.addresses(), signed(request, name, pair), pair, stub -> stub);
+  }
+
+  /// Enrols with the bootstrap secret instead of a token.
+  ///
+  /// @param self this node's entry in the plan
+  /// @param pair the [BootstrapListener#key]
+  /// @throws IOException with each member's address and its reason
+  public Joined join(
+      BootstrapDecision.Join cluster,
+      BootstrapSecret secret,
+      BootstrapPeer self,
+      String name,
+      KeyPair pair)
+      throws IOException {
+    var proof = secret.clientProof();
+    return join(
+        HexFormat.of().parseHex(cluster.rootFingerprint()),
+        cluster.members(),
+        signed(EnrolRequest.newBuilder().setBootstrapPeer(self.id()), name, pair),
+        pair,
+        stub -> stub.withCallCredentials(proof));
+  }
+
+  private static EnrolRequest signed(EnrolRequest.Builder request, String name, KeyPair pair) {
+    return request
+        .setNode(NodeName.check(name))
+        .setSigningRequest(ByteString.copyFrom(SigningRequest.of(pair)))
+        .build();
+  }
+
+  private Joined join(
+      byte[] fingerprint,
+      List<HostPort> addresses,
+      EnrolRequest request,
+      KeyPair pair,
+      UnaryOperator<EnrolmentGrpc.EnrolmentBlockingStub> credentials)
+      throws IdentityException {
+    var root = new PinnedRoot(fingerprint, clock);
     List<String> failures = new ArrayList<>();
-    for (HostPort address : token.addresses()) {
+    for (HostPort address : addresses) {
       try {
-        return accept(token, name, pair, ask(token, name, pair, address));
+        return accept(root, request.getNode(), pair, ask(root, address, request, credentials));
       } catch (StatusRuntimeException e) {
         failures.add(address + ": " + describe(e));
         if (e.getStatus().getCode() != Status.Code.UNAVAILABLE
@@ -63,7 +105,7 @@ public record Enroller(InstantSource clock) {
     throw new IdentityException("cannot join the swarm: " + String.join("; ", failures));
   }
 
-  private static String describe(StatusRuntimeException e) {
+  static String describe(StatusRuntimeException e) {
     Throwable cause = e.getStatus().getCause();
     while (cause != null && cause.getCause() != null) {
       cause = cause.getCause();
@@ -73,34 +115,32 @@ public record Enroller(InstantSource clock) {
     return cause == null || cause.getMessage() == null ? text : text + ": " + cause.getMessage();
   }
 
-  private EnrolReply ask(JoinToken token, String name, KeyPair pair, HostPort address)
+  private static EnrolReply ask(
+      PinnedRoot root,
+      HostPort address,
+      EnrolRequest request,
+      UnaryOperator<EnrolmentGrpc.EnrolmentBlockingStub> credentials)
       throws IdentityException {
-    ManagedChannel channel =
-        new PinnedRoot(token.fingerprint(), clock).connect(address, REPLY_MAX_BYTES);
+    ManagedChannel channel = root.connect(address, REPLY_MAX_BYTES);
     try {
-      return EnrolmentGrpc.newBlockingStub(channel)
+      return credentials
+          .apply(EnrolmentGrpc.newBlockingStub(channel))
           .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
-          .enrol(
-              EnrolRequest.newBuilder()
-                  .setTokenSecret(ByteString.copyFrom(token.secret()))
-                  .setNode(name)
-                  .setSigningRequest(ByteString.copyFrom(SigningRequest.of(pair)))
-                  .build());
+          .enrol(request);
     } finally {
       channel.shutdownNow();
     }
   }
 
   /// Checks what came: it must be what was asked for, from the swarm of the token.
-  private Joined accept(JoinToken token, String name, KeyPair pair, EnrolReply reply)
+  private static Joined accept(PinnedRoot root, String name, KeyPair pair, EnrolReply reply)
       throws IdentityException {
     try {
       var chain = Certificates.read(reply.getCertificateChainList());
       if (chain.isEmpty()) {
         throw new IdentityException("the swarm answered without a certificate");
       }
-      CertifiedSubject subject =
-          new PinnedRoot(token.fingerprint(), clock).verify(chain, SwarmChain.Purpose.CLIENT);
+      CertifiedSubject subject = root.verify(chain, SwarmChain.Purpose.CLIENT);
       byte[] certified = chain.getFirst().getPublicKey().getEncoded();
       if (!subject.name().equals(name)
           || !MessageDigest.isEqual(certified, pair.getPublic().getEncoded())) {

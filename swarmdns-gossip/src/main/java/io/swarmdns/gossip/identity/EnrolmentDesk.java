@@ -2,6 +2,7 @@ package io.swarmdns.gossip.identity;
 
 import io.swarmdns.proto.Role;
 import java.util.List;
+import java.util.Optional;
 
 /// Decides who may join: it knows the tokens and the enrolled nodes, which are in the replicated
 /// settings. Called by [EnrolmentService] on threads that may block.
@@ -14,6 +15,22 @@ public interface EnrolmentDesk {
   /// @param enrolment 16 bytes in hexadecimal, derived from the caller's key
   Verdict spend(byte[] secretHash, String node, String enrolment);
 
+  /// Empty if bootstrap is not configured at this node.
+  default Optional<Bootstrap> bootstrap() {
+    return Optional.empty();
+  }
+
+  /// Enrols nodes that have proven the bootstrap secret.
+  interface Bootstrap {
+    BootstrapPlan plan();
+
+    /// [SwarmId#fingerprint] of this cluster's root.
+    byte[] rootFingerprint();
+
+    /// Enrols the node, replacing an unreachable member of the same name. Idempotent.
+    Verdict admit(String node, Role role, String enrolment);
+  }
+
   /// What became of it.
   sealed interface Verdict {}
 
@@ -22,6 +39,9 @@ public interface EnrolmentDesk {
   record Granted(Role role, List<HostPort> peers, int predecessors) implements Verdict {}
 
   record Refused(Refusal refusal) implements Verdict {}
+
+  /// The node cannot be enrolled in the cluster's present state, and may retry.
+  record Deferred(String reason) implements Verdict {}
 
   /// Why a node may not join, with what people are told.
   enum Refusal {

@@ -15,11 +15,14 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.proto.EnrolReply;
 import io.swarmdns.proto.EnrolRequest;
 import io.swarmdns.proto.EnrolmentGrpc;
+import io.swarmdns.proto.ProbeReply;
+import io.swarmdns.proto.ProbeRequest;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.StandingReply;
 import io.swarmdns.proto.StandingRequest;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -92,12 +95,15 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
 
   /// The service with what it needs around it: register this, not the service itself.
   public ServerServiceDefinition definition() {
-    return ServerInterceptors.intercept(this, new RemoteAddress());
+    return ServerInterceptors.intercept(
+        this, new RemoteAddress(), new BootstrapSecret.ProofReader());
   }
 
   @Override
   public void enrol(EnrolRequest request, StreamObserver<EnrolReply> observer) {
-    if (!allowed() || !places.tryAcquire()) {
+    // Bootstrap retries, and its proof is verified before any expensive work.
+    boolean isLimited = request.getBootstrapPeer().isEmpty();
+    if ((isLimited && !allowed()) || !places.tryAcquire()) {
       refuse(observer);
       return;
     }
@@ -109,6 +115,26 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
     } finally {
       places.release();
     }
+  }
+
+  @Override
+  public void probe(ProbeRequest request, StreamObserver<ProbeReply> observer) {
+    try {
+      var bootstrap = bootstrap();
+      observer.onNext(
+          ProbeReply.newBuilder()
+              .setProof(new BootstrapSecret(bootstrap.plan().secretFile()).verifyCaller())
+              .setRootFingerprint(ByteString.copyFrom(bootstrap.rootFingerprint()))
+              .build());
+      observer.onCompleted();
+    } catch (RefusedEnrolment e) {
+      observer.onError(e.status().asRuntimeException());
+    }
+  }
+
+  private EnrolmentDesk.Bootstrap bootstrap() throws RefusedEnrolment {
+    return desk.bootstrap()
+        .orElseThrow(() -> RefusedEnrolment.denied("it has no swarm.bootstrap configuration"));
   }
 
   @Override
@@ -152,11 +178,15 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   }
 
   private EnrolReply admit(EnrolRequest request) throws RefusedEnrolment {
+    boolean hasToken = request.getBootstrapPeer().isEmpty();
+    if (!hasToken) {
+      var _ = new BootstrapSecret(bootstrap().plan().secretFile()).verifyCaller();
+    }
     SwarmAuthority issuer =
         authority
             .get()
             .orElseThrow(() -> RefusedEnrolment.because(EnrolmentDesk.Refusal.NOT_AN_ISSUER));
-    if (request.getTokenSecret().size() != JoinToken.SECRET_BYTES) {
+    if (hasToken && request.getTokenSecret().size() != JoinToken.SECRET_BYTES) {
       throw RefusedEnrolment.malformed("a token's secret has 32 bytes");
     }
     if (!NodeName.isValid(request.getNode())) {
@@ -166,7 +196,12 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
     byte[] signingRequest = request.getSigningRequest().toByteArray();
     String enrolment = enrolmentOf(signingRequest);
     byte[] secretHash = SwarmId.sha256(request.getTokenSecret().toByteArray());
-    return switch (desk.spend(secretHash, request.getNode(), enrolment)) {
+    var verdict =
+        hasToken
+            ? desk.spend(secretHash, request.getNode(), enrolment)
+            : admitPeer(request, enrolment);
+    return switch (verdict) {
+      case EnrolmentDesk.Deferred(String reason) -> throw RefusedEnrolment.deferred(reason);
       case EnrolmentDesk.Refused(EnrolmentDesk.Refusal refusal) ->
           throw RefusedEnrolment.because(refusal);
       case EnrolmentDesk.Granted granted ->
@@ -179,15 +214,44 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
     };
   }
 
+  /// Admits a caller that has proven the secret. The caller must also answer at the address of its
+  /// entry. Otherwise any holder of the secret could take the name and the role of another entry.
+  private EnrolmentDesk.Verdict admitPeer(EnrolRequest request, String enrolment)
+      throws RefusedEnrolment {
+    var bootstrap = bootstrap();
+    String node = request.getNode();
+    var peer =
+        bootstrap
+            .plan()
+            .admitting(request.getBootstrapPeer(), node)
+            .orElseThrow(() ->
+                RefusedEnrolment.deferred(
+                    node
+                        + " is not in this member's swarm.bootstrap.peers; add it and restart the member"));
+    var state =
+        new BootstrapProbe(new BootstrapSecret(bootstrap.plan().secretFile()))
+            .probe(peer.address());
+    if (state instanceof PeerState.Waiting waiting && waiting.enrolment().equals(enrolment)) {
+      return bootstrap.admit(node, peer.role(), enrolment);
+    }
+    String reason =
+        state instanceof PeerState.Unreachable(var why) ? why : "another node answers there";
+    return new EnrolmentDesk.Deferred(
+        "this member cannot verify " + node + " at " + peer.address() + ": " + reason);
+  }
+
   /// The first 16 bytes of SHA-256 of the key: as random as it, and the same when the node asks
   /// again because the answer was lost.
   private static String enrolmentOf(byte[] signingRequest) throws RefusedEnrolment {
     try {
-      byte[] key = SigningRequest.read(signingRequest).getEncoded();
-      return HexFormat.of().formatHex(SwarmId.sha256(key), 0, ENROLMENT_BYTES);
+      return enrolmentOf(SigningRequest.read(signingRequest));
     } catch (IdentityException e) {
       throw RefusedEnrolment.malformed(String.valueOf(e.getMessage()));
     }
+  }
+
+  static String enrolmentOf(PublicKey key) {
+    return HexFormat.of().formatHex(SwarmId.sha256(key.getEncoded()), 0, ENROLMENT_BYTES);
   }
 
   private static EnrolReply reply(

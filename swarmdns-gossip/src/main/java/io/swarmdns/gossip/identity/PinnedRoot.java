@@ -65,11 +65,17 @@ final class PinnedRoot extends ChainTrust {
   ///
   /// @throws IdentityException when this Java cannot do TLS 1.3
   ManagedChannel connect(HostPort control, int replyMaxBytes) throws IdentityException {
+    return connect(this, control, replyMaxBytes);
+  }
+
+  /// The same with another trust manager.
+  static ManagedChannel connect(ChainTrust trust, HostPort control, int replyMaxBytes)
+      throws IdentityException {
     SslContext tls;
     try {
       tls =
           GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
-              .trustManager(this)
+              .trustManager(trust)
               .protocols("TLSv1.3")
               .build();
     } catch (IOException e) {

@@ -17,6 +17,15 @@ final class RefusedEnrolment extends Exception {
     return new RefusedEnrolment(Status.INVALID_ARGUMENT.withDescription(text));
   }
 
+  static RefusedEnrolment denied(String text) {
+    return new RefusedEnrolment(Status.PERMISSION_DENIED.withDescription(text));
+  }
+
+  /// The caller tries the next member, or retries later.
+  static RefusedEnrolment deferred(String text) {
+    return new RefusedEnrolment(Status.UNAVAILABLE.withDescription(text));
+  }
+
   static RefusedEnrolment because(EnrolmentDesk.Refusal refusal) {
     Status.Code code =
         switch (refusal) {

@@ -78,7 +78,7 @@ record NodeCalls(
           if (!request.getForce()) {
             checkUnneeded(now, request.getNode());
           }
-          return Optional.of(removed(now, seen));
+          return Optional.of(removed(now, seen, "the node was removed", clock));
         });
     boolean signs = !state.get().all(Kind.SIGNED_ZONE).isEmpty();
     return node != null && node.getRole() == Role.PRIMARY
@@ -158,16 +158,15 @@ record NodeCalls(
         .orElse("It is drained: stop it first, or use --force");
   }
 
-  private SettingsChange.Builder removed(Settings now, Setting seen) {
+  /// Removes a node and revokes its certificates.
+  static SettingsChange.Builder removed(
+      Settings now, Setting seen, String reason, InstantSource clock) {
     var enrolment = HexFormat.of().formatHex(seen.getNode().getEnrolment().toByteArray());
     var change = SettingsChange.newBuilder().addExpected(seen).addRemove(seen.getKey());
     return enrolment.isEmpty()
         ? change
         : change.addSet(
-            withKeys(
-                now,
-                seen,
-                revocation(enrolment, seen.getKey().getName(), "the node was removed", clock)));
+            withKeys(now, seen, revocation(enrolment, seen.getKey().getName(), reason, clock)));
   }
 
   private static Setting withKeys(Settings now, Setting node, Setting revocation) {

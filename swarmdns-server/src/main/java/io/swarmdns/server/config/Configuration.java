@@ -25,6 +25,7 @@ public record Configuration(
     HttpPort dyndns,
     ZonesSection zones,
     SwarmSection swarm,
+    BootstrapSection bootstrap,
     RelaySection relay,
     TransfersSection transfers,
     SigningSection signing,
@@ -50,6 +51,7 @@ public record Configuration(
           HttpPort.DYNDNS.section,
           ZonesSection.SECTION,
           SwarmSection.SECTION,
+          BootstrapSection.SECTION,
           RelaySection.SECTION,
           TransfersSection.SECTION,
           SigningSection.SECTION,
@@ -123,8 +125,8 @@ public record Configuration(
   /// In the order of [#SECTIONS].
   private List<Record> sections() {
     return List.of(
-        node, listen, tcp, tls, doh, doq, api, openId, dyndns, zones, swarm, relay, transfers,
-        signing, backup, answers, cookies, rateLimit, metrics, queryLog, log);
+        node, listen, tcp, tls, doh, doq, api, openId, dyndns, zones, swarm, bootstrap, relay,
+        transfers, signing, backup, answers, cookies, rateLimit, metrics, queryLog, log);
   }
 
   private static String nearest(String name, Set<String> known) {
@@ -144,6 +146,7 @@ public record Configuration(
         HttpPort.DYNDNS.of(values),
         ZonesSection.of(values),
         SwarmSection.of(values),
+        BootstrapSection.of(values),
         RelaySection.of(values),
         TransfersSection.of(values),
         SigningSection.of(values),

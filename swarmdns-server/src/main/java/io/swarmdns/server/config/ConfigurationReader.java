@@ -40,7 +40,7 @@ final class ConfigurationReader {
 
   /// @throws ConfigurationException with every problem there is
   Values read(Optional<Node> root, Map<String, String> environment) throws ConfigurationException {
-    root.ifPresent(this::readRoot);
+    root.ifPresent(file -> readSection("", List.of(), file));
     for (Section section : Configuration.SECTIONS) {
       for (Key<?> key : section.keys()) {
         override(key, environment);
@@ -53,6 +53,7 @@ final class ConfigurationReader {
           .forEach(port -> port.problem(values).ifPresent(problems::add));
       OpenIdSection.problem(values).ifPresent(problems::add);
       TransfersSection.problem(values).ifPresent(problems::add);
+      BootstrapSection.problem(values).ifPresent(problems::add);
       SigningSection.problem(values).ifPresent(problems::add);
     }
     if (!problems.isEmpty()) {
@@ -61,31 +62,28 @@ final class ConfigurationReader {
     return values;
   }
 
-  private void readRoot(Node root) {
+  /// Reads the keys and the nested sections of a section.
+  ///
+  /// @param path the section's name; empty for the whole file
+  private void readSection(String path, List<Key<?>> declared, Node node) {
+    Map<String, Key<?>> keys =
+        declared.stream().collect(Collectors.toMap(Key::name, Function.identity()));
     Map<String, Section> sections =
         Configuration.SECTIONS.stream()
-            .collect(Collectors.toMap(Section::name, Function.identity()));
-    for (NodeTuple entry : entries(root, "the file")) {
-      String name = name(entry.getKeyNode());
-      Section section = sections.get(name);
-      if (section == null) {
-        unknown(entry.getKeyNode(), name, sections.keySet());
-      } else if (!isAbsent(entry.getValueNode())) {
-        readSection(section, entry.getValueNode());
-      }
-    }
-  }
-
-  private void readSection(Section section, Node node) {
-    Map<String, Key<?>> keys =
-        section.keys().stream().collect(Collectors.toMap(Key::name, Function.identity()));
-    for (NodeTuple entry : entries(node, "'" + section.name() + "'")) {
+            .filter(section -> section.parent().equals(path))
+            .collect(Collectors.toMap(Section::label, Function.identity()));
+    for (NodeTuple entry : entries(node, path.isEmpty() ? "the file" : "'" + path + "'")) {
       String name = name(entry.getKeyNode());
       Key<?> key = keys.get(name);
-      if (key == null) {
-        unknown(entry.getKeyNode(), name, keys.keySet());
-      } else {
+      Section section = sections.get(name);
+      if (key != null) {
         readValue(key, entry.getValueNode());
+      } else if (section == null) {
+        var known = new HashSet<>(keys.keySet());
+        known.addAll(sections.keySet());
+        unknown(entry.getKeyNode(), name, known);
+      } else if (!isAbsent(entry.getValueNode())) {
+        readSection(section.name(), section.keys(), entry.getValueNode());
       }
     }
   }

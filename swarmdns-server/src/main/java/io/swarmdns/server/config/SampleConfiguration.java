@@ -25,12 +25,19 @@ public final class SampleConfiguration {
     var text = new StringBuilder(HEADER);
     for (Section section : Configuration.SECTIONS) {
       text.append('\n');
-      comment(text, "", section.documentation());
-      text.append(section.name()).append(":\n");
+      String outer = section.parent().isEmpty() ? "" : "  ";
+      String inner = outer + "  ";
+      comment(text, outer, section.documentation());
+      text.append(outer).append(section.label()).append(":\n");
       for (Key<?> key : section.keys()) {
-        comment(text, "  ", key.documentation());
-        comment(text, "  ", "[" + key.type().description() + "] " + key.environmentVariable());
-        text.append("  #").append(key.name()).append(": ").append(defaultValue(key)).append("\n\n");
+        comment(text, inner, key.documentation());
+        comment(text, inner, "[" + key.type().description() + "] " + key.environmentVariable());
+        text.append(inner)
+            .append('#')
+            .append(key.name())
+            .append(": ")
+            .append(defaultValue(key))
+            .append("\n\n");
       }
       text.setLength(text.length() - 1);
     }

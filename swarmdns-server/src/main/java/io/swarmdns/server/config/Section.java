@@ -21,6 +21,16 @@ final class Section {
     return name;
   }
 
+  /// The name of the enclosing section, such as `swarm` for `swarm.bootstrap`; empty at the top.
+  String parent() {
+    return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+  }
+
+  /// The name within the enclosing section.
+  String label() {
+    return name.substring(name.lastIndexOf('.') + 1);
+  }
+
   String documentation() {
     return documentation;
   }

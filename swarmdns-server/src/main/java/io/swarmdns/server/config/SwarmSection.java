@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// The node as a member of a swarm. Of no meaning until `swarmdnsd init` or `swarmdnsd join` has
-/// given it an identity.
+/// The node as a member of a swarm. It applies once `swarmdnsd init`, `swarmdnsd join` or bootstrap
+/// has given the node an identity.
 public record SwarmSection(
     Optional<String> address,
     Optional<String> bind,
@@ -48,7 +48,7 @@ public record SwarmSection(
           IP address to listen on for other nodes, if it is not the one they use: behind
           address translation, or 0.0.0.0 in a container. Empty: the address.\
           """);
-  private static final Key<Integer> PORT =
+  static final Key<Integer> PORT =
       SECTION.key(
           "port",
           ValueTypes.wholeNumber(1, 65_469),

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.edit.FoundingGate;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
@@ -63,6 +64,7 @@ final class LeaderDuties {
     }
     var settings = parts.state().settings();
     founding(settings)
+        .or(() -> foundersJoined(settings))
         .or(() -> featureLevel(settings))
         .or(() -> cookies(settings))
         .or(() -> expiredTokens(settings))
@@ -106,6 +108,22 @@ final class LeaderDuties {
       setFeatureLevel(change, settings, FeatureLevel.OURS);
     }
     return Optional.of(change.build());
+  }
+
+  /// Records that a cluster founded by bootstrap has its voters, so that it may shrink later.
+  private Optional<SettingsChange> foundersJoined(Settings settings) {
+    if (settings.awaitedFounders() == 0
+        || !FoundingGate.isOpen(settings, parts.everywhere().log().status().members())) {
+      return Optional.empty();
+    }
+    LOG.info("the founders have joined: the cluster accepts changes");
+    var policy = settings.get(Kind.SWARM, Settings.ONLY).orElseThrow();
+    return Optional.of(
+        change()
+            .addExpected(policy)
+            .addSet(
+                policy.toBuilder().setSwarm(policy.getSwarm().toBuilder().clearAwaitedFounders()))
+            .build());
   }
 
   /// What every enrolled node knows. One that is away may come back as it was, and could not follow

@@ -2,6 +2,7 @@ package io.swarmdns.server.swarm;
 
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.SwarmTrust;
 import io.swarmdns.gossip.log.ReplicatedLog;
@@ -47,6 +48,10 @@ final class LoneLog implements AutoCloseable {
   /// The zones in it.
   ZoneStore store() {
     return store;
+  }
+
+  Settings settings() {
+    return state.settings();
   }
 
   /// Puts a setting into it.

@@ -1,6 +1,7 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
@@ -15,6 +16,9 @@ import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.ratis.RatisPlanting;
 import io.swarmdns.proto.Role;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.zone.name.NameHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +91,32 @@ public final class SwarmFounding {
   public static String open(
       SwarmFiles files, SwarmOptions options, Path rootKey, Path adminIdentity)
       throws IOException, GeneralSecurityException {
+    return open(files, options, rootKey, adminIdentity, 0);
+  }
+
+  /// Founds a cluster that accepts no change until the other founders have joined. The node begins
+  /// as a single node, so that this condition is in its log before any port is open. An interrupted
+  /// call can be repeated.
+  ///
+  /// @param awaitedFounders see [Settings#awaitedFounders]
+  /// @return the cluster's identity
+  public static String bootstrap(
+      SwarmFiles files,
+      SwarmOptions options,
+      String node,
+      Path rootKey,
+      Path adminIdentity,
+      int awaitedFounders)
+      throws IOException, GeneralSecurityException {
+    if (!files.hasIdentity()) {
+      foundAlone(files, node);
+    }
+    return open(files, options, rootKey, adminIdentity, awaitedFounders);
+  }
+
+  private static String open(
+      SwarmFiles files, SwarmOptions options, Path rootKey, Path adminIdentity, int awaitedFounders)
+      throws IOException, GeneralSecurityException {
     requireFree(rootKey, adminIdentity);
     var identity = files.identity().load();
     var authority = identity.authority(InstantSource.system()).orElseThrow();
@@ -95,11 +125,26 @@ public final class SwarmFounding {
       log.enter(
           "swarmdnsd init",
           LeaderDuties.owner(admin.subject(), admin.key(), InstantSource.system().millis()));
+      if (awaitedFounders > 0) {
+        log.enter("bootstrap", awaiting(log.settings(), awaitedFounders));
+      }
     }
     SwarmRecovery.recover(files, options, false);
     IdentityDirectory.writeRootKey(rootKey, IdentityDirectory.readRootKey(files.rootKey()));
     Files.delete(files.rootKey());
     return authority.swarm();
+  }
+
+  private static Setting awaiting(Settings settings, int founders) {
+    var policy =
+        settings
+            .get(Kind.SWARM, Settings.ONLY)
+            .map(setting -> setting.getSwarm().toBuilder())
+            .orElseGet(() -> SwarmPolicy.newBuilder().setGuarded(true));
+    return Setting.newBuilder()
+        .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+        .setSwarm(policy.setAwaitedFounders(Math.min(founders, settings.wantedVoters())))
+        .build();
   }
 
   private static void requireFree(Path... files) throws IOException {

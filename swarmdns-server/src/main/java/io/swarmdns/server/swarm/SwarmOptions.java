@@ -1,6 +1,7 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.authority.device.DeviceOptions;
+import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.HostPort;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// @param followsFiles whether zones can follow files here
 /// @param freeBytesMin free space below which edits are refused
 /// @param device has keys of zones; empty: this node has none
+/// @param bootstrap empty unless nodes may join with a shared secret
 /// @param version of this program
 public record SwarmOptions(
     String host,
@@ -34,6 +36,7 @@ public record SwarmOptions(
     boolean followsFiles,
     long freeBytesMin,
     Optional<DeviceOptions> device,
+    Optional<BootstrapPlan> bootstrap,
     String version) {
   public SwarmOptions {
     seeds = List.copyOf(seeds);
@@ -57,6 +60,7 @@ public record SwarmOptions(
         followsFiles,
         freeBytesMin,
         device,
+        Optional.empty(),
         version);
   }
 
@@ -73,7 +77,8 @@ public record SwarmOptions(
     return isAlone() ? 0 : controlPort + 2 + group;
   }
 
-  InetSocketAddress control() {
+  /// The address to which the control port is bound.
+  public InetSocketAddress control() {
     return new InetSocketAddress(bindHost, controlPort);
   }
 

@@ -33,11 +33,11 @@ class SampleConfigurationTest {
 
   @Test
   void everyKeyOfTheSampleFileCanBeUncommentedAndThenSaysTheDefault() throws Exception {
-    String uncommented = SampleConfiguration.text().replaceAll("(?m)^  #(?=[a-z])", "  ");
+    String uncommented = SampleConfiguration.text().replaceAll("(?m)^( +)#(?=[a-z])", "$1");
     assertEquals(Configuration.defaults(directory), read(uncommented));
     int keys = Configuration.SECTIONS.stream().mapToInt(section -> section.keys().size()).sum();
     assertEquals(
-        keys, uncommented.lines().filter(line -> line.matches("  [a-z0-9-]+: .*")).count());
+        keys, uncommented.lines().filter(line -> line.matches(" +[a-z0-9-]+: .*")).count());
   }
 
   @Test

@@ -120,6 +120,7 @@ class LogCareTest {
             false,
             1 << 20,
             Optional.empty(),
+            Optional.empty(),
             "test");
     var admission = Admission.read(files.identity().path());
     var way =

@@ -1,0 +1,55 @@
+package io.swarmdns.gossip.identity;
+
+import io.swarmdns.proto.Role;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// An entry of `swarm.bootstrap.peers`: a node that may join the cluster with the bootstrap secret.
+///
+/// @param name empty if the entry is only an IP address; the node at that address then chooses it
+/// @param address of its control port
+/// @param role the only role in which the node is admitted
+public record BootstrapPeer(Optional<String> name, HostPort address, Role role) {
+  private static final Pattern ENTRY =
+      Pattern.compile("(?:([^=]*)=)?(\\[[^]]*]|[^:/]*)(:[0-9]+)?(?:/(.*))?");
+  private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
+  /// Parses `[NAME=]HOST[:PORT][/ROLE]`. The default name is the first label of a host name.
+  ///
+  /// @throws IllegalArgumentException with a message that continues a sentence about the text
+  public static BootstrapPeer parse(String text, int defaultPort) {
+    var entry = ENTRY.matcher(text);
+    if (!entry.matches()) {
+      throw new IllegalArgumentException("is malformed; write an IPv6 address in brackets");
+    }
+    var port = Optional.ofNullable(entry.group(3)).orElse(":" + defaultPort);
+    var address =
+        HostPort.parse(entry.group(2) + port)
+            .orElseThrow(() -> new IllegalArgumentException("has an invalid host or port"));
+    var name = Optional.ofNullable(entry.group(1)).or(() -> firstLabel(address.host()));
+    if (!name.map(NodeName::isValid).orElse(true)) {
+      throw new IllegalArgumentException("has a name that is not 1 to 63 of a-z, 0-9 and -");
+    }
+    var role =
+        switch (Optional.ofNullable(entry.group(4)).orElse("primary")) {
+          case "primary" -> Role.PRIMARY;
+          case "backup" -> Role.BACKUP;
+          case "witness" -> Role.WITNESS;
+          default ->
+              throw new IllegalArgumentException("has a role other than primary, backup, witness");
+        };
+    return new BootstrapPeer(name, address, role);
+  }
+
+  private static Optional<String> firstLabel(String host) {
+    return IP_ADDRESS.matcher(host).matches()
+        ? Optional.empty()
+        : Optional.of(host.replaceFirst("\\..*", "").toLowerCase(Locale.ROOT));
+  }
+
+  /// Identifies the entry in the protocol and in messages: its name, or else its address.
+  public String id() {
+    return name.orElseGet(address::toString);
+  }
+}

@@ -1,0 +1,141 @@
+package io.swarmdns.server.config;
+
+import io.swarmdns.gossip.identity.BootstrapPeer;
+import io.swarmdns.gossip.identity.BootstrapPlan;
+import io.swarmdns.proto.Role;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The nodes that form a cluster without `init` and `join`.
+///
+/// @param plan empty if no peers are configured
+public record BootstrapSection(Optional<BootstrapPlan> plan) {
+  private static final int PEERS_MAX = 64;
+
+  static final Section SECTION =
+      new Section(
+          "swarm.bootstrap",
+          """
+          Lets swarmdnsd run found a cluster, join it, or replace a member whose disk was lost,
+          without init and join. Use the same values on all nodes.\
+          """);
+
+  private static final Key<List<String>> PEERS =
+      SECTION.list(
+          "peers",
+          ValueTypes.listOf(
+              new ValueType.Single<>("[NAME=]HOST[:PORT][/ROLE]", BootstrapSection::checked),
+              0,
+              PEERS_MAX),
+          List.of(),
+          """
+          Every node that may join, including this one, such as ns1.example.net or
+          n3=192.0.2.3/witness. NAME defaults to the first label of a host name, PORT to swarm.port,
+          and ROLE to primary. Empty: bootstrap is off.\
+          """);
+
+  private static final Key<List<String>> FOUNDERS =
+      SECTION.list(
+          "founders",
+          ValueTypes.listOf(ValueTypes.text(255), 0, PEERS_MAX),
+          List.of(),
+          """
+          Names or hosts of the peers that must all be running and empty before a cluster is founded.
+          Empty: all peers.\
+          """);
+
+  private static final Key<Optional<Path>> SECRET_FILE =
+      SECTION.key(
+          "secret-file",
+          ValueTypes.optionalPath(),
+          "",
+          """
+          File with the shared secret (openssl rand -hex 32), or up to four, one on each line, during
+          a rotation. Changes to the file take effect at once.\
+          """);
+
+  private static final Key<Boolean> FOUND =
+      SECTION.key(
+          "found",
+          ValueTypes.flag(),
+          "true",
+          """
+          Whether a new cluster may be founded. Set it to false once the cluster exists: the loss of
+          every disk looks like a first installation.\
+          """);
+
+  private static String checked(String entry) {
+    var _ = BootstrapPeer.parse(entry, 1);
+    return entry;
+  }
+
+  static BootstrapSection of(Values values) {
+    return new BootstrapSection(
+        values
+            .optionalPath(SECRET_FILE)
+            .map(file ->
+                new BootstrapPlan(peers(values), founders(values), file, values.get(FOUND))));
+  }
+
+  private static List<BootstrapPeer> peers(Values values) {
+    int port = values.get(SwarmSection.PORT);
+    return values.get(PEERS).stream().map(entry -> BootstrapPeer.parse(entry, port)).toList();
+  }
+
+  private static List<BootstrapPeer> founders(Values values) {
+    var named = values.get(FOUNDERS);
+    return peers(values).stream()
+        .filter(peer -> named.isEmpty() || named.stream().anyMatch(name -> isCalled(peer, name)))
+        .toList();
+  }
+
+  private static boolean isCalled(BootstrapPeer peer, String name) {
+    return List.of(peer.id(), peer.address().host(), peer.address().toString()).contains(name);
+  }
+
+  /// The first inconsistency between the keys.
+  static Optional<Problem> problem(Values values) {
+    var peers = peers(values);
+    boolean hasSecret = values.get(SECRET_FILE).isPresent();
+    if (peers.isEmpty()) {
+      return hasSecret || !values.get(FOUNDERS).isEmpty() || !values.get(FOUND)
+          ? problem(
+              values,
+              PEERS,
+              "is empty, so the other bootstrap keys have no effect",
+              "list the nodes")
+          : Optional.empty();
+    }
+    if (!hasSecret) {
+      return problem(values, SECRET_FILE, "is not set", "bootstrap needs a shared secret");
+    }
+    if (hasDuplicate(peers, BootstrapPeer::id) || hasDuplicate(peers, BootstrapPeer::address)) {
+      return problem(
+          values, PEERS, "has a name or an address twice", "list each node once, as NAME=HOST");
+    }
+    for (var founder : values.get(FOUNDERS)) {
+      if (peers.stream().noneMatch(peer -> isCalled(peer, founder))) {
+        return problem(
+            values,
+            FOUNDERS,
+            "has '" + founder + "', which is not a peer",
+            "use a name or a host from '" + PEERS.path() + "'");
+      }
+    }
+    return founders(values).stream().noneMatch(peer -> peer.role() == Role.PRIMARY)
+        ? problem(
+            values, FOUNDERS, "has no primary node", "only a primary node can found a cluster")
+        : Optional.empty();
+  }
+
+  private static Optional<Problem> problem(Values values, Key<?> key, String text, String advice) {
+    return Optional.of(new Problem(values.place(key), "'" + key.path() + "' " + text, advice));
+  }
+
+  private static boolean hasDuplicate(
+      List<BootstrapPeer> peers, Function<BootstrapPeer, Object> part) {
+    return peers.stream().map(part).distinct().count() < peers.size();
+  }
+}
