@@ -332,6 +332,12 @@ public final class Editor {
       if (!leads) {
         return Optional.of(CompletableFuture.completedFuture(notLeader()));
       }
+      if (!(task instanceof Task.Setting setting && FoundingGate.isEnrolment(setting.change()))) {
+        var rejection = FoundingGate.rejection(state.settings(), () -> log.status().members());
+        if (rejection.isPresent()) {
+          return rejection.map(CompletableFuture::completedFuture);
+        }
+      }
       if (queue.size() >= QUEUE_MAX) {
         return Optional.of(
             CompletableFuture.completedFuture(

@@ -568,7 +568,7 @@ public final class SwarmNode implements AutoCloseable {
     boolean draining = enrolled.filter(EnrolledNode::getDraining).isPresent();
     boolean ready = freshness == Freshness.CURRENT && everywhere.isReady();
     // A founder has caught up with its empty log before it has committed the founding change.
-    boolean founded = !settings().nodes().isEmpty();
+    boolean founded = !settings().nodes().isEmpty() && settings().awaitedFounders() == 0;
     if (draining && phase == NodeState.READY) {
       enter(NodeState.DRAINING);
     } else if (phase == NodeState.DRAINING
