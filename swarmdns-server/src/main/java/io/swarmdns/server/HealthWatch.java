@@ -72,6 +72,7 @@ final class HealthWatch implements AutoCloseable {
     view()
         .flatMap(swarm -> Troubles.ofLog(swarm.parts().log().status().health()))
         .ifPresent(all::add);
+    view().map(SwarmView::stalledEditors).ifPresent(all::addAll);
     Troubles.ofPrimaries(unconfirmed(), now).ifPresent(all::add);
     all.addAll(traffic.look());
     all.addAll(Troubles.ofCertificates(certificateEnds(), now));

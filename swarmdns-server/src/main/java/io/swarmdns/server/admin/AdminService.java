@@ -882,6 +882,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   /// Answers callers who have this level at least.
   private <T> void answer(StreamObserver<T> observer, Level least, Answer<T> answer) {
-    calls.answer(new Outlet<>(observer), () -> answer.of(access.require(least)));
+    var levels = new FeatureLevelWait(parts.state()::settings, new NodeTable(parts.sightings()));
+    calls.answer(new Outlet<>(observer), levels, () -> answer.of(access.require(least)));
   }
 }
