@@ -68,9 +68,10 @@ final class SwarmMode implements NodeMode {
               member.trust(),
               parts.options().relaying(),
               parts.queries().engine(),
-              member::appliedEdits,
+              member.localCopies(),
               member.timer());
       relaying = both;
+      member.relayThrough(both);
       parts.queries().start(both);
     }
   }

@@ -73,6 +73,7 @@ public final class GroupState implements LogStateMachine {
 
   private volatile Settings settings = Settings.EMPTY;
   private volatile Position position = Position.NONE;
+  private volatile long applyingIndex = -1;
   private volatile Held held = Held.NOTHING;
   private volatile boolean upgradeNeeded;
 
@@ -285,6 +286,12 @@ public final class GroupState implements LogStateMachine {
     return position;
   }
 
+  /// The index of the last entry that queries may have seen. Zones are published before the
+  /// [#position] advances.
+  public long visibleIndex() {
+    return Math.max(applyingIndex, position.index());
+  }
+
   /// Whether an entry came that only a newer version of this program understands; nothing is
   /// applied from then on.
   public boolean upgradeNeeded() {
@@ -417,6 +424,7 @@ public final class GroupState implements LogStateMachine {
     if (entry.getFormat() >= FeatureLevel.DELETED_ZONES_KEPT) {
       removed.begin();
     }
+    applyingIndex = index;
     boolean ours = publish(entry);
     switch (entry.getBodyCase()) {
       case CHANGESETS ->
@@ -691,6 +699,7 @@ public final class GroupState implements LogStateMachine {
         }
       }
       restored.takeVersions().forEach(version -> changes.add(new ZoneChange.Restore(version)));
+      applyingIndex = restored.position().index();
       if (store.commit(changes) instanceof Commit.Refused refused) {
         throw new IOException("zone " + refused.origin() + ": " + refused.errors());
       }
@@ -739,6 +748,7 @@ public final class GroupState implements LogStateMachine {
     uploads.clear();
     level = FeatureLevel.FIRST;
     turnTo(Settings.EMPTY);
+    applyingIndex = -1;
     position = Position.NONE;
     held = Held.NOTHING;
   }

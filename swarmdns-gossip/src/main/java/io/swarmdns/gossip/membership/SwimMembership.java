@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +71,15 @@ public final class SwimMembership implements Membership {
   /// Where the members' peer ports were when the file was written last.
   public static List<HostPort> lastKnown(Path memberFile) {
     return new MemberFile(memberFile).read().members().stream().map(MemberAddress::at).toList();
+  }
+
+  /// The same addresses, by node name.
+  public static Map<String, HostPort> lastKnownByName(Path memberFile) {
+    var members = new TreeMap<String, HostPort>();
+    for (var member : new MemberFile(memberFile).read().members()) {
+      member.name().ifPresent(name -> members.put(name, member.at()));
+    }
+    return members;
   }
 
   private SwimMembership(

@@ -7,9 +7,7 @@ import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,22 +23,21 @@ final class Answerer {
   private static final RelayedAnswer FAILED = without(RelayedAnswer.Outcome.FAILED);
 
   private final Answering answering;
-  private final Supplier<Map<Integer, Long>> edits;
+  private final LocalCopies local;
   private final HostLoad load;
   private final HostCounters counters;
   private final LongSupplier clock;
   private final TokenBucket faultsLogged;
 
-  /// @param edits the last one that this node has, by placement group
   /// @param clock nanoseconds that never go back
   Answerer(
       Answering answering,
-      Supplier<Map<Integer, Long>> edits,
+      LocalCopies local,
       HostLoad load,
       HostCounters counters,
       LongSupplier clock) {
     this.answering = answering;
-    this.edits = edits;
+    this.local = local;
     this.load = load;
     this.counters = counters;
     this.clock = clock;
@@ -57,10 +54,17 @@ final class Answerer {
     int count = message.getQueriesCount();
     var answers = RelayedAnswers.newBuilder().setNumber(message.getNumber());
     if (load.admits(count, arrived)) {
-      var before = edits.get();
-      answers.putAllEdits(before).addAllAnswers(work(message));
-      edits
-          .get()
+      boolean behind = !local.isCurrent();
+      var before = local.appliedEdits();
+      answers.setBehind(behind).putAllEdits(before);
+      if (behind && !message.getUnderstandsBehind()) {
+        counters.notHere().add(count);
+        answers.addAllAnswers(Collections.nCopies(count, NOT_HERE));
+      } else {
+        answers.addAllAnswers(work(message));
+      }
+      local
+          .visibleEdits()
           .forEach((group, edit) -> {
             if (!edit.equals(before.get(group))) {
               answers.putNewerEdits(group, edit);

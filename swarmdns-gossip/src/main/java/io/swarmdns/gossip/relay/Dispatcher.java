@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -17,7 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sends queries to the peers that the trails lead to, and sees to it that each has its outcome: an
-/// answer, or one other peer is asked, or it has failed. Confined to the relaying thread.
+/// answer, or one other peer is asked, or it has failed.
+///
+/// A query that the local copy could answer is relayed because that copy may be out of date. It
+/// goes to one peer after another until a current peer answers. If none does, the newest of their
+/// answers and the local one is used. Confined to the relaying thread.
 final class Dispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
@@ -48,7 +53,7 @@ final class Dispatcher {
   private final LongSupplier clock;
 
   /// For which there are peers, but no link: after a cut, or a start.
-  private final Collection<OpenQuery> unlinked = new ArrayDeque<>();
+  private final Queue<OpenQuery> unlinked = new ArrayDeque<>();
 
   /// @param clock nanoseconds that never go back
   Dispatcher(
@@ -80,40 +85,53 @@ final class Dispatcher {
   /// Takes a query. It goes out with the next [#flush], if its message is not full before.
   void relay(OpenQuery query) {
     query.comesAfter(seen.newest(query.group()));
-    if (!ask(query, clock.getAsLong())) {
+    if (query.hasLocalAnswer() && seen.isLocalCopySufficient(query.group())) {
+      query.failed(); // the local copy has just caught up
+    } else if (!ask(query, clock.getAsLong())) {
       awaitLink(query);
     }
   }
 
   /// Nobody can be asked at this moment.
   private void awaitLink(OpenQuery query) {
-    if (unlinked.size() < UNLINKED_MAX && neighbours.isLinking(query.group())) {
-      query.mayTakeLonger(LINK_MAX_NANOS);
+    if (unlinked.size() < UNLINKED_MAX && expectsLink(query, clock.getAsLong())) {
+      query.mayTakeLonger(
+          query.hasLocalAnswer() ? Neighbour.LINK_AWAITED_NANOS - QUERY_MAX_NANOS : LINK_MAX_NANOS);
       unlinked.add(query);
     } else {
       fail(query);
     }
   }
 
+  private boolean expectsLink(OpenQuery query, long now) {
+    return neighbours.isAwaited(query.group(), now)
+        || (!query.hasLocalAnswer() && neighbours.isLinking(query.group()));
+  }
+
   private void relayUnlinked(long now) {
-    unlinked.removeIf(query -> {
+    // A query may return to the queue during this loop.
+    for (int left = unlinked.size(); left > 0; left--) {
+      var query = unlinked.remove();
       if (query.isOver(now)) {
         fail(query);
-        return true;
-      }
-      boolean isAsked = ask(query, now);
-      if (isAsked) {
+      } else if (ask(query, now)) {
         query.endsBy(now + QUERY_MAX_NANOS); // a peer is not awaited for longer
+      } else {
+        awaitLink(query);
       }
-      return isAsked;
-    });
+    }
   }
 
   /// Sends a query to the best peer but the one that has been asked already.
   ///
   /// @return whether there is one
   private boolean ask(OpenQuery query, long now) {
-    int slot = router.choose(neighbours.candidates(query.group()), query.asked(), now);
+    int slot =
+        router.choose(query.untried(neighbours.candidates(query.group())), query.asked(), now);
+    if (slot == Router.NOBODY && query.hasLocalAnswer()) {
+      // Gossip may not have reported yet that a peer has caught up.
+      slot = router.choose(query.untried(neighbours.holders(query.group())), query.asked(), now);
+    }
     if (slot == Router.NOBODY) {
       return false;
     }
@@ -175,12 +193,36 @@ final class Dispatcher {
   }
 
   private void fail(OpenQuery query) {
-    if (query.answeredWithOlder()) {
-      counters.answered().increment();
+    var older = query.older();
+    if (older != null) {
+      deliver(query, older);
     } else {
       counters.failed().increment();
       query.failed();
     }
+  }
+
+  /// Ends a query with a peer's answer, unless the local copy is the better source.
+  private void deliver(OpenQuery query, OpenQuery.Reply reply) {
+    if (query.hasEnded()) {
+      counters.lateAnswers().increment();
+      return;
+    }
+    counters.answered().increment();
+    if (query.hasLocalAnswer() && prefersLocalCopy(query.group(), reply)) {
+      query.failed();
+    } else {
+      seen.answered(query.group(), reply.message(), reply.slot());
+      query.ended(reply.answer());
+    }
+  }
+
+  /// A copy that has caught up is preferred even to a newer answer. Otherwise the answers that are
+  /// still in flight would make the copy outdated again, for as long as edits keep arriving.
+  private boolean prefersLocalCopy(int group, OpenQuery.Reply reply) {
+    boolean comparable = reply.edit() != SeenEdits.NONE || reply.message().getBehind();
+    return seen.isLocalCopySufficient(group)
+        || (comparable && seen.isLocalCopyNewer(group, reply.edit()));
   }
 
   /// Sends what waits to be sent.
@@ -211,6 +253,7 @@ final class Dispatcher {
     }
     neighbours.openLinks(now);
     relayUnlinked(now);
+    seen.review(neighbours::mayHave);
     // One at a time: where there are many queries, their answers tell of the load, too.
     int scouted = router.nextScout(now);
     if (scouted != Router.NOBODY) {
@@ -306,6 +349,9 @@ final class Dispatcher {
       lost(queries);
       return;
     }
+    if (sent.isScout()) {
+      seen.scouted(message, from.slot());
+    }
     var report = Report.of(message.getLoad(), now - sent.sentNanos());
     boolean overloaded = false;
     for (int i = 0; i < queries.size(); i++) {
@@ -377,22 +423,25 @@ final class Dispatcher {
 
   private void take(
       Neighbour from, OpenQuery query, RelayedAnswer answer, RelayedAnswers message, long now) {
-    if (answer.getOutcome() == RelayedAnswer.Outcome.NOT_HERE) {
-      misdirected(query, now);
-      return;
-    }
     long edit = message.getEditsOrDefault(query.group(), SeenEdits.NONE);
-    if (edit != SeenEdits.NONE) {
-      int newer = query.mustAskFor(edit);
-      if (newer != Router.NOBODY) {
-        query.keepOlder(answer);
-        askForNewer(query, newer, now);
-        return;
+    var reply = new OpenQuery.Reply(answer, message, from.slot(), edit);
+    boolean notHere = answer.getOutcome() == RelayedAnswer.Outcome.NOT_HERE;
+    int newer = edit == SeenEdits.NONE ? Router.NOBODY : query.mustAskFor(edit);
+    if (query.hasLocalAnswer()
+        && (notHere || message.getBehind() || query.hasSeenLaterThan(edit))) {
+      if (!notHere) {
+        query.keepOlder(reply);
       }
-      seen.saw(query.group(), message.getNewerEditsOrDefault(query.group(), edit), from.slot());
+      query.foundBehind(from.slot());
+      misdirected(query, now);
+    } else if (notHere || message.getBehind()) {
+      misdirected(query, now); // without a local copy, nothing shows how old the answer is
+    } else if (newer != Router.NOBODY) {
+      query.keepOlder(reply);
+      askForNewer(query, newer, now);
+    } else {
+      deliver(query, reply);
     }
-    (query.hasEnded() ? counters.lateAnswers() : counters.answered()).increment();
-    query.ended(answer);
   }
 
   /// All peers, for people.

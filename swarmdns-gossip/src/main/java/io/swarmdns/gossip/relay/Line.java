@@ -69,7 +69,7 @@ final class Line {
       isAsked = true;
       silentSinceNanos = nowNanos;
     }
-    var message = RelayedQueries.newBuilder().setNumber(++lastNumber);
+    var message = RelayedQueries.newBuilder().setNumber(++lastNumber).setUnderstandsBehind(true);
     unsent.forEach(query -> message.addQueries(RelayMessages.of(query.query())));
     sent.put(lastNumber, new Sent(unsent, nowNanos));
     unsent = new ArrayList<>();

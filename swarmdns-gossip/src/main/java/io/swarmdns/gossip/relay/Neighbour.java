@@ -2,6 +2,8 @@ package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.route.Router;
 import io.swarmdns.gossip.route.Trail;
+import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,10 @@ final class Neighbour {
   /// Of a peer that has answered before: longer than any query waits.
   static final long SILENCE_MAX_NANOS = 2_000_000_000L;
 
+  /// How long a first link, or the replacement of a working one, is awaited by queries that the
+  /// local copy could answer.
+  static final long LINK_AWAITED_NANOS = 2_000_000_000L;
+
   /// Messages and answers on one link that fit nothing which this node has asked.
   private static final int UNFIT_MAX = 100;
 
@@ -32,6 +38,8 @@ final class Neighbour {
   private int linksLost;
   private long openedNanos;
   private long openAgainNanos;
+  private long awaitedUntilNanos;
+  private Map<Integer, Long> edits = Map.of();
   private long answers;
   private long failures;
 
@@ -39,6 +47,7 @@ final class Neighbour {
   Neighbour(RelayPeer peer, long nowNanos) {
     this.peer = peer;
     openAgainNanos = nowNanos;
+    awaitedUntilNanos = nowNanos + LINK_AWAITED_NANOS;
   }
 
   RelayPeer peer() {
@@ -47,6 +56,37 @@ final class Neighbour {
 
   void become(RelayPeer changed) {
     peer = changed;
+  }
+
+  /// Records the last edit of each group that the peer holds.
+  ///
+  /// @return whether the set of groups has changed
+  boolean reported(Map<Integer, Long> applied) {
+    boolean changed = !applied.keySet().equals(edits.keySet());
+    edits = applied;
+    return changed;
+  }
+
+  /// The groups that the peer serves according to gossip, or else according to its own report.
+  Set<Integer> groups() {
+    return peer.groups().isEmpty() ? edits.keySet() : peer.groups();
+  }
+
+  /// Whether the peer may have a copy of the group, current or not.
+  boolean mayHold(int group) {
+    return edits.containsKey(group) || groups().contains(group) || groups().isEmpty();
+  }
+
+  /// Whether the peer has this edit, or may turn out to have it once it is reachable again.
+  boolean mayHave(int group, long edit) {
+    return slot == Router.NOBODY
+        ? mayHold(group)
+        : edits.getOrDefault(group, SeenEdits.NONE) >= edit;
+  }
+
+  /// Whether a link is expected shortly: there is none, and no attempt has failed or timed out.
+  boolean isAwaited(long nowNanos) {
+    return slot == Router.NOBODY && nowNanos - awaitedUntilNanos < 0;
   }
 
   /// The messages on the link that there is; null where there is none.
@@ -84,6 +124,7 @@ final class Neighbour {
 
   /// The link has ended. Another one follows after a pause, the longer the more have ended soon.
   void lost(long nowNanos, RandomGenerator random) {
+    awaitedUntilNanos = slot == Router.NOBODY ? nowNanos : nowNanos + LINK_AWAITED_NANOS;
     line = null;
     slot = Router.NOBODY;
     linksLost = nowNanos - openedNanos >= GOOD_NANOS ? 0 : linksLost + 1;

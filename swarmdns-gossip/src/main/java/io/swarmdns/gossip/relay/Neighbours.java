@@ -66,6 +66,25 @@ final class Neighbours {
         .anyMatch(each -> each.slot() == Router.NOBODY && each.peer().groups().contains(group));
   }
 
+  /// The slots of the peers that may have a copy of a placement group, current or not.
+  int[] holders(int group) {
+    return byName.values().stream()
+        .filter(each -> each.slot() != Router.NOBODY && each.mayHold(group))
+        .mapToInt(Neighbour::slot)
+        .toArray();
+  }
+
+  /// Whether a link is expected shortly to a peer that may have a copy of a placement group.
+  boolean isAwaited(int group, long nowNanos) {
+    return byName.values().stream()
+        .anyMatch(each -> each.isAwaited(nowNanos) && each.mayHold(group));
+  }
+
+  /// Whether any peer may have this edit of a placement group.
+  boolean mayHave(int group, long edit) {
+    return byName.values().stream().anyMatch(each -> each.mayHave(group, edit));
+  }
+
   /// The peer that the router knows by this number.
   Neighbour at(int slot) {
     return Objects.requireNonNull(bySlot[slot]);
@@ -87,6 +106,9 @@ final class Neighbours {
         gone.add(known);
       } else {
         known.become(peer);
+        if (known.slot() != Router.NOBODY) {
+          router.resize(known.slot(), peer.cores());
+        }
       }
     }
     byName.values().removeAll(gone);
@@ -103,7 +125,7 @@ final class Neighbours {
     var slots = new HashMap<Integer, List<Integer>>();
     for (var neighbour : byName.values()) {
       if (neighbour.slot() != Router.NOBODY) {
-        for (int group : neighbour.peer().groups()) {
+        for (int group : neighbour.groups()) {
           slots.computeIfAbsent(group, _ -> new ArrayList<>()).add(neighbour.slot());
         }
       }
@@ -142,6 +164,9 @@ final class Neighbours {
       if (neighbour.slot() == Router.NOBODY && answers.getNumber() == 0) {
         greeted(neighbour);
         return;
+      }
+      if (answers.getEditsCount() > 0 && neighbour.reported(answers.getEditsMap())) {
+        sortIntoGroups();
       }
       if (neighbour.slot() == Router.NOBODY) {
         join(neighbour);

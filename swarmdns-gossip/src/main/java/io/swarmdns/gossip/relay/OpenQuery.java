@@ -2,8 +2,11 @@ package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.route.Router;
 import io.swarmdns.proto.RelayedAnswer;
+import io.swarmdns.proto.RelayedAnswers;
+import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,17 +21,28 @@ final class OpenQuery {
   /// One that ends whoever reads it must not go round.
   private static final int ASKS_MAX = 2;
 
+  /// Peers that may turn out to be behind before the newest answer so far is used.
+  static final int BEHIND_MAX = 8;
+
+  /// A peer's answer.
+  ///
+  /// @param message the message that contained the answer
+  /// @param slot the peer's
+  /// @param edit the last one that the answer certainly includes; [SeenEdits#NONE] if unknown
+  record Reply(RelayedAnswer answer, RelayedAnswers message, int slot, long edit) {}
+
   private final int group;
   private final ClientQuery query;
   private final RelayReply reply;
   private final AtomicLong openBytes;
+  private final long firstUntilNanos;
   private long untilNanos;
   private int asked = Router.NOBODY;
   private int asks;
-  private boolean takesLonger;
   private int awaited;
   private SeenEdits.@Nullable Seen seen;
-  private @Nullable RelayedAnswer older;
+  private @Nullable Reply older;
+  private @Nullable BitSet behind;
   private boolean ended;
 
   /// @param openBytes what all queries without an outcome hold, this one included
@@ -38,6 +52,7 @@ final class OpenQuery {
     this.query = query;
     this.reply = reply;
     this.openBytes = openBytes;
+    this.firstUntilNanos = untilNanos;
     this.untilNanos = untilNanos;
   }
 
@@ -51,6 +66,27 @@ final class OpenQuery {
 
   ClientQuery query() {
     return query;
+  }
+
+  /// See [RelayReply#hasLocalAnswer].
+  boolean hasLocalAnswer() {
+    return reply.hasLocalAnswer();
+  }
+
+  /// A peer has replied, but lacks the zone or a current copy of it. Unlike a failure, this does
+  /// not count against the limit of two peers.
+  void foundBehind(int slot) {
+    if (behind == null) {
+      behind = new BitSet();
+    }
+    behind.set(slot);
+    asks = behind.cardinality() < BEHIND_MAX ? asks - 1 : ASKS_MAX;
+  }
+
+  /// These slots, without the peers that were [#foundBehind].
+  int[] untried(int[] slots) {
+    var tried = behind;
+    return tried == null ? slots : IntStream.of(slots).filter(slot -> !tried.get(slot)).toArray();
   }
 
   /// The slot of the peer that was asked last, or [Router#NOBODY].
@@ -86,12 +122,9 @@ final class OpenQuery {
     return awaited == 0 && !ended;
   }
 
-  /// Once, however often it has to wait.
+  /// Extends the original deadline, so repeated waits do not add up.
   void mayTakeLonger(long nanos) {
-    if (!takesLonger) {
-      takesLonger = true;
-      untilNanos += nanos;
-    }
+    untilNanos = firstUntilNanos + nanos;
   }
 
   void endsBy(long nanos) {
@@ -120,18 +153,20 @@ final class OpenQuery {
         : Router.NOBODY;
   }
 
-  /// An answer with older zones than the client may have seen: for when there is no other.
-  void keepOlder(RelayedAnswer answer) {
-    older = answer;
+  /// Whether its client may have seen a later edit than this one.
+  boolean hasSeenLaterThan(long edit) {
+    return seen != null && edit != SeenEdits.NONE && edit < seen.edit();
   }
 
-  /// Whether there is such an answer; then the client gets it.
-  boolean answeredWithOlder() {
-    if (older == null) {
-      return false;
+  /// Keeps the newest of the answers that may be out of date, in case no better one arrives.
+  void keepOlder(Reply candidate) {
+    if (older == null || candidate.edit() > older.edit()) {
+      older = candidate;
     }
-    ended(older);
-    return true;
+  }
+
+  @Nullable Reply older() {
+    return older;
   }
 
   /// The client gets this answer, or none where none is due. This and the other do nothing once

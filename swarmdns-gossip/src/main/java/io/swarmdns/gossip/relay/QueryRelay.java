@@ -51,7 +51,7 @@ public final class QueryRelay implements AutoCloseable {
   private final Dispatcher dispatcher;
   private final UnprovenRoom room;
   private final RelayCounters counters = new RelayCounters();
-  private final SeenEdits seen = new SeenEdits(System::nanoTime);
+  private final SeenEdits seen;
 
   private final Queue<OpenQuery> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong openBytes = new AtomicLong();
@@ -68,8 +68,13 @@ public final class QueryRelay implements AutoCloseable {
   /// @param comparedPeers how many peers are compared for each query; 1 chooses at random
   /// @param random the source of all choices
   public QueryRelay(
-      SwarmTrust trust, int unprovenPerSecond, int comparedPeers, RandomGenerator random)
+      SwarmTrust trust,
+      LocalCopies local,
+      int unprovenPerSecond,
+      int comparedPeers,
+      RandomGenerator random)
       throws SSLException {
+    seen = new SeenEdits(local, System::nanoTime);
     loop = new ChannelLoop(THREAD_NAME, trust);
     room = new UnprovenRoom(unprovenPerSecond, System.nanoTime());
     var retries = new RetryBudget(RETRY_SHARE, RETRIES_SAVED_MAX);
@@ -122,7 +127,8 @@ public final class QueryRelay implements AutoCloseable {
 
   /// Relays a query to a peer that has the placement group. Never blocks.
   ///
-  /// @param reply gets the outcome within 1.5 seconds, or 3 where there is no link yet
+  /// @param reply gets the outcome within 1.5 seconds, or 3 where there is no link yet (2 if it has
+  ///   a local answer)
   public void relay(int group, ClientQuery query, RelayReply reply) {
     long bytes = OpenQuery.bytesOf(query);
     if (openBytes.addAndGet(bytes) > OPEN_MAX_BYTES) {
@@ -184,7 +190,7 @@ public final class QueryRelay implements AutoCloseable {
   /// The last edit of a placement group that other nodes have answered with lately; -1 when nothing
   /// is known.
   public long seenEdit(int group) {
-    return seen.newest(group).edit();
+    return seen.recent(group);
   }
 
   /// What is known of the way to each peer. Waits for the relaying thread.

@@ -13,4 +13,10 @@ public interface RelayReply {
 
   /// Nobody has answered in time.
   void failed();
+
+  /// Whether this node answers the query from its own copy after [#failed]. The relay then also
+  /// calls [#failed] when that copy is newer than the peers' answers.
+  default boolean hasLocalAnswer() {
+    return false;
+  }
 }

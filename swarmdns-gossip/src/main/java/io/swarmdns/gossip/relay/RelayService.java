@@ -8,11 +8,9 @@ import io.swarmdns.proto.RelayGrpc;
 import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
 import java.util.Collections;
-import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Supplier;
 
 /// Answers queries that other nodes relay here, on the peer port. Thread-safe.
 public final class RelayService extends RelayGrpc.RelayImplBase implements AutoCloseable {
@@ -32,14 +30,10 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
   private volatile boolean draining;
   private boolean closed;
 
-  /// @param edits the last one that this node has, by placement group
   /// @param coreShare the share of one core that others' queries may take; above 0
   /// @param timer runs what does not block
   public RelayService(
-      Answering answering,
-      Supplier<Map<Integer, Long>> edits,
-      double coreShare,
-      ScheduledExecutorService timer) {
+      Answering answering, LocalCopies local, double coreShare, ScheduledExecutorService timer) {
     if (!(coreShare > 0)) {
       throw new IllegalArgumentException("a share of " + coreShare + " cores");
     }
@@ -47,7 +41,7 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
     answerer =
         new Answerer(
             answering,
-            edits,
+            local,
             new HostLoad(coreShare, System.nanoTime()),
             counters,
             System::nanoTime);

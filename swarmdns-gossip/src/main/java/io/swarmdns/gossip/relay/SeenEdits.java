@@ -1,44 +1,136 @@
 package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.route.Router;
+import io.swarmdns.proto.RelayedAnswers;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
-/// How new the zones were that other nodes have answered with, by placement group. Nodes apply an
-/// edit one after the other; a client that has seen it is not to lose sight of it again because its
-/// next query goes elsewhere. Thread-safe.
+/// Tracks, for each placement group, the newest edit that this node's clients may have seen in a
+/// relayed answer. Later answers, relayed or local, must include that edit.
+///
+/// A local copy that lacks the edit is marked as outdated *before* the relayed answer is sent, so
+/// the client's next query cannot be answered from that copy. Confined to the relaying thread,
+/// except for [#recent].
 final class SeenEdits {
   static final long NONE = -1;
 
-  /// By then every node that keeps up has it. A group that was begun anew counts from the
-  /// beginning.
-  private static final long REMEMBERED_NANOS = 5_000_000_000L;
+  /// A node that keeps up with the leader has applied an edit within this time.
+  private static final long RECENT_NANOS = 5_000_000_000L;
 
-  /// @param edit the last one that an answer may have had; [#NONE] when nothing is known
-  /// @param by the slot of the peer that answered, and so has it
-  record Seen(long edit, int by, long nanos) {}
+  /// An edit is forgotten when no peer has had it for this long: its group was recovered or founded
+  /// again, and the log may never reach the same index.
+  static final long ORPHANED_MAX_NANOS = 60_000_000_000L;
 
-  private static final Seen NOTHING = new Seen(NONE, Router.NOBODY, 0);
+  /// @param edit the last one that an answer may have included; [#NONE] when nothing is known
+  /// @param by the slot of the peer that answered
+  /// @param nanos the time of that answer
+  /// @param availableNanos the last time at which a peer may have had the edit
+  record Seen(long edit, int by, long nanos, long availableNanos) {}
 
+  private static final Seen NOTHING = new Seen(NONE, Router.NOBODY, 0, 0);
+
+  private final LocalCopies local;
   private final LongSupplier clock;
-  private final ConcurrentMap<Integer, Seen> newest = new ConcurrentHashMap<>();
+  private final Map<Integer, Seen> newest = new ConcurrentHashMap<>();
+  private Set<Integer> outdated = Set.of();
 
-  /// @param clock nanoseconds that never go back
-  SeenEdits(LongSupplier clock) {
+  /// @param clock monotonic nanoseconds
+  SeenEdits(LocalCopies local, LongSupplier clock) {
+    this.local = local;
     this.clock = clock;
   }
 
-  /// The newest that a client may have seen.
   Seen newest(int group) {
-    var seen = newest.get(group);
-    return seen == null || clock.getAsLong() - seen.nanos > REMEMBERED_NANOS ? NOTHING : seen;
+    return newest.getOrDefault(group, NOTHING);
   }
 
-  /// A client gets an answer of this peer that has this edit, and none after it.
-  void saw(int group, long edit, int by) {
-    if (edit >= newest(group).edit) {
-      newest.put(group, new Seen(edit, by, clock.getAsLong()));
+  /// The newest edit if it was seen in the last few seconds, else [#NONE]. Thread-safe.
+  long recent(int group) {
+    var seen = newest(group);
+    return clock.getAsLong() - seen.nanos > RECENT_NANOS ? NONE : seen.edit;
+  }
+
+  /// Records a peer's answer to a query for this group, before the client receives it.
+  void answered(int group, RelayedAnswers message, int by) {
+    // Group 0 records where zones are placed. While it is not current here, the answer may have
+    // come from another group than the one that this node expected.
+    if (!local.isCurrent() || outdated.contains(0)) {
+      sawAll(message, by);
+    } else if (saw(group, message, by)) {
+      markOutdated();
+    }
+  }
+
+  /// Records a peer's reply to a scout. A node that is not current thereby learns which edits it
+  /// has missed, and will not accept an answer from a peer that has missed them too.
+  void scouted(RelayedAnswers message, int by) {
+    if (!local.isCurrent()) {
+      sawAll(message, by);
+    }
+  }
+
+  private void sawAll(RelayedAnswers message, int by) {
+    message.getEditsMap().keySet().forEach(group -> saw(group, message, by));
+    markOutdated();
+  }
+
+  /// @return whether the edit is newer than all before
+  private boolean saw(int group, RelayedAnswers message, int by) {
+    long edit = message.getNewerEditsOrDefault(group, message.getEditsOrDefault(group, NONE));
+    long before = newest(group).edit;
+    if (edit != NONE && edit >= before) {
+      long now = clock.getAsLong();
+      newest.put(group, new Seen(edit, by, now, now));
+    }
+    return edit > before;
+  }
+
+  /// Whether the local copy can answer for this group without consulting a peer.
+  boolean isLocalCopySufficient(int group) {
+    if (!local.isCurrent()) {
+      return false;
+    }
+    markOutdated();
+    return !outdated.contains(group) && !outdated.contains(0);
+  }
+
+  /// Whether the local copy is a better source than a peer that has applied this edit: it lacks
+  /// nothing that the peer has, and it may have answered with more.
+  boolean isLocalCopyNewer(int group, long edit) {
+    return local.appliedEdits().getOrDefault(group, NONE) >= edit
+        && local.visibleEdits().getOrDefault(group, NONE) > edit;
+  }
+
+  /// Forgets orphaned edits, and unmarks the local copies that have caught up.
+  ///
+  /// @param isAvailable whether any peer may have this edit (second) of this group (first)
+  void review(BiPredicate<Integer, Long> isAvailable) {
+    long now = clock.getAsLong();
+    newest.forEach((group, seen) -> {
+      if (isAvailable.test(group, seen.edit)) {
+        newest.put(group, new Seen(seen.edit, seen.by, seen.nanos, now));
+      } else if (now - seen.availableNanos > ORPHANED_MAX_NANOS) {
+        newest.remove(group);
+      }
+    });
+    markOutdated();
+  }
+
+  private void markOutdated() {
+    var applied = local.appliedEdits();
+    var groups = new HashSet<Integer>();
+    newest.forEach((group, seen) -> {
+      if (applied.getOrDefault(group, NONE) < seen.edit) {
+        groups.add(group);
+      }
+    });
+    if (!groups.equals(outdated)) {
+      outdated = groups;
+      local.markOutdated(groups);
     }
   }
 }

@@ -8,7 +8,7 @@ final class Peer {
   private static final int SENDS_REMEMBERED = 256;
 
   private final RouterConstants constants;
-  private final int workers;
+  private int workers;
   private final long[] sends = new long[SENDS_REMEMBERED];
   private int sent;
 
@@ -48,6 +48,10 @@ final class Peer {
     this.scoutedNanos = nowNanos;
     this.ejectedUntilNanos = nowNanos;
     this.failureNanos = nowNanos;
+  }
+
+  void resize(int newWorkers) {
+    workers = newWorkers;
   }
 
   /// The delay to expect of a query sent now, in nanoseconds.

@@ -120,6 +120,11 @@ public final class Router {
     count--;
   }
 
+  /// Corrects the number of queries that a peer works on at a time.
+  public void resize(int slot, int workers) {
+    peer(slot).resize(Math.max(1, workers));
+  }
+
   /// A peer has said that it is leaving: it gets no query from now on.
   public void drain(int slot) {
     peer(slot).drain(true);

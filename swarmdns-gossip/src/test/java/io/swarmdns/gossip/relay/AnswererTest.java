@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -22,15 +23,14 @@ class AnswererTest {
   private final HostCounters counters = new HostCounters();
   private long now = 5_000 * MS;
   private long workNanos = 5_000;
-  private long edit = 41;
+  private final FakeCopies local = new FakeCopies();
   private Outcome outcome = new Outcome.NoneDue();
   private final Answerer answerer =
-      new Answerer(
-          this::answer, () -> Map.of(7, edit), new HostLoad(SHARE, now), counters, () -> now);
+      new Answerer(this::answer, local, new HostLoad(SHARE, now), counters, () -> now);
 
   private List<Outcome> answer(List<ClientQuery> queries) {
     now += workNanos * queries.size();
-    edit++;
+    local.applied.computeIfPresent(7, (_, edit) -> edit + 1);
     return queries.stream().map(_ -> outcome).toList();
   }
 
@@ -69,9 +69,28 @@ class AnswererTest {
 
   @Test
   void anAnswerHasAtLeastTheEditThatItTells() {
+    local.applied.put(7, 41L);
     var answers = answerer.answer(message(1));
     assertEquals(Map.of(7, 41L), answers.getEditsMap());
     assertEquals(Map.of(7, 42L), answers.getNewerEditsMap());
+  }
+
+  @Test
+  void anEditThatIsStillBeingAppliedIsReportedAsPossiblyIncluded() {
+    local.applied.put(7, 41L);
+    local.applying.put(7, 43L);
+    assertEquals(Map.of(7, 43L), answerer.answer(message(1)).getNewerEditsMap());
+  }
+
+  @Test
+  void aNodeThatIsBehindAnswersOnlyPeersThatUnderstandTheFlag() {
+    var fromThisVersion = message(1).toBuilder().setUnderstandsBehind(true).build();
+    assertFalse(answerer.answer(fromThisVersion).getBehind());
+    local.current = false;
+    var answers = answerer.answer(fromThisVersion);
+    assertTrue(answers.getBehind());
+    assertEquals(RelayedAnswer.Outcome.NONE_DUE, answers.getAnswers(0).getOutcome());
+    assertEquals(RelayedAnswer.Outcome.NOT_HERE, ask(1));
   }
 
   @Test
@@ -134,7 +153,7 @@ class AnswererTest {
               }
               return List.of();
             },
-            Map::of,
+            local,
             new HostLoad(SHARE, now),
             counters,
             () -> now);

@@ -20,7 +20,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +69,7 @@ class QueryRelayTest {
                 queries.add(batch.size());
                 return batch.stream().map(answers).toList();
               },
-              Map::of,
+              new FakeCopies(),
               CORES,
               timer);
       server = serve(name, service);
@@ -106,7 +105,12 @@ class QueryRelayTest {
 
   private QueryRelay relayTo(RelayPeer... peers) throws Exception {
     var relay =
-        new QueryRelay(swarm.trust(swarm.node("here")), 20_000, 128, new SplittableRandom(1));
+        new QueryRelay(
+            swarm.trust(swarm.node("here")),
+            new FakeCopies(),
+            20_000,
+            128,
+            new SplittableRandom(1));
     open.add(relay);
     relay.peers(List.of(peers));
     Poll.until(() -> relay.trails().size() == peers.length);
@@ -309,7 +313,7 @@ class QueryRelayTest {
 
   @Test
   void onlyNodesRelay() throws Exception {
-    var service = new RelayService(batch -> List.of(), Map::of, 1, timer);
+    var service = new RelayService(batch -> List.of(), new FakeCopies(), 1, timer);
     // The peer port asks for a node's certificate; on another port the service does.
     var control =
         SwarmServer.control(

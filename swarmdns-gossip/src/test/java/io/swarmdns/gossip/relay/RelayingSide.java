@@ -19,7 +19,8 @@ final class RelayingSide {
   final AtomicLong openBytes = new AtomicLong();
   private long now = 5_000 * MS;
   final UnprovenRoom room = new UnprovenRoom(20_000, now);
-  final SeenEdits seen = new SeenEdits(this::now);
+  final FakeCopies local = new FakeCopies();
+  final SeenEdits seen = new SeenEdits(local, this::now);
   final Dispatcher dispatcher;
 
   /// @param retries that may be made in all, beside those that need no budget
@@ -50,13 +51,17 @@ final class RelayingSide {
 
   /// Takes a query, which is not sent before the next flush.
   Outcomes take(int id) {
+    var outcomes = new Outcomes();
+    take(id, outcomes);
+    return outcomes;
+  }
+
+  void take(int id, RelayReply reply) {
     byte[] message = {(byte) (id >> 8), (byte) id, 1, 2, 3};
     var query = new ClientQuery(message, 0, 0, 53, ClientQuery.Way.UDP);
     openBytes.addAndGet(OpenQuery.bytesOf(query));
-    var outcomes = new Outcomes();
     dispatcher.relay(
-        new OpenQuery(GROUP, query, outcomes, openBytes, now + Dispatcher.QUERY_MAX_NANOS));
-    return outcomes;
+        new OpenQuery(GROUP, query, reply, openBytes, now + Dispatcher.QUERY_MAX_NANOS));
   }
 
   Outcomes relay() {

@@ -18,6 +18,7 @@ public final class Exchange implements RelayReply {
   private final WayBack wayBack;
   private final byte[] query;
   private final Client client;
+  private final boolean hasLocalAnswer;
 
   /// Whether the next message may be sent, or there will never be one.
   private final Semaphore room = new Semaphore(1);
@@ -31,6 +32,7 @@ public final class Exchange implements RelayReply {
   Exchange(QueryIntake intake, WayBack wayBack, Batch batch, int slot) {
     this.intake = intake;
     this.wayBack = wayBack;
+    hasLocalAnswer = batch.hasLocalAnswer(slot);
     query = new byte[batch.queryLength(slot)];
     Memory.copyToArray(batch.queryAddress(slot), query, 0, query.length);
     client =
@@ -48,6 +50,11 @@ public final class Exchange implements RelayReply {
 
   public Client client() {
     return client;
+  }
+
+  @Override
+  public boolean hasLocalAnswer() {
+    return hasLocalAnswer;
   }
 
   /// Sends one message of many, by TCP or TLS. Waits until the message before has been written and

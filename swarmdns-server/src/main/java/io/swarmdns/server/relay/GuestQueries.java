@@ -11,6 +11,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Answers the queries that other nodes relay here, as they would answer them: the engine is that
 /// of frontends, and is told each query's client and the way it came. What this node has not got it
@@ -27,15 +28,29 @@ public final class GuestQueries implements Answering, AutoCloseable {
   private static final int ALIGNMENT_BYTES = 64;
 
   private final Responder engine;
+  private final Consumer<Batch> access;
   private final Desk udp = new Desk(Transport.UDP, SLOTS, UDP_ANSWER_BYTES);
 
   // Answers by streams may be large: one at a time takes less memory, and there are few.
   private final Desk tcp = new Desk(Transport.TCP, 1, STREAM_ANSWER_BYTES);
   private final Desk tls = new Desk(Transport.TLS, 1, STREAM_ANSWER_BYTES);
 
+  /// For queries that have passed the ACL of restricted zones.
+  ///
   /// @param engine nobody else uses it
   public GuestQueries(Responder engine) {
+    this(engine, Batch::permit);
+  }
+
+  private GuestQueries(Responder engine, Consumer<Batch> access) {
     this.engine = engine;
+    this.access = access;
+  }
+
+  /// For queries that peers relay. Restricted zones are refused: a peer relays such a query only if
+  /// it does not know of the restriction yet, so it has not checked the ACL.
+  static GuestQueries ofPeers(Responder engine) {
+    return new GuestQueries(engine, _ -> {});
   }
 
   @Override
@@ -45,6 +60,7 @@ public final class GuestQueries implements Answering, AutoCloseable {
     while (from < queries.size()) {
       var desk = desk(queries.get(from));
       int taken = desk.load(queries, from);
+      access.accept(desk.batch);
       engine.answer(desk.batch);
       desk.outcomes(outcomes);
       from += taken;
@@ -92,7 +108,7 @@ public final class GuestQueries implements Answering, AutoCloseable {
     int load(List<ClientQuery> all, int from) {
       batch.clear();
       batch.offer(Integer.MAX_VALUE); // not to be relayed, but to be told apart
-      batch.permit(); // whoever has sent them has looked who asks
+      batch.preferLocalAnswers();
       long end = 0;
       int at = from;
       while (at < all.size() && batch.size() < batch.capacity()) {

@@ -3,6 +3,7 @@ package io.swarmdns.server.relay;
 import io.grpc.BindableService;
 import io.swarmdns.gossip.identity.SwarmTrust;
 import io.swarmdns.gossip.relay.ClientQuery;
+import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.gossip.relay.QueryRelay;
 import io.swarmdns.gossip.relay.RelayPeer;
@@ -16,10 +17,8 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Supplier;
 
 /// Both ends of relaying at a node: its own clients' queries go to peers that can answer them, and
 /// peers' clients' queries are answered here. Thread-safe.
@@ -35,23 +34,23 @@ public final class Relaying implements Relay, AutoCloseable {
 
   /// @param trust proves this node, and the peers to it
   /// @param engine answers peers' queries; nobody else uses it
-  /// @param edits the last one that this node has, by placement group
   /// @param timer for delays; nothing that blocks runs there
   public Relaying(
       SwarmTrust trust,
       Options options,
       Responder engine,
-      Supplier<Map<Integer, Long>> edits,
+      LocalCopies local,
       ScheduledExecutorService timer)
       throws IOException {
     away =
         new QueryRelay(
             trust,
+            local,
             options.unprovenPerSecond(),
             options.comparedPeers(),
             new SplittableRandom(new SecureRandom().nextLong()));
-    guests = new GuestQueries(engine);
-    service = new RelayService(guests, edits, options.coreShare(), timer);
+    guests = GuestQueries.ofPeers(engine);
+    service = new RelayService(guests, local, options.coreShare(), timer);
   }
 
   /// What peers call.

@@ -30,7 +30,10 @@ public record OtherDesks(ServedZones zones, IntFunction<List<Channel>> holders) 
   List<Channel> better(byte[] message) {
     return Request.of(message)
         .flatMap(request -> closest(request.name()))
-        .filter(zone -> zone.held() == null || zones.freshness() != Freshness.CURRENT)
+        .filter(zone ->
+            zone.held() == null
+                || zones.freshness() != Freshness.CURRENT
+                || zones.outdated().affects(zone.group()))
         .map(zone -> holders.apply(zone.group()))
         .orElse(List.of());
   }

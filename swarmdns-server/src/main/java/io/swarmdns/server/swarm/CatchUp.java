@@ -34,8 +34,6 @@ final class CatchUp {
   private long markNanos;
   private long leaderNanos;
 
-  private boolean wasCurrent;
-
   /// Whether this node had a part in the log when it was looked at last.
   private boolean isMember;
 
@@ -55,9 +53,10 @@ final class CatchUp {
     goal = whole && !outrun ? log.committedIndex() : UNKNOWN;
   }
 
-  /// Whether clients here may have had answers of other nodes that are newer than this node's log.
+  /// Whether the log is still being fetched from other nodes, so that it is of no use after a
+  /// restart. A log that is merely behind is used if no peer answers.
   synchronized boolean isOutrun() {
-    return freshness != Freshness.CURRENT && (goal == UNKNOWN || wasCurrent);
+    return freshness != Freshness.CURRENT && goal == UNKNOWN;
   }
 
   /// What is here is wrong: it is replaced by what the others have.
@@ -99,7 +98,9 @@ final class CatchUp {
           }
         };
     answered = freshness == Freshness.STARTING ? -1 : Math.max(answered, here);
-    wasCurrent |= freshness == Freshness.CURRENT;
+    if (freshness == Freshness.CURRENT) {
+      goal = log.appliedIndex();
+    }
     return freshness;
   }
 

@@ -1,8 +1,10 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.authority.door.SettingsDoor;
+import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.PlacedGroup;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /// The placement groups that this node holds: group 0 always, others as the swarm's settings say.
 /// These are opened and given up one after the other. Thread-safe.
-final class HeldGroups implements AutoCloseable {
+final class HeldGroups implements LocalCopies, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeldGroups.class);
 
   /// Between two attempts to open a group.
@@ -179,11 +183,30 @@ final class HeldGroups implements AutoCloseable {
     return worst;
   }
 
-  /// The last edit that this node has, by group.
-  Map<Integer, Long> appliedEdits() {
+  @Override
+  public Map<Integer, Long> appliedEdits() {
+    return indexes(state -> state.position().index());
+  }
+
+  @Override
+  public Map<Integer, Long> visibleEdits() {
+    return indexes(GroupState::visibleIndex);
+  }
+
+  private Map<Integer, Long> indexes(ToLongFunction<GroupState> index) {
     var edits = new HashMap<Integer, Long>();
-    held.forEach((number, group) -> edits.put(number, group.group().state().position().index()));
+    held.forEach((number, group) -> edits.put(number, index.applyAsLong(group.group().state())));
     return edits;
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return around.served().freshness() == Freshness.CURRENT;
+  }
+
+  @Override
+  public void markOutdated(Set<Integer> groups) {
+    around.served().markOutdated(groups);
   }
 
   /// Does what is due. Called by one thread, a few times a second.

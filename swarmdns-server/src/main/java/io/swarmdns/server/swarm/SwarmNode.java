@@ -29,7 +29,8 @@ import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
 import io.swarmdns.gossip.membership.NoOthers;
-import io.swarmdns.gossip.relay.RelayPeer;
+import io.swarmdns.gossip.membership.SwimMembership;
+import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Role;
@@ -52,7 +53,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -121,7 +121,7 @@ public final class SwarmNode implements AutoCloseable {
   private volatile @Nullable Running running;
   private volatile boolean closing;
   private volatile Optional<Relaying> relaying = Optional.empty();
-  private List<RelayPeer> relayPeers = List.of();
+  private volatile Optional<RelayTargets> relayTargets = Optional.empty();
 
   /// What exists once the node is open and has joined.
   ///
@@ -257,9 +257,17 @@ public final class SwarmNode implements AutoCloseable {
     return phase;
   }
 
-  /// The last edit that this node has, by placement group.
-  public Map<Integer, Long> appliedEdits() {
-    return groups.appliedEdits();
+  /// The state of the placement groups that this node holds.
+  public LocalCopies localCopies() {
+    return groups;
+  }
+
+  /// Connects the relay to the peers that this node knew when it stopped. To be called before the
+  /// first query is accepted: gossip needs seconds to find them.
+  public void relayThrough(Relaying both) {
+    var targets = new RelayTargets(SwimMembership.lastKnownByName(files.members()), both::peers);
+    relayTargets = Optional.of(targets);
+    state().subscribeSettings((settings, _) -> targets.enrolled(settings.nodes()));
   }
 
   /// Brings edits to whoever leads.
@@ -547,15 +555,8 @@ public final class SwarmNode implements AutoCloseable {
   /// Tells who can answer what this node cannot.
   private void lookForRelays() {
     var now = running;
-    if (now == null || relaying.isEmpty() || closing) { // the way out stays as it was
-      return;
-    }
-    synchronized (this) {
-      var next = now.peers.relays();
-      if (!next.equals(relayPeers)) {
-        relayPeers = next;
-        relaying.get().peers(next);
-      }
+    if (now != null && !closing) { // else the way out stays as it was
+      relayTargets.ifPresent(targets -> targets.gossiped(now.peers::relays));
     }
   }
 
@@ -581,6 +582,7 @@ public final class SwarmNode implements AutoCloseable {
       LOG.warn("this node may lack edits that the others have: they are asked first");
       enter(NodeState.INITIALIZE);
     } else if (phase == NodeState.INITIALIZE && ready && founded) {
+      relayTargets.ifPresent(RelayTargets::started);
       enter(NodeState.READY);
     }
   }

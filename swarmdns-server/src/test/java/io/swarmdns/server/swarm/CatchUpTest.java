@@ -176,6 +176,15 @@ class CatchUpTest {
     assertEquals(Freshness.CURRENT, catchUp.look(stopped, true, 130, -1, false));
   }
 
+  @Test
+  void aNodeThatEndsWhileItIsBehindMayUseItsLogAfterTheRestart() {
+    catchUp.opened(log(100, 100, OptionalLong.empty()), true);
+    assertEquals(Freshness.CURRENT, led(100, 100));
+    var stopped = log(LogRole.NONE, MEMBERS, 100, 100, OptionalLong.empty());
+    assertEquals(Freshness.BEHIND, catchUp.look(stopped, true, 100, -1, true));
+    assertFalse(catchUp.isOutrun());
+  }
+
   /// It has been given a part of the log, and asks others all the time: what they say is newer.
   @Test
   void aNodeThatEndedBeforeItHadCaughtUpAsksOthersAgain() {

@@ -96,7 +96,15 @@ class SwarmIT {
     leader.start();
     swarm.until(
         leader.name() + " has caught up",
-        () -> leader.isReady() && leader.answers(WWW, "192.0.2.3"));
+        () -> answersWithTheEditOrNotAtAll(leader, "192.0.2.3") && leader.isReady());
+  }
+
+  /// A starting node must not answer from its disk while its peers have newer data.
+  private static boolean answersWithTheEditOrNotAtAll(Daemon node, String address)
+      throws IOException {
+    var answer = node.ask(WWW, Type.A);
+    answer.ifPresent(addresses -> assertEquals(List.of(address), addresses, node.name()));
+    return answer.isPresent();
   }
 
   private static void aNodeAnswersBeforeThereIsAQuorum(Daemons swarm, List<Daemon> all)

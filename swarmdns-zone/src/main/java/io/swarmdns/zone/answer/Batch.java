@@ -30,11 +30,13 @@ public final class Batch {
   private final int[] clientPort;
   private final Transport transport;
   private final int[] relayedTo;
+  private final boolean[] hasLocalAnswer;
   private int relayed;
   private int size;
   private boolean offering;
   private boolean takingRequests;
   private boolean permitted;
+  private boolean prefersLocalAnswers;
   private int roomForUnproven;
   private boolean returned;
 
@@ -49,6 +51,7 @@ public final class Batch {
     clientLow = new long[capacity];
     clientPort = new int[capacity];
     relayedTo = new int[capacity];
+    hasLocalAnswer = new boolean[capacity];
   }
 
   public Transport transport() {
@@ -63,13 +66,15 @@ public final class Batch {
     return size;
   }
 
-  /// Forgets all slots, and what [#offer], [#offerRequests], [#permit] or [#giveBack] said.
+  /// Forgets all slots, and what [#offer], [#offerRequests], [#permit], [#preferLocalAnswers] or
+  /// [#giveBack] said.
   public void clear() {
     size = 0;
     relayed = 0;
     offering = false;
     takingRequests = false;
     permitted = false;
+    prefersLocalAnswers = false;
     returned = false;
   }
 
@@ -93,6 +98,25 @@ public final class Batch {
   /// Says that these clients may ask for any zone: somebody has looked who they are.
   public void permit() {
     permitted = true;
+  }
+
+  /// Has local zones answer even if other nodes may have newer ones. Only queries that this node
+  /// cannot answer at all are left to the owner.
+  public void preferLocalAnswers() {
+    prefersLocalAnswers = true;
+  }
+
+  boolean prefersLocalAnswers() {
+    return prefersLocalAnswers;
+  }
+
+  void markLocalAnswer(int slot) {
+    hasLocalAnswer[slot] = true;
+  }
+
+  /// Whether this node could answer a relayed query itself, from a copy that may be out of date.
+  public boolean hasLocalAnswer(int slot) {
+    return hasLocalAnswer[slot];
   }
 
   boolean isPermitted() {
@@ -168,6 +192,7 @@ public final class Batch {
     clientLow[slot] = clientLowBits;
     clientPort[slot] = port;
     relayedTo[slot] = NOT_RELAYED;
+    hasLocalAnswer[slot] = false;
     return slot;
   }
 

@@ -14,6 +14,7 @@ import io.swarmdns.zone.name.ParsedName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Freshness;
+import io.swarmdns.zone.store.OutdatedGroups;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneTable;
@@ -59,6 +60,7 @@ public final class Responder implements AutoCloseable {
   private int nowSeconds; // of this batch, since 1970
   private boolean silent; // of this batch: see ServedZones.isSilent()
   private Freshness freshness = Freshness.CURRENT; // of this batch
+  private OutdatedGroups outdated = OutdatedGroups.NONE; // of this batch
   private Set<DomainName> restricted = Set.of(); // for this batch
   private int limitedCount;
   private volatile Decided decided;
@@ -114,6 +116,7 @@ public final class Responder implements AutoCloseable {
     reader.enter();
     try {
       freshness = served.freshness();
+      outdated = served.outdated();
       var zones = served.current();
       silent = served.isSilent();
       restricted = batch.isPermitted() ? Set.of() : served.restricted();
@@ -350,8 +353,10 @@ public final class Responder implements AutoCloseable {
     }
     int room = query.hasEdns() ? limit - opt.size() : limit;
     out.begin(answer, query.name().length(), room);
-    if (freshness != Freshness.CURRENT && asksOthersFirst(batch, pending)) {
+    boolean mayBeOld = freshness != Freshness.CURRENT || outdated.affects(pending.group);
+    if (mayBeOld && asksOthersFirst(batch, pending)) {
       pending.elsewhere = pending.group;
+      batch.markLocalAnswer(slot);
     }
     if (pending.elsewhere != Pending.HERE && !isTransfer(query.type())) {
       return finishElsewhere(batch, answer, pending, limit);
@@ -384,6 +389,7 @@ public final class Responder implements AutoCloseable {
   private static boolean asksOthersFirst(Batch batch, Pending pending) {
     if (pending.elsewhere != Pending.HERE
         || !batch.isOffering()
+        || batch.prefersLocalAnswers()
         || pending.verdict != Verdict.WELL_FORMED
         || pending.query.qclass() != CLASS_IN
         || isTransfer(pending.query.type())) {

@@ -49,6 +49,8 @@ public final class ServedZones {
   private volatile boolean silent;
   private volatile Freshness freshness = Freshness.CURRENT;
 
+  private volatile OutdatedGroups outdated = OutdatedGroups.NONE;
+
   private volatile Set<DomainName> restricted = Set.of();
 
   /// Null until there was anything but the one store.
@@ -101,6 +103,17 @@ public final class ServedZones {
   /// Says how what is here stands against what other nodes have.
   public void freshness(Freshness now) {
     freshness = now;
+  }
+
+  /// The placement groups for which other nodes are queried first, because the local copy is older
+  /// than an answer that was relayed. To be read before the table, as [#freshness] is.
+  public OutdatedGroups outdated() {
+    return outdated;
+  }
+
+  /// Replaces the [#outdated] groups.
+  public void markOutdated(Set<Integer> numbers) {
+    outdated = new OutdatedGroups(numbers);
   }
 
   /// Zones whose content is not for everybody, wherever they are: queries for them are refused

@@ -17,6 +17,7 @@ import io.swarmdns.zone.store.ZoneStore;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,6 +169,46 @@ final class ElsewhereTest {
     assertEquals(Rcode.SERVFAIL, returned("second.test."));
     served.freshness(Freshness.CURRENT);
     assertEquals(Batch.NOT_RELAYED, relayedTo("www.example.test.", Type.A));
+  }
+
+  @Test
+  void queriesForAnOutdatedGroupAreRelayedFirst() {
+    served.add(4, ResponderFixture.store(store.epochs(), "second.test.", ZONE));
+    served.markOutdated(Set.of(4));
+    assertEquals(4, relayedTo("www.second.test.", Type.A));
+    assertEquals(Rcode.NOERROR, returned("www.second.test."));
+    assertEquals(Batch.NOT_RELAYED, relayedTo("www.example.test.", Type.A));
+    served.markOutdated(Set.of(0)); // it may lack a zone below any other
+    assertEquals(4, relayedTo("www.second.test.", Type.A));
+    assertEquals(0, relayedTo("new.example.org.", Type.A));
+    served.markOutdated(Set.of());
+    assertEquals(Batch.NOT_RELAYED, relayedTo("www.second.test.", Type.A));
+  }
+
+  @Test
+  void theRelayLearnsWhichQueriesHaveALocalAnswer() {
+    served.freshness(Freshness.BEHIND);
+    var batch = new Batch(Transport.UDP, 2);
+    batch.offer(PLENTY);
+    fixture.ask(
+        batch,
+        List.of(
+            ResponderFixture.query("www.example.test.", Type.A),
+            ResponderFixture.query("www.second.test.", Type.A)));
+    assertTrue(batch.hasLocalAnswer(0));
+    assertFalse(batch.hasLocalAnswer(1));
+  }
+
+  @Test
+  void aQueryThatMustNotBeRelayedAgainIsAnsweredFromAnOldCopy() {
+    served.freshness(Freshness.BEHIND);
+    served.markOutdated(Set.of(0));
+    var batch = new Batch(Transport.UDP, 1);
+    batch.offer(PLENTY);
+    batch.preferLocalAnswers();
+    var query = ResponderFixture.query("www.example.test.", Type.A);
+    var answer = fixture.ask(batch, List.of(query)).getFirst().orElseThrow();
+    assertEquals(1, ResponderFixture.parse(answer).getSection(Section.ANSWER).size());
   }
 
   @Test

@@ -1,0 +1,345 @@
+package io.swarmdns.gossip.relay;
+
+import static io.swarmdns.gossip.relay.RelayingSide.GROUP;
+import static io.swarmdns.gossip.relay.RelayingSide.MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.proto.RelayedAnswer;
+import io.swarmdns.proto.RelayedAnswers;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A node whose copy of a group may be out of date never answers with older data than before, as
+/// long as a current peer is reachable.
+class MonotonicAnswersTest {
+  private static final long PENDING = -2;
+
+  private final RelayingSide side = new RelayingSide(1, 0);
+  private final FakeCopies local = side.local;
+  private final Map<String, PeerState> peers = new HashMap<>();
+  private int asked;
+
+  private record PeerState(long edit, boolean behind) {}
+
+  /// Records the edit that a query was answered with. A peer puts its edit into its answer.
+  private final class Client implements RelayReply {
+    long edit = PENDING;
+    boolean answeredLocally;
+    Set<Integer> outdatedWhenAnswered = Set.of();
+
+    @Override
+    public boolean hasLocalAnswer() {
+      return true;
+    }
+
+    @Override
+    public void answered(byte[] message) {
+      assertEquals(PENDING, edit);
+      edit = Byte.toUnsignedLong(message[message.length - 1]);
+      outdatedWhenAnswered = local.outdated;
+    }
+
+    @Override
+    public void unanswered() {
+      throw new AssertionError("every peer in this test answers");
+    }
+
+    @Override
+    public void failed() {
+      assertEquals(PENDING, edit);
+      edit = local.visibleEdits().getOrDefault(GROUP, SeenEdits.NONE);
+      answeredLocally = true;
+    }
+  }
+
+  @BeforeEach
+  void startBehind() {
+    local.applied.put(GROUP, 95L);
+    local.current = false;
+  }
+
+  private static PeerState current(long edit) {
+    return new PeerState(edit, false);
+  }
+
+  private static PeerState behind(long edit) {
+    return new PeerState(edit, true);
+  }
+
+  /// Links to peers that gossip reports. Their first replies report no edits.
+  private void link(Map<String, PeerState> states) {
+    peers.putAll(states);
+    side.peers(states.keySet());
+    states.keySet().forEach(name -> side.links.to(name).join());
+  }
+
+  /// Begins to connect to peers of which only the addresses are known.
+  private void remember(String... names) {
+    var address = new HostPort("127.0.0.1", 7001);
+    side.dispatcher.peers(
+        Stream.of(names).map(name -> new RelayPeer(name, address, 1, Set.of())).toList());
+  }
+
+  private void connect(String name, PeerState state) {
+    peers.put(name, state);
+    side.links.to(name).speak(false);
+    answerScouts(name, state);
+  }
+
+  private void answerScouts(String name, PeerState state) {
+    var link = side.links.to(name);
+    while (!link.scouts.isEmpty()) {
+      link.say(reply(state).setNumber(link.scouts.remove().getNumber()));
+    }
+  }
+
+  private static RelayedAnswers.Builder reply(PeerState state) {
+    return RelayedAnswers.newBuilder().putEdits(GROUP, state.edit()).setBehind(state.behind());
+  }
+
+  private Client send() {
+    var client = new Client();
+    side.take(7, client);
+    side.dispatcher.flush();
+    return client;
+  }
+
+  private void letPeersAnswer() {
+    for (int before = -1; before != asked; ) {
+      before = asked;
+      peers.forEach(this::answerQueries);
+    }
+  }
+
+  private void answerQueries(String name, PeerState state) {
+    var link = side.links.to(name);
+    while (!link.sent.isEmpty()) {
+      asked++;
+      var message = link.sent.remove();
+      var reply = reply(state).setNumber(message.getNumber());
+      var edit = ByteString.copyFrom(new byte[] {(byte) state.edit()});
+      for (var query : message.getQueriesList()) {
+        reply.addAnswers(RelayedAnswer.newBuilder().setMessage(query.getMessage().concat(edit)));
+      }
+      link.say(reply);
+    }
+  }
+
+  private Client query() {
+    var client = send();
+    letPeersAnswer();
+    return client;
+  }
+
+  private void passWithScouts(long millis) {
+    for (long passed = 0; passed < millis; passed += 10) {
+      side.pass(10);
+      peers.forEach(this::answerScouts);
+    }
+  }
+
+  @Test
+  void theLocalCopyIsMarkedOutdatedBeforeTheClientGetsANewerAnswer() {
+    link(Map.of("a", current(96)));
+    var client = query();
+    assertEquals(96, client.edit);
+    assertEquals(Set.of(GROUP), client.outdatedWhenAnswered);
+  }
+
+  @Test
+  void queriesAreRelayedUntilTheLocalCopyHasTheEditHoweverLongThatTakes() {
+    link(Map.of("a", current(96)));
+    query();
+    local.current = true; // no leader is heard, so the node knows of nothing newer
+    passWithScouts(2 * SeenEdits.ORPHANED_MAX_NANOS / MS);
+    assertEquals(Set.of(GROUP), local.outdated);
+    assertEquals(96, query().edit);
+    local.applied.put(GROUP, 96L);
+    assertTrue(send().answeredLocally);
+    assertEquals(Set.of(), local.outdated);
+  }
+
+  @Test
+  void anEditIsRememberedWhileThePeerThatHasItIsUnreachable() {
+    link(Map.of("a", current(96)));
+    query();
+    local.current = true;
+    side.pass(2 * SeenEdits.ORPHANED_MAX_NANOS / MS);
+    assertEquals(Set.of(GROUP), local.outdated);
+    assertTrue(send().answeredLocally, "without waiting for the peer");
+  }
+
+  @Test
+  void anEditThatNoPeerHasAnyMoreIsForgotten() {
+    link(Map.of("a", current(96)));
+    query();
+    local.current = true;
+    peers.put("a", current(90)); // the group was recovered from an older copy
+    passWithScouts(SeenEdits.ORPHANED_MAX_NANOS / MS - 1_000);
+    assertEquals(Set.of(GROUP), local.outdated);
+    passWithScouts(5_000);
+    assertEquals(Set.of(), local.outdated);
+  }
+
+  @Test
+  void anAnswerInFlightDoesNotOutdateACopyThatHasCaughtUp() {
+    link(Map.of("a", current(97)));
+    var client = send();
+    local.applied.put(GROUP, 96L);
+    local.current = true;
+    letPeersAnswer();
+    assertTrue(client.answeredLocally);
+    assertEquals(Set.of(), local.outdated);
+  }
+
+  @Test
+  void aPeersAnswerIsDiscardedIfTheLocalCopyIsNewer() {
+    link(Map.of("a", current(94)));
+    assertEquals(95, query().edit);
+    peers.put("a", current(95));
+    assertFalse(query().answeredLocally);
+    local.applying.put(GROUP, 96L);
+    assertEquals(96, query().edit);
+  }
+
+  @Test
+  void peersThatAreBehindAreSkippedUntilACurrentOneAnswers() {
+    link(Map.of("a", behind(96), "b", behind(97), "c", behind(90), "d", current(99)));
+    for (int i = 0; i < 20; i++) {
+      assertEquals(99, query().edit);
+    }
+  }
+
+  @Test
+  void whenAllNodesAreStartingTheNewestCopyAnswers() {
+    link(Map.of("a", behind(93), "b", behind(94), "c", behind(92)));
+    assertTrue(query().answeredLocally);
+    peers.put("c", behind(97));
+    assertEquals(97, query().edit);
+    assertEquals(Set.of(GROUP), local.outdated);
+  }
+
+  @Test
+  void theNumberOfPeersThatOneQueryVisitsIsBounded() {
+    var many = new HashMap<String, PeerState>();
+    IntStream.range(0, 20).forEach(i -> many.put("n" + i, behind(90)));
+    link(many);
+    assertTrue(query().answeredLocally);
+    assertEquals(OpenQuery.BEHIND_MAX, asked);
+  }
+
+  @Test
+  void withoutALocalCopyTheAnswerOfAPeerThatIsBehindIsNotUsed() {
+    link(Map.of("a", behind(96)));
+    var outcomes = side.relay();
+    letPeersAnswer();
+    assertEquals(List.of("failed"), outcomes.all());
+  }
+
+  @Test
+  void anAnswerMayComeFromAnyGroupWhileTheNodeIsBehind() {
+    link(Map.of("a", current(95)));
+    local.applied.put(0, 10L);
+    var client = send();
+    var link = side.links.to("a");
+    link.say(
+        FakeLinks.answersTo(
+                link.sent.remove(),
+                query -> FakeLinks.answerOf(RelayedAnswer.Outcome.ANSWERED, query))
+            .putEdits(GROUP, 95)
+            .putEdits(0, 11));
+    assertEquals(Set.of(0), client.outdatedWhenAnswered);
+  }
+
+  @Test
+  void aStartingNodeWaitsForALinkToACurrentPeer() {
+    remember("a", "b");
+    var client = send();
+    connect("a", behind(95));
+    side.pass(10);
+    letPeersAnswer();
+    passWithScouts(1_800);
+    assertEquals(PENDING, client.edit);
+    connect("b", current(99));
+    side.pass(10);
+    letPeersAnswer();
+    assertEquals(99, client.edit);
+  }
+
+  @Test
+  void aStartingNodeSkipsAPeerThatIsUnawareOfBeingBehind() {
+    remember("a", "b");
+    connect("a", current(96));
+    connect("b", current(99));
+    for (int i = 0; i < 20; i++) {
+      assertEquals(99, query().edit);
+    }
+  }
+
+  @Test
+  void aStartingNodeAnswersFromDiskOnceAllPeersHaveFailed() {
+    remember("a", "b");
+    var client = send();
+    side.links.to("a").breakOff();
+    side.pass(10);
+    assertEquals(PENDING, client.edit);
+    side.links.to("b").breakOff();
+    side.pass(10);
+    assertTrue(client.answeredLocally);
+    assertTrue(send().answeredLocally);
+  }
+
+  @Test
+  void aStartingNodeAnswersFromDiskAfterTwoSecondsIfItsPeersAreSilent() {
+    remember("a", "b");
+    var first = send();
+    side.pass(1_990);
+    var second = send();
+    assertEquals(PENDING, first.edit);
+    side.pass(10);
+    assertTrue(first.answeredLocally);
+    assertTrue(second.answeredLocally);
+    assertTrue(send().answeredLocally);
+  }
+
+  @Test
+  void aNodeWithoutPeersAnswersFromDiskAtOnce() {
+    assertTrue(send().answeredLocally);
+  }
+
+  /// Copies advance independently, and their own estimates of being current are arbitrary.
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void answersNeverGoBack(long seed) {
+    var random = new SplittableRandom(seed);
+    var names = List.of("a", "b", "c");
+    link(Map.of("a", current(95), "b", current(95), "c", current(95)));
+    long here = 95;
+    long newest = 0;
+    for (int step = 0; step < 150; step++) {
+      var name = names.get(random.nextInt(names.size()));
+      long edit =
+          Math.max(peers.getOrDefault(name, current(0)).edit(), 95 + random.nextInt(step + 1));
+      peers.put(name, new PeerState(edit, random.nextBoolean()));
+      here = Math.max(here, 95 + random.nextInt(step + 1));
+      local.applied.put(GROUP, here);
+      local.current = random.nextBoolean();
+      long answer = local.current && local.outdated.isEmpty() ? here : query().edit;
+      assertTrue(answer >= newest, "seed " + seed + ": " + answer + " after " + newest);
+      newest = answer;
+    }
+  }
+}
