@@ -15,6 +15,7 @@ import io.swarmdns.server.backup.BackupSigners;
 import io.swarmdns.server.backup.MissingPart;
 import io.swarmdns.server.backup.Restoration;
 import io.swarmdns.server.backup.ZoneKeyHeirs;
+import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.swarm.SwarmFiles;
 import io.swarmdns.server.swarm.SwarmFounding;
 import io.swarmdns.zone.name.DomainName;
@@ -170,6 +171,11 @@ final class RestoreCommand implements Callable<Integer> {
       String founded = SwarmFounding.found(files, node, rootKey, admin, Optional.of(planted));
       config.markMember(node, founded, directory.path());
       OwnAddress.ofDefaultRoute().ifPresent(files::keepAddress);
+      var omissions = new ArrayList<>(backup.omissions());
+      out.printf(
+          "restored %d audit entries%n", backup.restoreAudit(directory.path(), omissions::add));
+      unreadZoneFiles(configuration).ifPresent(omissions::add);
+      omissions.forEach(omission -> out.println("not restored: " + omission));
       out.println("swarm " + founded + " founded; this machine is its node " + node);
       out.println("  root key:       " + rootKey + "  (put it away, off this machine)");
       out.println("  administrator:  " + admin + "  (for swarmctl --identity)");
@@ -178,6 +184,18 @@ final class RestoreCommand implements Callable<Integer> {
       out.println("whoever could open the backups opens those of the new swarm, with the same key");
     }
     return 0;
+  }
+
+  /// A single node serves its zone files, but the restored node is a cluster member and does not.
+  private static Optional<String> unreadZoneFiles(Configuration configuration) {
+    var directory = configuration.zones().directory();
+    var names = directory.toFile().list();
+    return configuration.swarm().follow() || names == null || names.length == 0
+        ? Optional.empty()
+        : Optional.of(
+            "the zone files in "
+                + directory
+                + ": to serve them, set swarm.follow: true or use swarmctl zone import");
   }
 
   /// Nobody can guess whether the newer one went on in earnest, or was an exercise.

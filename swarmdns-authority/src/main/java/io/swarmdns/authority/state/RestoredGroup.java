@@ -2,6 +2,7 @@ package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.proto.ArchivedStream;
+import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.JournalEntry;
 import io.swarmdns.proto.LogEntry;
@@ -15,6 +16,8 @@ import io.swarmdns.zone.store.ZoneValidator;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +31,13 @@ import java.util.function.Supplier;
 /// ([SnapshotStreams]), and what the log had after it. Zones that are changed by that are in
 /// memory, all others stay where they are. Not thread-safe.
 public final class RestoredGroup implements AutoCloseable {
+  /// The audit files of a group hold about this many entries, and drop older ones as well.
+  private static final int AUDIT_ENTRIES_MAX = 500_000;
+
   private final Saved saved;
+  private final Deque<ByteString> audited = new ArrayDeque<>();
+  private long auditedIndex = -1;
+  private int auditedNumber;
   private final Set<DomainName> untouched;
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new OwnEntries(store));
@@ -63,22 +72,57 @@ public final class RestoredGroup implements AutoCloseable {
     }
   }
 
+  /// The parts of the backup that are read.
+  public enum Extent {
+    ZONES,
+    /// Also the deleted zones, and the audit entries of the journal.
+    EVERYTHING
+  }
+
   /// @param touched the zones that [#apply] will be about
   /// @throws IOException when the snapshot is damaged
-  public RestoredGroup(Saved saved, Set<DomainName> touched) throws IOException {
+  public RestoredGroup(Saved saved, Set<DomainName> touched, Extent extent) throws IOException {
     this.saved = saved;
+    if (extent == Extent.EVERYTHING) {
+      state.audit(this::keepAudit);
+    }
     untouched = saved.zones();
     untouched.removeAll(touched);
     try {
       state.restore(
           saved.select(name ->
               name.equals(SnapshotStreams.HEAD)
+                  || (extent == Extent.EVERYTHING && name.startsWith(SnapshotStreams.DELETED_ZONE))
                   || SnapshotStreams.zone(name).filter(touched::contains).isPresent()),
           saved.index,
           saved.term);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
+    }
+  }
+
+  /// The changesets of a log entry are applied one by one, but are numbered together.
+  private void keepAudit(List<AuditEntry.Builder> changes) {
+    for (var change : changes) {
+      auditedNumber = change.getIndex() == auditedIndex ? auditedNumber + 1 : 0;
+      auditedIndex = change.getIndex();
+      audited.addLast(change.setNumber(auditedNumber).build().toByteString());
+      if (audited.size() > AUDIT_ENTRIES_MAX) {
+        audited.removeFirst();
+      }
+    }
+  }
+
+  /// A serialized [AuditEntry], without its group, for each applied change, the oldest first.
+  public List<ByteString> auditEntries() {
+    return List.copyOf(audited);
+  }
+
+  /// Copies of the deleted zones, the first deleted first. The caller releases each copy.
+  Map<DomainName, DeletedZones.Remains> copyDeleted() {
+    try (var frozen = state.freeze()) {
+      return frozen.copyDeleted();
     }
   }
 

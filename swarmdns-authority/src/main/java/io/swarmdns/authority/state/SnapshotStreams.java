@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A snapshot as streams with names, so that a backup can give back one zone without the others:
-/// [#HEAD] with the settings, one for each zone, [#TAIL]. One after the other they are the
-/// snapshot.
+/// [#HEAD] with the settings, one for each zone, [#TAIL]. One after the other they are the snapshot
+/// without its deleted zones. Each deleted zone has a stream after the tail, where earlier versions
+/// skip it.
 public final class SnapshotStreams {
   /// What comes before the zones.
   public static final String HEAD = "head";
@@ -28,6 +29,9 @@ public final class SnapshotStreams {
   static final String TAIL = "tail";
 
   private static final String ZONE = "zone ";
+
+  /// The prefix of the stream name of a deleted zone.
+  static final String DELETED_ZONE = "deleted ";
 
   /// What a swarm keeps that begins anew: nothing that is about machines or certificates that are
   /// no more.
@@ -85,20 +89,27 @@ public final class SnapshotStreams {
     var out = new SnapshotFrames.Writer(to.out());
     var part = frames.read();
     long timeMillis = part.getHeader().getTimeMillis();
+    long zones = 0;
     while (!part.hasTrailer() && !part.hasDeletedZone()) {
       if (part.hasZone()) {
+        zones++;
         to.begin(zone(ZoneMessages.name(part.getZone().getOrigin())));
       }
       out.write(part);
       part = frames.read();
     }
-    // What is left of deleted zones is in older backups.
-    while (!part.hasTrailer()) {
-      part = frames.read();
-    }
-    var trailer = part.getTrailer().toBuilder().setParts(out.parts());
+    var trailer = SnapshotTrailer.newBuilder().setZones(zones).setParts(out.parts());
     to.begin(TAIL);
     out.write(SnapshotPart.newBuilder().setTrailer(trailer).build());
+    for (; !part.hasTrailer(); part = frames.read()) {
+      if (part.hasDeletedZone()) {
+        to.begin(DELETED_ZONE + ZoneMessages.name(part.getDeletedZone().getOrigin()));
+      }
+      out.write(part);
+    }
+    if (part.getTrailer().getZones() != zones) {
+      throw new IOException("the snapshot does not have the number of zones in its trailer");
+    }
     return timeMillis;
   }
 
@@ -116,12 +127,17 @@ public final class SnapshotStreams {
   /// @return the zones that could not be given another serial: they are signed elsewhere
   /// @throws IOException when one of them is damaged
   public static List<DomainName> merge(
-      List<Source> groups, Settings newest, Renewal renewal, long index, OutputStream to)
+      List<Source> groups,
+      RestoredDeletions deleted,
+      Settings newest,
+      Renewal renewal,
+      long index,
+      OutputStream to)
       throws IOException {
     var out = new SnapshotFrames.Writer(to);
     var header =
         SnapshotHeader.newBuilder()
-            .setFormat(FeatureLevel.FIRST)
+            .setFormat(deleted.count() == 0 ? FeatureLevel.FIRST : FeatureLevel.DELETED_ZONES_KEPT)
             .setIndex(index)
             .setTerm(1)
             .setTimeMillis(renewal.timeMillis());
@@ -156,6 +172,7 @@ public final class SnapshotStreams {
     if (raised.zones() != wanted) {
       throw new IOException("the backup has " + raised.zones() + " of " + wanted + " zones");
     }
+    deleted.writeTo(out);
     out.write(
         SnapshotPart.newBuilder()
             .setTrailer(SnapshotTrailer.newBuilder().setZones(wanted).setParts(out.parts()))

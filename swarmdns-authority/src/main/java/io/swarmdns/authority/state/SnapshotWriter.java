@@ -1,6 +1,7 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.DeletedZones.Remains;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.proto.SnapshotDeletedZone;
@@ -101,7 +102,13 @@ record SnapshotWriter(
       write(zone, frames, pieces);
     }
     for (var remains : deleted) {
-      write(remains, frames, pieces);
+      write(
+          remains.origin,
+          remains.stamp,
+          remains.content.map(Lease::get),
+          remains.history,
+          frames,
+          pieces);
     }
     frames.write(
         SnapshotPart.newBuilder()
@@ -109,6 +116,17 @@ record SnapshotWriter(
                 SnapshotTrailer.newBuilder().setZones(zones.size()).setParts(frames.parts()))
             .build());
     frames.flush();
+  }
+
+  /// Copies of the deleted zones, the first deleted first. The caller releases each copy.
+  Map<DomainName, Remains> copyDeleted() {
+    var copies = new LinkedHashMap<DomainName, Remains>();
+    for (var zone : deleted) {
+      var content = zone.content.map(Lease::get);
+      content.ifPresent(ZoneVersion::retain);
+      copies.put(zone.origin, new Remains(zone.history.frozen(), zone.stamp, content.orElse(null)));
+    }
+    return copies;
   }
 
   /// Writes some of the zones, and nothing else.
@@ -135,19 +153,41 @@ record SnapshotWriter(
     write(zone.history, frames);
   }
 
-  private static void write(FrozenRemains zone, PartSink frames, Pieces pieces) throws IOException {
+  /// Writes deleted zones whose contents the caller holds.
+  static void writeDeleted(Map<DomainName, Remains> zones, PartSink to) throws IOException {
+    var pieces = new Pieces(to);
+    for (var zone : zones.entrySet()) {
+      var left = zone.getValue();
+      write(
+          zone.getKey(),
+          left.stamp(),
+          Optional.ofNullable(left.content()),
+          left.history(),
+          to,
+          pieces);
+    }
+  }
+
+  private static void write(
+      DomainName origin,
+      VersionStamp stamp,
+      Optional<ZoneVersion> content,
+      ZoneHistory history,
+      PartSink frames,
+      Pieces pieces)
+      throws IOException {
     frames.write(
         SnapshotPart.newBuilder()
             .setDeletedZone(
                 SnapshotDeletedZone.newBuilder()
-                    .setOrigin(ZoneMessages.name(zone.origin))
-                    .setState(ZoneMessages.state(zone.stamp)))
+                    .setOrigin(ZoneMessages.name(origin))
+                    .setState(ZoneMessages.state(stamp)))
             .build());
-    if (zone.content.isPresent()) {
-      CanonicalZoneWriter.write(zone.content.get().get(), pieces);
+    if (content.isPresent()) {
+      CanonicalZoneWriter.write(content.get(), pieces);
       pieces.end();
     }
-    write(zone.history, frames);
+    write(history, frames);
   }
 
   private static void write(ZoneHistory history, PartSink frames) throws IOException {

@@ -211,9 +211,9 @@ final class DeletedZonesTest {
     }
   }
 
-  /// Else whoever restores it would take it for zones that there were.
+  /// Earlier versions read a backup only up to its tail.
   @Test
-  void aBackupIsWithoutDeletedZones() throws IOException {
+  void aBackupHasDeletedZonesAfterItsTail() throws IOException {
     past(NOW, ZONE, 5, 1);
     apply(NOW, List.of(creation(DomainName.parse("c.example."), 1, 1)));
     var names = new ArrayList<String>();
@@ -231,7 +231,7 @@ final class DeletedZonesTest {
             return streams;
           }
         });
-    assertEquals(List.of("head", "zone c.example.", "tail"), names);
+    assertEquals(List.of("head", "zone c.example.", "tail", "deleted " + ZONE), names);
 
     var another = state();
     another.restore(new ByteArrayInputStream(streams.toByteArray()), index, 1);

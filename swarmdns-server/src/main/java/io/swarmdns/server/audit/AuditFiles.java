@@ -46,8 +46,7 @@ public final class AuditFiles {
   ///
   /// @param founding how often the group was begun: each time it is another log
   public static AuditFiles of(Path dataDirectory, int group, int founding) {
-    return new AuditFiles(
-        AuditReader.of(dataDirectory).directory().resolve(group + "." + founding));
+    return AuditReader.of(dataDirectory).files(group + "." + founding);
   }
 
   /// Adds what one entry of the log has changed.
@@ -61,6 +60,20 @@ public final class AuditFiles {
       newest = last;
       return false;
     }
+    write(last, changes);
+    return true;
+  }
+
+  /// Adds entries from a backup. Unlike [#append], this does not check for duplicates.
+  ///
+  /// @param entries at least one
+  public void restore(List<AuditEntry> entries) throws IOException {
+    write(newest == null ? open() : newest, entries);
+  }
+
+  private void write(Newest end, List<AuditEntry> changes) throws IOException {
+    var last = end;
+    var first = changes.getFirst();
     if (last.bytes() >= FILE_BYTES_MAX) {
       last = new Newest(last.number() + 1, 0, last.index(), last.timeMillis());
       Files.deleteIfExists(file(last.number() - FILES_MAX));
@@ -82,7 +95,6 @@ public final class AuditFiles {
     newest =
         new Newest(
             last.number(), last.bytes() + bytes.size(), first.getIndex(), first.getTimeMillis());
-    return true;
   }
 
   private Path file(int number) {
@@ -120,7 +132,7 @@ public final class AuditFiles {
   }
 
   /// Reads all there is, the oldest first.
-  void read(Consumer<AuditEntry> reader) throws IOException {
+  public void read(Consumer<AuditEntry> reader) throws IOException {
     for (var file : files()) {
       try {
         read(file, reader);

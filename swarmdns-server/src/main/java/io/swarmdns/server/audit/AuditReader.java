@@ -5,10 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Reads what a node has kept of all placement groups, also of those that it holds no more.
@@ -29,26 +28,33 @@ public record AuditReader(Path directory) {
 
   /// The newest changes of a kind, the newest first.
   public List<AuditEntry> newest(int count, Predicate<AuditEntry> wanted) throws IOException {
-    var newest = new PriorityQueue<AuditEntry>(ORDER);
-    for (var group : groups()) {
-      new AuditFiles(group)
+    var newest = new TreeSet<AuditEntry>(ORDER); // restored files may repeat entries
+    for (var name : names()) {
+      files(name)
           .read(entry -> {
             if (wanted.test(entry)) {
               newest.add(entry);
               if (newest.size() > count) {
-                newest.remove();
+                newest.removeFirst();
               }
             }
           });
     }
-    var sorted = new ArrayList<>(newest);
-    sorted.sort(ORDER.reversed());
-    return sorted;
+    return List.copyOf(newest.reversed());
   }
 
-  private List<Path> groups() throws IOException {
+  /// The files in the subdirectory of this name.
+  public AuditFiles files(String name) {
+    return new AuditFiles(directory.resolve(name));
+  }
+
+  /// The names of the subdirectories, sorted.
+  public List<String> names() throws IOException {
     try (var all = Files.list(directory)) {
-      return all.filter(Files::isDirectory).toList();
+      return all.filter(Files::isDirectory)
+          .map(path -> path.getFileName().toString())
+          .sorted()
+          .toList();
     } catch (NoSuchFileException _) {
       return List.of();
     }

@@ -2,6 +2,7 @@ package io.swarmdns.server.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.server.swarm.SwarmParts;
@@ -18,9 +19,15 @@ public final class BackupSigners {
   /// What it takes to check the swarm's signatures; empty before its first backup where this node
   /// has no issuing key.
   static Optional<SignerKeys> known(SwarmParts parts) {
-    return of(parts.authority().get())
+    return of(parts.trust().identity())
         .map(PointSigner::keys)
         .or(() -> parts.state().settings().backupSigner());
+  }
+
+  /// The signer of a node's backups; empty if the node has no issuing key. A single node has one,
+  /// although it issues no certificates, and keeps it after `swarmdnsd init`.
+  public static Optional<PointSigner> of(Identity node) {
+    return node.issuing().map(issuing -> of(node.subject().swarm(), issuing));
   }
 
   /// @param authority empty where this node has no issuing key
@@ -30,8 +37,12 @@ public final class BackupSigners {
 
   /// Signs the backups of a swarm.
   public static PointSigner of(SwarmAuthority issuer) {
-    var key = (ECPrivateKey) issuer.issuing().signer();
-    return new PointSigner(identity(issuer.swarm()), key.getS().toByteArray());
+    return of(issuer.swarm(), issuer.issuing());
+  }
+
+  private static PointSigner of(String swarm, Identity.Issuing issuing) {
+    var key = (ECPrivateKey) issuing.signer();
+    return new PointSigner(identity(swarm), key.getS().toByteArray());
   }
 
   /// A swarm's identity, as backups have it.

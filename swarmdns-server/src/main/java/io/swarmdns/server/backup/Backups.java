@@ -16,6 +16,7 @@ import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.server.audit.AuditReader;
 import io.swarmdns.server.config.BackupSection;
 import io.swarmdns.server.observe.JournalSummary;
 import io.swarmdns.server.swarm.SwarmParts;
@@ -142,7 +143,7 @@ public final class Backups {
 
   private void saveDue() {
     try {
-      var signer = BackupSigners.of(parts.authority().get());
+      var signer = BackupSigners.of(parts.trust().identity());
       if (signer.isPresent()) { // else this node leads for a moment only
         for (var group : dueGroups()) {
           saveDue(group, signer.get());
@@ -196,6 +197,12 @@ public final class Backups {
     try (var snapshot = awaitSnapshot(group);
         var archive = new ArchiveWriter(vault, epoch, parts.random())) {
       long timeMillis = SnapshotStreams.split(snapshot.content(), into(archive));
+      SavedAudit.save(
+          AuditReader.of(parts.files().dataDirectory()),
+          group.number(),
+          swarm.groups().keySet(),
+          entry -> entry.getIndex() <= snapshot.index() || entry.getTimeMillis() <= timeMillis,
+          archive);
       var written = archive.finish();
       var point =
           new Points.State(

@@ -92,7 +92,7 @@ public final class CopyCare {
       return;
     }
     try {
-      if (leads(0) && parts.authority().get().isPresent()) {
+      if (leads(0) && parts.trust().identity().issuing().isPresent()) {
         tell(signer.get());
       }
       for (var saved : parts.state().settings().savedGroups().entrySet()) {

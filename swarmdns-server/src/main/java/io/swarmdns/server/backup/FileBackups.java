@@ -175,7 +175,7 @@ public final class FileBackups {
   }
 
   private SignedPoint sign(BackupPoint point) throws IOException, InterruptedException {
-    var own = BackupSigners.of(parts.authority().get());
+    var own = BackupSigners.of(parts.trust().identity());
     if (own.isPresent()) {
       return FilePoints.sign(own.get(), parts.name(), point);
     }

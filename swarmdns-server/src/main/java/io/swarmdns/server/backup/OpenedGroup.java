@@ -1,6 +1,7 @@
 package io.swarmdns.server.backup;
 
 import io.swarmdns.authority.state.RestoredGroup;
+import io.swarmdns.authority.state.RestoredGroup.Extent;
 import io.swarmdns.backup.archive.ArchiveReader;
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.Journal;
@@ -125,7 +126,8 @@ record OpenedGroup(
     serials.lastWord(Math.max(point.getTimeMillis(), survey.newestMillis()));
     // Edits of zones that are not there are refused, and change nothing.
     var touched = from.only.map(survey::around).orElseGet(survey::touched);
-    var state = new RestoredGroup(saved(point, archive), touched);
+    var extent = from.only.isEmpty() ? Extent.EVERYTHING : Extent.ZONES;
+    var state = new RestoredGroup(saved(point, archive), touched, extent);
     try {
       var quiet = new Source(from.vault, from.signer, from.keys, from.only, new ArrayList<>());
       quiet.journal(

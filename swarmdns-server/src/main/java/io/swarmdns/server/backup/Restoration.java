@@ -1,6 +1,7 @@
 package io.swarmdns.server.backup;
 
 import io.swarmdns.authority.state.Renewal;
+import io.swarmdns.authority.state.RestoredDeletions;
 import io.swarmdns.authority.state.RestoredGroup;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SnapshotStreams;
@@ -16,11 +17,13 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Succession;
+import io.swarmdns.server.audit.AuditReader;
 import io.swarmdns.server.backup.JournalSurvey.Limit;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,12 +34,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// What a vault holds of a swarm, opened, as the beginning of another one: the newest state of each
 /// of its placement groups, together, with serials above those that were published.
 public final class Restoration implements LogSnapshot {
   private static final String AUTHOR = "swarmdnsd restore";
+  private static final int NAMES_SHOWN = 20;
   private static final String OLD_KEYS =
       "signed zones may have older keys than their parents know; compare swarmctl dnssec ds: ";
 
@@ -48,6 +54,10 @@ public final class Restoration implements LogSnapshot {
   private final RaisedSerials serials;
   private final OpenedGroup.Source from;
   private final long nowMillis;
+
+  /// The backups of each group, the newest first.
+  private final Map<Integer, List<BackupPoint>> points;
+
   private final Set<Integer> damaged = new HashSet<>();
   private List<Succession> successions = List.of();
   private UnaryOperator<Setting> settings = UnaryOperator.identity();
@@ -60,7 +70,9 @@ public final class Restoration implements LogSnapshot {
   /// @param until no edit before is missing; the newest of all that there are
   public record GroupSummary(int number, int zones, Instant until) {}
 
-  private Restoration(OpenedGroup.Source from, long nowMillis) {
+  private Restoration(
+      OpenedGroup.Source from, Map<Integer, List<BackupPoint>> points, long nowMillis) {
+    this.points = points;
     this.from = from;
     this.nowMillis = nowMillis;
     serials = new RaisedSerials(nowMillis);
@@ -102,7 +114,7 @@ public final class Restoration implements LogSnapshot {
       throws IOException {
     var points = points(from.vault(), from.signer(), untilMillis, from.refused());
     var limit = new Limit(Long.MAX_VALUE, untilMillis);
-    var restoration = new Restoration(from, nowMillis);
+    var restoration = new Restoration(from, points, nowMillis);
     try {
       for (var group : points.values()) {
         restoration.open(group, limit);
@@ -251,9 +263,78 @@ public final class Restoration implements LogSnapshot {
 
   /// What the swarm had, as far as this tells, and this has not.
   public List<MissingPart> missing() {
-    var there = new HashSet<DomainName>();
-    zones.forEach(there::addAll);
-    return MissingPart.among(groups, damaged, there);
+    return MissingPart.among(groups, damaged, allZones());
+  }
+
+  private Set<DomainName> allZones() {
+    var all = new HashSet<DomainName>();
+    zones.forEach(all::addAll);
+    return all;
+  }
+
+  private RestoredDeletions deletions() {
+    return new RestoredDeletions(
+        groups.stream().map(OpenedGroup::state).toList(), allZones(), nowMillis);
+  }
+
+  /// Everything in the backup that the new cluster does not take over.
+  public List<String> omissions() {
+    var former = groups.getFirst().state().settings();
+    var omissions = new ArrayList<String>();
+    try (var deleted = deletions()) {
+      omit(
+          omissions,
+          "deleted zones that are too old or too many to keep",
+          deleted.dropped(),
+          "restore with --until to get them back");
+    }
+    omit(
+        omissions,
+        "administrators",
+        names(former, Kind.ADMIN),
+        "create them again with swarmctl admin create");
+    omit(
+        omissions,
+        "nodes and their join tokens",
+        names(former, Kind.NODE),
+        "let the other machines join again");
+    omit(
+        omissions,
+        "placement groups",
+        names(former, Kind.PLACED_GROUP),
+        "all zones are in group 0; use swarmctl group spread and swarmctl zone move");
+    omit(
+        omissions,
+        "links between zones and their files",
+        names(former, Kind.FOLLOWED_ZONE),
+        "the zones are restored, and accept changes");
+    return omissions;
+  }
+
+  private static List<String> names(Settings settings, Kind kind) {
+    return settings.all(kind).stream().map(setting -> setting.getKey().getName()).sorted().toList();
+  }
+
+  private static void omit(List<String> omissions, String what, List<?> names, String advice) {
+    if (!names.isEmpty()) {
+      var shown =
+          names.stream().limit(NAMES_SHOWN).map(Object::toString).collect(Collectors.joining(", "));
+      var more = names.size() > NAMES_SHOWN ? " and " + (names.size() - NAMES_SHOWN) + " more" : "";
+      omissions.add(what + " (" + shown + more + "): " + advice);
+    }
+  }
+
+  /// Writes the audit log of all groups into a data directory.
+  ///
+  /// @param omissions receives a sentence for each part that cannot be restored
+  /// @return the number of entries written
+  public long restoreAudit(Path dataDirectory, Consumer<String> omissions) {
+    long count = 0;
+    for (var group : groups) {
+      var all = points.getOrDefault(group.number(), List.of());
+      count += SavedAudit.restore(from, group, all, AuditReader.of(dataDirectory), omissions);
+    }
+    return count;
   }
 
   public int zones() {
@@ -279,7 +360,9 @@ public final class Restoration implements LogSnapshot {
     }
     var renewal =
         new Renewal(serials, nowMillis, AUTHOR, "came out of a backup", successions, settings);
-    signed = SnapshotStreams.merge(sources, newest, renewal, RatisPlanting.INDEX, out);
+    try (var deleted = deletions()) {
+      signed = SnapshotStreams.merge(sources, deleted, newest, renewal, RatisPlanting.INDEX, out);
+    }
   }
 
   @Override

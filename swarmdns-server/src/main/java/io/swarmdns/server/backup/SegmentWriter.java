@@ -27,7 +27,7 @@ final class SegmentWriter {
   /// @param term of this node's leadership
   /// @return empty when this node has no key to sign with: then it leads for a moment only
   Optional<SavedSegment> write(long term, CommittedEdits edits) throws IOException {
-    var signer = BackupSigners.of(parts.authority().get());
+    var signer = BackupSigners.of(parts.trust().identity());
     if (signer.isEmpty()) {
       return Optional.empty();
     }

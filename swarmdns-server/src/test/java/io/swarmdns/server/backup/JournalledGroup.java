@@ -1,6 +1,7 @@
 package io.swarmdns.server.backup;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
 import io.swarmdns.authority.state.SnapshotStreams;
@@ -17,6 +18,10 @@ import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.server.audit.AuditFiles;
+import io.swarmdns.server.audit.AuditLines;
+import io.swarmdns.server.audit.AuditReader;
+import io.swarmdns.server.audit.AuditTrail;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
@@ -33,10 +38,14 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import org.jspecify.annotations.Nullable;
 
 /// A placement group whose log is a list, and the backups of it.
 final class JournalledGroup implements AutoCloseable {
@@ -54,9 +63,26 @@ final class JournalledGroup implements AutoCloseable {
   /// When the next entry is made.
   long nowMillis = 1_000_000;
 
+  /// The feature level of the next entry.
+  int format = FeatureLevel.FIRST;
+
+  /// The term of the next entry.
+  long term = 1;
+
+  private @Nullable AuditReader auditLog;
+
   JournalledGroup(int number) {
     this.number = number;
     state.clear();
+  }
+
+  /// Keeps an audit log in this data directory from now on, and saves it with each point.
+  void auditIn(Path dataDirectory) {
+    auditLog = AuditReader.of(dataDirectory);
+    var files = AuditFiles.of(dataDirectory, number, 0);
+    // The timer is unused, because no change is logged.
+    var lines = new AuditLines(ForkJoinPool.commonPool(), System::nanoTime);
+    state.audit(new AuditTrail(files, number, _ -> false, lines));
   }
 
   GroupState state() {
@@ -68,10 +94,10 @@ final class JournalledGroup implements AutoCloseable {
   }
 
   private void append(LogEntry.Builder entry) {
-    byte[] bytes = entry.setFormat(1).setTimeMillis(nowMillis).build().toByteArray();
+    byte[] bytes = entry.setFormat(format).setTimeMillis(nowMillis).build().toByteArray();
     long index = entries.size() + 1L;
-    entries.add(new CommittedEntries.Entry(1, index, bytes));
-    state.apply(1, index, bytes);
+    entries.add(new CommittedEntries.Entry(term, index, bytes));
+    state.apply(term, index, bytes);
   }
 
   private void change(ZoneChange... changes) throws IOException {
@@ -145,7 +171,10 @@ final class JournalledGroup implements AutoCloseable {
                   return archive;
                 }
               });
-      var point = new Points.State(number, ++sequence, ByteString.EMPTY, last(), 1, timeMillis);
+      if (auditLog != null) {
+        SavedAudit.save(auditLog, number, Set.of(1), _ -> true, archive);
+      }
+      var point = new Points.State(number, ++sequence, ByteString.EMPTY, last(), term, timeMillis);
       Points.add(vault, epoch, point, archive.finish(), signer);
     }
   }
@@ -157,7 +186,7 @@ final class JournalledGroup implements AutoCloseable {
     Journal.add(
         vault,
         epoch,
-        new Journal.Range(number, 1, after, last),
+        new Journal.Range(number, term, after, last),
         CommittedEdits.of(committed).entries(),
         signer,
         random);

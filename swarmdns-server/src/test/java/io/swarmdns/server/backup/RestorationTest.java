@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
 import io.swarmdns.authority.state.Settings;
@@ -14,6 +15,8 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrilledGroup;
 import io.swarmdns.proto.OpenedKey;
@@ -23,6 +26,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SwarmPolicy;
 import io.swarmdns.proto.TsigKey;
+import io.swarmdns.server.audit.AuditReader;
 import io.swarmdns.zone.memory.Region;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -39,6 +43,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -454,6 +459,144 @@ class RestorationTest {
       assertEquals(position.digest(), restored.getDigest());
       assertEquals(3, restored.getZones());
     }
+  }
+
+  /// The deleted zones after a restore, the last deleted first, each with its last serial.
+  private List<String> deleted(long untilMillis) throws IOException {
+    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var state = new GroupState(store, new OwnEntries(store));
+    state.restore(new ByteArrayInputStream(snapshot(untilMillis)), 1, 1);
+    var deleted = new ArrayList<String>();
+    for (var zone : state.deletedZones()) {
+      try (var content = state.leaseDeleted(zone.origin()).orElseThrow()) {
+        deleted.add(zone.origin() + " " + content.get().serial());
+      }
+    }
+    state.clear();
+    store.epochs().collect();
+    return deleted;
+  }
+
+  private static void createAndDelete(JournalledGroup group, String zone, int serial, long millis)
+      throws IOException {
+    group.format = FeatureLevel.DELETED_ZONES_KEPT;
+    group.nowMillis = millis;
+    group.create(zone, serial);
+    group.remove(zone);
+  }
+
+  @Test
+  void deletedZonesOfAllGroupsComeFromPointsAndJournals() throws IOException {
+    createAndDelete(swarm, "twice.", 1, 1_000_001);
+    createAndDelete(other, "saved.", 2, 1_000_002);
+    createAndDelete(swarm, "back.", 3, 1_000_003);
+    savePoint(swarm);
+    savePoint(other);
+    createAndDelete(other, "twice.", 4, 1_000_004);
+    createAndDelete(swarm, "journal.", 5, 1_000_005);
+    other.create("back.", 6);
+    saveJournal(swarm, 4);
+    saveJournal(other, 2);
+
+    assertEquals(List.of("journal. 5", "twice. 4", "saved. 2"), deleted(END));
+    assertEquals(List.of("back. 3", "saved. 2", "twice. 1"), deleted(1_000_003));
+  }
+
+  @Test
+  void deletedZonesThatCannotBeKeptAndAdministratorsAreReported() throws IOException {
+    createAndDelete(swarm, "old.", 1, 1_000_000);
+    swarm.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.ADMIN, "bob"))
+            .setAdmin(AdminPolicy.getDefaultInstance())
+            .build());
+    savePoint(swarm);
+    long monthsLater = Duration.ofDays(60).toMillis();
+
+    try (var backup = Restoration.open(vault, alice, END, monthsLater, refused)) {
+      assertEquals(
+          List.of(
+              "deleted zones that are too old or too many to keep (old.): restore with --until to get them back",
+              "administrators (bob): create them again with swarmctl admin create"),
+          backup.omissions());
+    }
+  }
+
+  private List<AuditEntry> restoreAudit(long untilMillis, Path into, List<String> omissions)
+      throws IOException {
+    try (var backup = Restoration.open(vault, alice, untilMillis, LATER_MILLIS, refused)) {
+      long count = backup.restoreAudit(into, omissions::add);
+      var entries = audit(into);
+      assertEquals(entries.size(), count, "no entry is written twice");
+      return entries;
+    }
+  }
+
+  private static List<AuditEntry> audit(Path dataDirectory) throws IOException {
+    return AuditReader.of(dataDirectory).newest(100, _ -> true);
+  }
+
+  @Test
+  void theAuditLogComesFromPointsAndJournalsAndSurvivesASecondRestore(@TempDir Path nodes)
+      throws IOException {
+    swarm.auditIn(nodes.resolve("lost"));
+    other.auditIn(nodes.resolve("lost"));
+    other.create("apart.", 5);
+    savePoint(other);
+    other.edit(1, "apart.");
+    saveJournal(other, 1);
+    liveABit();
+    var original = audit(nodes.resolve("lost"));
+    var omissions = new ArrayList<String>();
+
+    assertEquals(12, original.size());
+    assertEquals(original, restoreAudit(END, nodes.resolve("first"), omissions));
+    assertEquals(
+        original.subList(2, 12),
+        restoreAudit(swarm.nowMillis - 1, nodes.resolve("earlier"), omissions));
+
+    swarm.auditIn(nodes.resolve("first"));
+    swarm.nowMillis += 1_000;
+    swarm.edit(4, "busy.");
+    savePoint(swarm);
+    try (var backup = Restoration.open(vault, alice, END, LATER_MILLIS, refused)) {
+      var _ = backup.restoreAudit(nodes.resolve("second"), omissions::add);
+    }
+    assertEquals(audit(nodes.resolve("first")), audit(nodes.resolve("second")));
+    assertEquals(List.of(), omissions);
+  }
+
+  @Test
+  void anEarlierLeaderSuppliesTheAuditEntriesThatALaterOneLacks(@TempDir Path nodes)
+      throws IOException {
+    swarm.auditIn(nodes.resolve("n1"));
+    swarm.create("busy.", 5);
+    savePoint(swarm);
+    swarm.term = 2;
+    swarm.edit(1, "busy.");
+    savePoint(swarm);
+    swarm.term = 3;
+    swarm.auditIn(nodes.resolve("joined-later"));
+    swarm.edit(2, "busy.");
+    savePoint(swarm);
+
+    var restored = restoreAudit(END, nodes.resolve("restored"), refused);
+
+    assertEquals(List.of(3L, 2L, 1L), restored.stream().map(AuditEntry::getIndex).toList());
+    assertEquals(List.of(), refused);
+  }
+
+  @Test
+  void aBackupWithoutAnAuditLogIsReportedAndItsJournalIsUsed(@TempDir Path node)
+      throws IOException {
+    liveABit();
+    var omissions = new ArrayList<String>();
+
+    assertEquals(6, restoreAudit(END, node, omissions).size());
+    assertEquals(
+        List.of(
+            "deleted zones and audit entries of group 0 from before its last backup, which an earlier version made"),
+        omissions);
   }
 
   @Test

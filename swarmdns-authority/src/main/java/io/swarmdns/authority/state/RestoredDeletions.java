@@ -1,0 +1,61 @@
+package io.swarmdns.authority.state;
+
+import io.swarmdns.authority.state.DeletedZones.Remains;
+import io.swarmdns.zone.name.DomainName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The deleted zones of all restored placement groups, merged into one group. The limits of
+/// [DeletedZones] apply to the result. Close it before the groups. Not thread-safe.
+public final class RestoredDeletions implements AutoCloseable {
+  private final DeletedZones merged = new DeletedZones();
+  private final Set<DomainName> recoverable = new HashSet<>();
+
+  /// @param existing the restored zones: an existing zone replaces a deleted zone of its name
+  /// @param nowMillis the time of the restore
+  public RestoredDeletions(List<RestoredGroup> groups, Set<DomainName> existing, long nowMillis) {
+    var all = new ArrayList<Map.Entry<DomainName, Remains>>();
+    groups.forEach(group -> all.addAll(group.copyDeleted().entrySet()));
+    all.sort(Comparator.comparingLong(zone -> zone.getValue().deletion().getTimeMillis()));
+    for (var zone : all) {
+      if (existing.contains(zone.getKey())) {
+        zone.getValue().release();
+        continue;
+      }
+      if (zone.getValue().content() == null) {
+        recoverable.remove(zone.getKey());
+      } else {
+        recoverable.add(zone.getKey());
+      }
+      merged.add(zone.getKey(), zone.getValue());
+    }
+    merged.expire(nowMillis);
+  }
+
+  /// The number of deleted zones that are restored.
+  public int count() {
+    return merged.all().size();
+  }
+
+  /// The zones that could be undeleted before the restore, but now exceed the limits.
+  public List<DomainName> dropped() {
+    return recoverable.stream()
+        .filter(origin -> merged.get(origin).filter(left -> left.content() != null).isEmpty())
+        .sorted()
+        .toList();
+  }
+
+  void writeTo(PartSink out) throws IOException {
+    SnapshotWriter.writeDeleted(merged.all(), out);
+  }
+
+  @Override
+  public void close() {
+    merged.clear();
+  }
+}
