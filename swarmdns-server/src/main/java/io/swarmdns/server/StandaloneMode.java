@@ -33,6 +33,9 @@ final class StandaloneMode implements NodeMode {
   /// The longest wait for the founding change. A full disk, for example, prevents that change.
   private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(10);
 
+  /// Ample space for the files of a new identity and a new log.
+  private static final long FOUNDING_BYTES = 1 << 20;
+
   private final NodeParts parts;
   private final ZoneDirectory directory;
   private volatile @Nullable SwarmNode swarm;
@@ -95,6 +98,10 @@ final class StandaloneMode implements NodeMode {
       return socket;
     }
     var options = parts.options();
+    boolean isFounding = !parts.files().hasLog();
+    if (isFounding) {
+      requireSpaceToFound();
+    }
     if (!parts.files().hasIdentity()) {
       try {
         SwarmFounding.foundAlone(parts.files(), options.nodeName());
@@ -102,7 +109,6 @@ final class StandaloneMode implements NodeMode {
         throw new IOException("this node cannot certify itself", e);
       }
     }
-    boolean isFounding = !parts.files().hasLog();
     var ready = new CountDownLatch(1);
     var member =
         new SwarmNode(
@@ -131,6 +137,17 @@ final class StandaloneMode implements NodeMode {
       awaitFounding(ready);
     }
     return socket;
+  }
+
+  /// A log that is only partly created would prevent the next start.
+  private void requireSpaceToFound() throws IOException {
+    var data = parts.files().dataDirectory();
+    if (data.toFile().getUsableSpace() < FOUNDING_BYTES) {
+      throw new IOException(
+          "cannot create the log that swarmctl and the HTTP API need: the disk of "
+              + data
+              + " is full; free space and try again");
+    }
   }
 
   /// Holds back the first command, which would be rejected if it needs a feature level.

@@ -10,7 +10,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.swarmdns.gossip.identity.SwarmTrust;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -19,11 +18,11 @@ import java.util.concurrent.TimeUnit;
 /// The control services on a Unix socket that only the node's own user (and root) can open: who
 /// does is the node's owner.
 public final class LocalControlServer implements AutoCloseable {
-  private final GatedServer server;
+  private final OwnerSocket server;
   private final EventLoopGroup loops;
   private final Path socket;
 
-  private LocalControlServer(GatedServer server, EventLoopGroup loops, Path socket) {
+  private LocalControlServer(OwnerSocket server, EventLoopGroup loops, Path socket) {
     this.server = server;
     this.loops = loops;
     this.socket = socket;
@@ -39,19 +38,20 @@ public final class LocalControlServer implements AutoCloseable {
             1, new DefaultThreadFactory("swarm-control"), NioIoHandler.newFactory());
     try {
       var server =
-          OwnerSocket.make(
+          OwnerSocket.open(
               socket,
               path ->
                   GatedServer.start(
-                      NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(path))
-                          .channelType(NioServerDomainSocketChannel.class)
-                          .bossEventLoopGroup(loops)
-                          .workerEventLoopGroup(loops),
-                      trust,
-                      new Caller.LocalOwner(),
-                      Set.of(),
-                      services,
-                      new ChannelCounters()));
+                          NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(path))
+                              .channelType(NioServerDomainSocketChannel.class)
+                              .bossEventLoopGroup(loops)
+                              .workerEventLoopGroup(loops),
+                          trust,
+                          new Caller.LocalOwner(),
+                          Set.of(),
+                          services,
+                          new ChannelCounters())
+                      ::close);
       return new LocalControlServer(server, loops, socket);
     } catch (IOException e) {
       stop(loops);
@@ -69,12 +69,11 @@ public final class LocalControlServer implements AutoCloseable {
 
   @Override
   public void close() {
-    server.close();
-    stop(loops);
     try {
-      Files.deleteIfExists(socket);
+      server.close();
     } catch (IOException e) {
       // The next start replaces it.
     }
+    stop(loops);
   }
 }

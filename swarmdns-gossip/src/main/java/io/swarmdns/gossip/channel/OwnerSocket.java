@@ -1,6 +1,7 @@
 package io.swarmdns.gossip.channel;
 
 import io.swarmdns.gossip.identity.PrivateFiles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -11,40 +12,134 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Makes Unix sockets that only the node's own user (and root) can open.
-final class OwnerSocket {
+/// A Unix socket that only the node's own user (and root) can open. Thread-safe.
+final class OwnerSocket implements Closeable {
   /// `sun_path` of Linux, with its final zero.
   private static final int PATH_MAX_BYTES = 107;
 
-  private OwnerSocket() {}
+  private static final Logger LOG = LoggerFactory.getLogger(OwnerSocket.class);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+  /// With less free space, a failure is attributed to the full disk.
+  private static final long FREE_BYTES_MIN = 1 << 20;
+
+  private final Path socket;
+  private final Listening listening;
+  private @Nullable Closeable listener;
+  private boolean closed;
 
   /// Begins to listen.
   @FunctionalInterface
-  interface Listening<T> {
-    T at(Path path) throws IOException;
+  interface Listening {
+    Closeable at(Path path) throws IOException;
   }
 
-  /// Listens on a socket; one that a dead process left is replaced.
+  private OwnerSocket(Path socket, Listening listening) {
+    this.socket = socket;
+    this.listening = listening;
+  }
+
+  /// Listens on a socket; one that a dead process left is replaced. A full disk must not stop the
+  /// node, so in that case the socket is created as soon as there is space.
   ///
   /// @throws IOException when a living process listens there, or another file is there
-  static <T> T make(Path socket, Listening<T> listening) throws IOException {
+  static OwnerSocket open(Path socket, Listening listening) throws IOException {
+    var opened = new OwnerSocket(socket, listening);
+    if (!opened.tryListen()) {
+      LOG.warn(
+          "cannot create {}: the disk is full; swarmctl works again when space is freed", socket);
+      Thread.ofVirtual().name("admin-socket").start(opened::retry);
+    }
+    return opened;
+  }
+
+  private void retry() {
+    try {
+      do {
+        Thread.sleep(RETRY_INTERVAL);
+      } while (!tryListen());
+    } catch (IOException e) {
+      LOG.error("swarmctl cannot connect until this node is restarted: {}", e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// @return false if the disk is full and another attempt is needed
+  private synchronized boolean tryListen() throws IOException {
+    if (closed) {
+      return true;
+    }
     // Made where nobody else can come, and moved once its rights are set: there is no moment in
     // which others could connect.
     Path nursery = socket.resolveSibling("." + socket.getFileName() + ".d");
-    Path unborn = nursery.resolve("s");
-    checkLength(unborn);
+    checkLength(nursery.resolve("s"));
     removeStale(socket);
-    PrivateFiles.makeDirectory(nursery);
-    Files.deleteIfExists(unborn);
     try {
-      T made = listening.at(unborn);
-      Files.setPosixFilePermissions(unborn, PosixFilePermissions.fromString("rw-------"));
-      Files.move(unborn, socket, StandardCopyOption.ATOMIC_MOVE);
-      Files.deleteIfExists(nursery);
-      return made;
+      if (isInPrivateDirectory()) {
+        // On a full ext4 file system, a socket can be created but a directory cannot.
+        listenVia(socket.resolveSibling("." + socket.getFileName() + ".s"));
+      } else {
+        PrivateFiles.makeDirectory(nursery);
+        listenVia(nursery.resolve("s"));
+        Files.deleteIfExists(nursery);
+      }
+      return true;
     } catch (IOException e) {
+      if (listener == null && isDiskFull(e)) {
+        return false;
+      }
       throw new IOException(socket + ": cannot listen there: " + e.getMessage(), e);
+    }
+  }
+
+  private void listenVia(Path temporary) throws IOException {
+    Files.deleteIfExists(temporary);
+    var made = listening.at(temporary);
+    try {
+      Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
+      Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      made.close();
+      throw e;
+    }
+    listener = made;
+  }
+
+  private Path directory() {
+    return socket.toAbsolutePath().resolveSibling(".");
+  }
+
+  private boolean isInPrivateDirectory() throws IOException {
+    return Files.isDirectory(directory())
+        && Files.getPosixFilePermissions(directory())
+            .equals(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  /// Only the message reveals a lack of inodes, and only the free space is independent of the
+  /// locale.
+  private boolean isDiskFull(IOException failure) {
+    var directory = directory().toFile();
+    return (directory.canWrite() && directory.getUsableSpace() < FREE_BYTES_MIN)
+        || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+            .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("No space left"));
+  }
+
+  /// Stops listening, or trying to, and deletes the socket.
+  @Override
+  public synchronized void close() throws IOException {
+    closed = true;
+    if (listener != null) {
+      listener.close();
+      listener = null;
+      Files.deleteIfExists(socket);
     }
   }
 

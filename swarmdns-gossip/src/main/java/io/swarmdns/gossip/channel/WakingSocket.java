@@ -6,7 +6,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,8 +16,7 @@ public final class WakingSocket implements AutoCloseable {
   private static final int BUFFER_BYTES = 16 << 10;
   private static final Logger LOG = LoggerFactory.getLogger(WakingSocket.class);
 
-  private final ServerSocketChannel door;
-  private final Path socket;
+  private final OwnerSocket socket;
   private final Services services;
 
   /// What answers.
@@ -30,29 +28,31 @@ public final class WakingSocket implements AutoCloseable {
     Path wake() throws IOException;
   }
 
-  private WakingSocket(ServerSocketChannel door, Path socket, Services services) {
-    this.door = door;
-    this.socket = socket;
+  private WakingSocket(Path socket, Services services) throws IOException {
     this.services = services;
+    this.socket = OwnerSocket.open(socket, this::bind);
   }
 
   /// Listens on the socket; one that a dead process left is replaced.
   ///
   /// @throws IOException when a living process listens there, or another file is there
   public static WakingSocket listen(Path socket, Services services) throws IOException {
+    return new WakingSocket(socket, services);
+  }
+
+  private ServerSocketChannel bind(Path path) throws IOException {
     var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
-      OwnerSocket.make(socket, path -> door.bind(UnixDomainSocketAddress.of(path)));
+      door.bind(UnixDomainSocketAddress.of(path));
     } catch (IOException | RuntimeException e) {
       door.close();
       throw e;
     }
-    var listening = new WakingSocket(door, socket, services);
-    Thread.ofPlatform().name("first-call").daemon().start(listening::accept);
-    return listening;
+    Thread.ofPlatform().name("first-call").daemon().start(() -> accept(door));
+    return door;
   }
 
-  private void accept() {
+  private void accept(ServerSocketChannel door) {
     try {
       while (true) {
         var caller = door.accept();
@@ -94,7 +94,6 @@ public final class WakingSocket implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    door.close();
-    Files.deleteIfExists(socket);
+    socket.close();
   }
 }

@@ -176,7 +176,7 @@ final class SoleSession implements LogSession {
 
   @Override
   public boolean waitsForRoom() {
-    return false;
+    return stopped.isEmpty() && disk.check().isPresent(); // it resumes without being reopened
   }
 
   @Override
