@@ -115,7 +115,10 @@ groups:
           summary: "The disk of {{ $labels.instance }} is full within a day"
           description: "Then the node takes no changes. Free space where its data is, or give it a larger disk."
       - alert: SwarmdnsDiskLow
-        expr: swarmdns_swarm_disk_free_bytes < 2^30
+        # Nodes of earlier versions do not report their threshold, which is 1 GiB.
+        expr: >-
+          swarmdns_swarm_disk_free_bytes
+          < (swarmdns_swarm_disk_warning_bytes or 0 * swarmdns_swarm_disk_free_bytes + 2^30)
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -81,7 +81,9 @@ final class HealthWatch implements AutoCloseable {
         .flatMap(SwarmNode::summary)
         .flatMap(swarm ->
             Troubles.ofDisk(
-                parts.files().dataDirectory(), swarm.diskFreeBytes().orElse(Long.MAX_VALUE)))
+                parts.files().dataDirectory(),
+                swarm.diskFreeBytes().orElse(Long.MAX_VALUE),
+                parts.diskReserveBytes()))
         .ifPresent(all::add);
     parts.loaded().trouble().ifPresent(all::add);
     tasks
@@ -117,7 +119,11 @@ final class HealthWatch implements AutoCloseable {
         .min(Comparator.naturalOrder())
         .ifPresent(end -> expiries.put("primary", Duration.between(now, end)));
     return new Outlook(
-        certificates, expiries, unconfirmed.size(), view().flatMap(SwarmView::outlook));
+        certificates,
+        expiries,
+        unconfirmed.size(),
+        Troubles.diskWarningBytes(parts.diskReserveBytes()),
+        view().flatMap(SwarmView::outlook));
   }
 
   private Optional<SwarmView> view() {

@@ -1,6 +1,9 @@
 package io.swarmdns.server;
 
+import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
 import io.swarmdns.server.admin.NodeFacts;
+import io.swarmdns.server.backup.BackupSigners;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.observe.NodeState;
 import io.swarmdns.server.swarm.SwarmFiles;
@@ -28,6 +31,11 @@ record NodeParts(
     return new Options(configuration);
   }
 
+  /// The free disk space below which the node rejects changes.
+  long diskReserveBytes() {
+    return DiskReserve.of(configuration.swarm().freeBytesMin()).bytesOn(files.dataDirectory());
+  }
+
   /// @param member open
   SwarmTasks tasks(SwarmNode member) {
     return new SwarmTasks(
@@ -38,6 +46,10 @@ record NodeParts(
         loaded::loaded,
         new OtherServers(
             member, zones.served(), queries, configuration.transfers().sourceAddresses()),
-        new NodeFacts(options().page(), queries::count));
+        new NodeFacts(
+            options().page(),
+            queries::count,
+            () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
+            this::diskReserveBytes));
   }
 }

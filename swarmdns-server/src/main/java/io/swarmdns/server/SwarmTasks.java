@@ -5,6 +5,7 @@ import io.swarmdns.authority.door.ZoneImport;
 import io.swarmdns.authority.door.ZoneNames;
 import io.swarmdns.authority.leader.NodeRights;
 import io.swarmdns.backup.archive.SwarmPart;
+import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.server.admin.NodeFacts;
 import io.swarmdns.server.api.ApiCounts;
@@ -24,6 +25,7 @@ import io.swarmdns.server.observe.BackupSummary;
 import io.swarmdns.server.relay.Relaying;
 import io.swarmdns.server.swarm.BroughtZones;
 import io.swarmdns.server.swarm.PeerClocks;
+import io.swarmdns.server.swarm.SwarmFiles;
 import io.swarmdns.server.swarm.SwarmNode;
 import io.swarmdns.server.swarm.SwarmParts;
 import io.swarmdns.server.swarm.SwarmView;
@@ -92,6 +94,7 @@ final class SwarmTasks {
   /// @param relaying empty where the node answers no queries of others
   void start(Optional<Relaying> relaying) throws IOException {
     var vault = vault();
+    var files = fileBackups();
     member.join(
         relaying,
         services(
@@ -107,7 +110,7 @@ final class SwarmTasks {
           saving.start();
           backups = Optional.of(saving);
           new CopyCare(parts, vault, holders, configuration.backup().copies()).start();
-          new FileBackups(parts, vault, holders, options.fileBackups(file)).start();
+          new FileBackups(parts, vault, holders, files).start();
           var care = new VaultCare(parts, vault, holders, options.vaultCare());
           care.start();
           vaultCare = Optional.of(care);
@@ -128,6 +131,23 @@ final class SwarmTasks {
           forPeople = people.services();
           return people;
         });
+  }
+
+  /// The zone files of a single node are not in its log, so they are saved as files.
+  private FileBackups.Options fileBackups() throws IOException {
+    var configured = options.fileBackups(file);
+    if (new SwarmFiles(dataDirectory).isMember()) {
+      return configured;
+    }
+    var zones = configuration.zones().directory().toAbsolutePath().normalize();
+    if (dataDirectory.toAbsolutePath().normalize().startsWith(zones)) {
+      LOG.warn("backups omit the zone files in {}: it contains the data directory", zones);
+      return configured;
+    }
+    var included =
+        Stream.concat(configured.included().stream(), Stream.of(new Included.Files(zones)));
+    return new FileBackups.Options(
+        included.distinct().toList(), configured.every(), configured.copies());
   }
 
   /// Lets people ask by HTTP, too. Comes after [#start], once the node has read its zones.

@@ -50,7 +50,7 @@ record Mishaps(WatchedSwarm swarm) {
             "ZonesExpireSoon",
             "soon.test.*cannot be had",
             () -> losePrimary("soon.test", Duration.ofHours(2))),
-        new Mishap("disk-low", "DiskLow", "less than 1 GiB", () -> leaveOfDisk(3, 500)),
+        new Mishap("disk-low", "DiskLow", "less than 64 MiB", () -> leaveOfDisk(3, 56)),
         new Mishap(
             "flood", "ManyLimited", "a flood of queries", () -> ask(3, WatchedSwarm.ZONE, 600)),
         new Mishap("zone-deleted", "Refused", "with REFUSED", this::deleteZone));

@@ -215,7 +215,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             access,
             desks,
             parts.loader(),
-            parts.dataDirectory().resolve(TEXTS),
+            new ImportText.Spool(
+                parts.dataDirectory().resolve(TEXTS), parts.facts().diskReserveBytes()),
             parts.timer());
     nodes =
         new NodeCalls(

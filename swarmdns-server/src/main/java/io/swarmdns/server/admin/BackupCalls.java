@@ -3,7 +3,6 @@ package io.swarmdns.server.admin;
 import io.grpc.Status;
 import io.swarmdns.authority.door.SettingsDoor;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.proto.AddRecipientRequest;
@@ -17,7 +16,6 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.Unsaved;
-import io.swarmdns.server.backup.BackupSigners;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -33,7 +31,7 @@ record BackupCalls(AdminParts parts, SettingsDoor settings) {
   BackupsReply get() {
     var now = parts.state().settings();
     var reply = BackupsReply.newBuilder().setAsked(now.backupsAsked());
-    BackupSigners.of(parts.authority().get()).map(PointSigner::keys).ifPresent(reply::setSigner);
+    parts.facts().backupSigner().get().ifPresent(reply::setSigner);
     for (var setting : now.all(Kind.BACKUP_RECIPIENT)) {
       reply.addRecipients(
           RecipientInfo.newBuilder()

@@ -15,7 +15,6 @@ import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
-import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 
@@ -35,27 +34,27 @@ final class ImportCalls {
   private final Access access;
   private final GroupDesks desks;
   private final ZoneTextLoader loader;
-  private final Path directory;
+  private final ImportText.Spool spool;
   private final ScheduledExecutorService timer;
   private final Semaphore places = new Semaphore(TEXTS_MAX);
   private final ImportTurns small = new ImportTurns(SMALL_TOGETHER);
   private final ImportTurns large = new ImportTurns(LARGE_TOGETHER);
 
-  /// @param directory for texts on their way in; what a killed process left there is deleted
+  /// @param spool for texts on their way in; what a killed process left there is deleted
   ImportCalls(
       Calls calls,
       Access access,
       GroupDesks desks,
       ZoneTextLoader loader,
-      Path directory,
+      ImportText.Spool spool,
       ScheduledExecutorService timer) {
     this.calls = calls;
     this.access = access;
     this.desks = desks;
     this.loader = loader;
-    this.directory = directory;
+    this.spool = spool;
     this.timer = timer;
-    ImportText.sweep(directory);
+    ImportText.sweep(spool.directory());
   }
 
   /// @throws io.grpc.StatusRuntimeException when the caller may not, or the zone's placement group
@@ -153,7 +152,7 @@ final class ImportCalls {
               "ask again, or another node"));
       return new Ignored();
     }
-    return new ImportInlet(calls, outlet, directory, places, this::turns, timer, ends);
+    return new ImportInlet(calls, outlet, spool, places, this::turns, timer, ends);
   }
 
   /// Where a text waits.

@@ -12,7 +12,6 @@ import io.swarmdns.proto.ImportRequest;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
@@ -34,7 +33,7 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
 
   private final Calls calls;
   private final Outlet<?> outlet;
-  private final Path directory;
+  private final ImportText.Spool spool;
   private final Semaphore places;
   private final LongFunction<ImportTurns> turns;
   private final Ends ends;
@@ -64,20 +63,20 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
     void progress(ImportProgress progress);
   }
 
-  /// @param directory for the text
+  /// @param spool for the text
   /// @param places of texts; one has been taken for this, and is given back
   /// @param turns where a text of so many bytes waits once it is complete
   ImportInlet(
       Calls calls,
       Outlet<?> outlet,
-      Path directory,
+      ImportText.Spool spool,
       Semaphore places,
       LongFunction<ImportTurns> turns,
       ScheduledExecutorService timer,
       Ends ends) {
     this.calls = calls;
     this.outlet = outlet;
-    this.directory = directory;
+    this.spool = spool;
     this.places = places;
     this.turns = turns;
     this.ends = ends;
@@ -135,7 +134,7 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
       throw Arguments.invalid("a second header");
     }
     ends.check(first, Arguments.origin(first));
-    text = ImportText.create(directory);
+    text = ImportText.create(spool);
     header = first;
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,37 +19,44 @@ final class ImportText implements AutoCloseable {
   /// Bytes of a text at most.
   static final long BYTES_MAX = 2L << 30;
 
-  /// Space that texts leave on the disk: the log needs it more.
-  private static final long FREE_BYTES_MIN = 512L << 20;
-
   /// How often the space is looked at, in bytes received.
-  private static final long LOOK_BYTES = 16L << 20;
+  private static final long LOOK_BYTES = 256L << 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(ImportText.class);
   private static final String PREFIX = "import-";
   private static final String SUFFIX = ".zone";
 
   private final Path file;
+  private final long reserveBytes;
   private final AtomicLong bytes = new AtomicLong();
   private long looked;
 
-  private ImportText(Path file) {
+  /// The directory for texts, which is created on demand.
+  ///
+  /// @param reserveBytes the free space that texts must leave, so that they never block changes
+  record Spool(Path directory, LongSupplier reserveBytes) {}
+
+  private ImportText(Path file, long reserveBytes) {
     this.file = file;
+    this.reserveBytes = reserveBytes;
   }
 
   /// An empty text.
   ///
-  /// @param directory made when it is missing
-  static ImportText create(Path directory) throws IOException {
+  /// @throws NoRoom when the disk is nearly full
+  static ImportText create(Spool spool) throws IOException {
+    var directory = spool.directory();
+    long reserveBytes = spool.reserveBytes().getAsLong();
+    // On a full disk, creating the directory fails with a less helpful message.
+    checkSpace(Files.exists(directory) ? directory : directory.resolveSibling("."), reserveBytes);
     PrivateFiles.makeDirectory(directory);
-    checkSpace(directory);
     var file =
         Files.createTempFile(
             directory,
             PREFIX,
             SUFFIX,
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    return new ImportText(file);
+    return new ImportText(file, reserveBytes);
   }
 
   /// Deletes what a process that was killed has left.
@@ -74,16 +82,17 @@ final class ImportText implements AutoCloseable {
     }
   }
 
-  private static void checkSpace(Path where) throws IOException {
+  private static void checkSpace(Path where, long neededBytes) throws IOException {
     // Not Files.getFileStore, which fails in a chroot whose root is not a mount point.
     long free = where.toFile().getUsableSpace();
-    if (free < FREE_BYTES_MIN) {
+    if (free < neededBytes) {
       throw new NoRoom(
           "this node's disk has "
               + (free >> 20)
-              + " MiB left, and texts leave "
-              + (FREE_BYTES_MIN >> 20)
-              + " MiB free: ask another node, or free space here");
+              + " MiB left, but the import needs at least "
+              + Math.ceilDiv(neededBytes, 1 << 20)
+              + " MiB (swarm.disk-free-min plus the size of the zone file): free disk space, or"
+              + " use another node");
     }
   }
 
@@ -96,7 +105,7 @@ final class ImportText implements AutoCloseable {
     long now = bytes.addAndGet(piece.size());
     if (now - looked >= LOOK_BYTES) {
       looked = now;
-      checkSpace(file);
+      checkSpace(file, reserveBytes + now); // the log needs space for a second copy
     }
   }
 

@@ -6,7 +6,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.door.SettingsDoor;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.proto.BackupDrill;
@@ -20,7 +19,6 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.TextPiece;
-import io.swarmdns.server.backup.BackupSigners;
 import io.swarmdns.server.backup.DrillProcess;
 import io.swarmdns.server.backup.SavedZones;
 import io.swarmdns.zone.name.DomainName;
@@ -91,8 +89,10 @@ final class SavedCalls {
   }
 
   private SignerKeys signer() {
-    return BackupSigners.of(parts.authority().get())
-        .map(PointSigner::keys)
+    return parts
+        .facts()
+        .backupSigner()
+        .get()
         .or(parts.state().settings()::backupSigner)
         .orElseThrow(() -> CallFailure.of(Status.FAILED_PRECONDITION, "there are no backups yet"));
   }

@@ -126,6 +126,10 @@ public enum Metric {
       "health"),
   SWARM_DISK_FREE(
       Kind.GAUGE, "swarmdns_swarm_disk_free_bytes", "Free space where the node's data is."),
+  SWARM_DISK_WARNING(
+      Kind.GAUGE,
+      "swarmdns_swarm_disk_warning_bytes",
+      "Free space below which the node warns that its disk is low."),
   SWARM_CERTIFICATE(
       Kind.GAUGE,
       "swarmdns_swarm_certificate_expiry_seconds",

@@ -9,11 +9,13 @@ import java.util.Optional;
 /// @param certificates until each ends, by what it is for; negative afterwards
 /// @param zoneExpiries until the first zone expires, by who is missing: "leader" or "primary"
 /// @param zonesUnconfirmed that their primaries have failed
+/// @param diskWarningBytes the free disk space below which the node warns
 /// @param swarm empty on a node that is alone
 public record Outlook(
     Map<String, Duration> certificates,
     Map<String, Duration> zoneExpiries,
     int zonesUnconfirmed,
+    long diskWarningBytes,
     Optional<OfSwarm> swarm) {
   /// @param heard whether each enrolled node is
   /// @param clocksAhead of this node's, by node

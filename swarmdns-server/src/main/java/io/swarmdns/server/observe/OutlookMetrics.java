@@ -12,6 +12,7 @@ public record OutlookMetrics(Supplier<Outlook> outlook) implements MetricSource 
     now.zoneExpiries()
         .forEach((without, left) -> samples.add(Metric.ZONE_EXPIRY, left.toSeconds(), without));
     samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
+    samples.add(Metric.SWARM_DISK_WARNING, now.diskWarningBytes());
     now.swarm().ifPresent(swarm -> collect(samples, swarm));
   }
 

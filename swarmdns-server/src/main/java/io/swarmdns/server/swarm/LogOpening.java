@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 /// Belongs to one thread at a time.
 final class LogOpening {
   private static final Logger LOG = LoggerFactory.getLogger(LogOpening.class);
-  private static final int FREE_PERCENT = 5;
 
   private final LogPlace place;
   private final SwarmOptions options;
@@ -187,6 +186,6 @@ final class LogOpening {
             new NodeAccess(trust))
         .boundTo(options.bindHost())
         .with(options.wide() ? Timing.FAR : Timing.NEAR)
-        .with(new DiskReserve(options.freeBytesMin(), FREE_PERCENT));
+        .with(DiskReserve.of(options.freeBytesMin()));
   }
 }

@@ -22,8 +22,8 @@ public final class Troubles {
   /// Certificates are renewed long before; this late, something is wrong.
   private static final Duration CERTIFICATE_LEFT_MIN = Duration.ofDays(5);
 
-  /// Free space below which people are told, before the log refuses entries.
-  private static final long FREE_BYTES_MIN = 1L << 30;
+  /// The disk warning begins at this multiple of the free space that changes need.
+  private static final int DISK_WARNING_FACTOR = 4;
 
   private static final double HEAP_SHARE_MAX = 0.85;
   private static final Duration UNSAVED_MAX = Duration.ofSeconds(30);
@@ -59,11 +59,23 @@ public final class Troubles {
     };
   }
 
-  public static Optional<Trouble> ofDisk(Path dataDirectory, long freeBytes) {
+  /// The free disk space below which a node warns: 1 GiB by default, less on a small disk.
+  ///
+  /// @param reserveBytes the free space below which the node rejects changes
+  public static long diskWarningBytes(long reserveBytes) {
+    return DISK_WARNING_FACTOR * reserveBytes;
+  }
+
+  /// @param reserveBytes the free space below which the node rejects changes
+  public static Optional<Trouble> ofDisk(Path dataDirectory, long freeBytes, long reserveBytes) {
+    long warningBytes = diskWarningBytes(reserveBytes);
+    long mebibytes = Math.ceilDiv(warningBytes, 1 << 20);
     return when(
-        freeBytes < FREE_BYTES_MIN,
+        freeBytes < warningBytes,
         "disk",
-        "the disk has less than 1 GiB left",
+        "the disk has less than "
+            + (mebibytes % 1024 == 0 ? mebibytes / 1024 + " GiB" : mebibytes + " MiB")
+            + " left",
         "Free space beside " + dataDirectory);
   }
 

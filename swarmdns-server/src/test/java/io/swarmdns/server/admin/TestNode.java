@@ -53,6 +53,7 @@ import io.swarmdns.server.audit.AuditFiles;
 import io.swarmdns.server.audit.AuditLines;
 import io.swarmdns.server.audit.AuditTrail;
 import io.swarmdns.server.backup.AnsweringVaults;
+import io.swarmdns.server.backup.BackupSigners;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
@@ -229,7 +230,11 @@ final class TestNode implements AutoCloseable {
                     new PrimaryLine(
                         TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
             () -> clocks,
-            new NodeFacts(Optional.empty(), () -> 0),
+            new NodeFacts(
+                Optional.empty(),
+                () -> 0,
+                () -> issues ? Optional.of(BackupSigners.of(authority).keys()) : Optional.empty(),
+                () -> 0),
             new ZoneTextLoader(hasher, clock),
             directory,
             () -> new AnsweringVaults(vault, () -> Map.of(name, vault), (_, _) -> true),

@@ -80,6 +80,7 @@ class MetricsTest {
           Map.of("tls", Duration.ofDays(1)),
           Map.of("primary", Duration.ofSeconds(-5)),
           1,
+          1L << 30,
           Optional.of(
               new Outlook.OfSwarm(
                   Map.of("n2", false), Map.of("n3", Duration.ofMillis(-250)), 3, 0)));

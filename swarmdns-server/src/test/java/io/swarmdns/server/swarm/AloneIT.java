@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A node that is alone is a swarm of one: it has all that a swarm has, joins others, and lets
 /// others join, with its zones.
@@ -40,6 +42,43 @@ final class AloneIT {
       itsZonesCanBeEdited(swarm, first);
       othersCanJoin(swarm, first);
       itJoinsOthers(swarm, first);
+    }
+  }
+
+  @Test
+  void aSingleNodeIsBackedUpAndRestoredWithoutInit(@TempDir Path directory) throws Exception {
+    try (var swarm = new Daemons().inProcess()) {
+      var node = swarm.add("n1");
+      write(node, "file.test", "192.0.2.1");
+      node.start();
+      swarm.until("it is ready", node::isReady);
+      String alice = directory.resolve("alice").toString();
+      swarm.until("it has a socket", () -> Files.exists(node.data().resolve("admin.sock")));
+      node.ctl("backup", "keygen", alice).mustSucceed();
+      node.ctl("zone", "create", "gone.test", "--ns", "ns.example.").mustSucceed();
+      node.ctl("record", "set", "gone.test", "www", "A", "192.0.2.2").mustSucceed();
+      node.ctl("zone", "delete", "gone.test", "--yes").mustSucceed();
+      node.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
+      node.ctl("backup", "now", "--wait", "60s").mustSucceed();
+      swarm.until(
+          "its files are saved", () -> node.ctl("backup", "list", "--files").text().contains("n1"));
+      String audit = node.ctl("audit", "--zone", "gone.test").mustSucceed();
+      node.stop();
+
+      var restored = swarm.add("n2");
+      var key = Path.of(alice + ".key");
+      var files = directory.resolve("files");
+      restored.restoreFiles(node.vault(), key, "n1", files).mustSucceed();
+      var zoneFile = node.configuration().resolveSibling("zones/file.test.zone");
+      assertEquals(
+          Files.readString(zoneFile), Files.readString(Path.of(files + zoneFile.toString())));
+      restored.restore(node.vault().toString(), key).mustSucceed();
+      restored.start();
+      swarm.until("the restored node is ready", restored::isReady);
+      assertEquals(audit, restored.ctl("audit", "--zone", "gone.test").mustSucceed());
+      assertTrue(restored.ctl("zone", "list", "--deleted").mustSucceed().contains("gone.test."));
+      restored.ctl("zone", "undelete", "gone.test").mustSucceed();
+      swarm.until("the zone is back", () -> restored.answers("www.gone.test.", "192.0.2.2"));
     }
   }
 

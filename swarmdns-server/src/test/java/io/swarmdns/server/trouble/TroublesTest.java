@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.swarmdns.authority.transfer.in.UnconfirmedZone;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.zone.name.DomainName;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -98,6 +99,18 @@ class TroublesTest {
     assertEquals(
         "the log has stopped (a broken disk)",
         Troubles.ofLog(new LogHealth.Stopped("a broken disk")).orElseThrow().what());
+  }
+
+  @Test
+  void theDiskWarningFollowsTheReserve() {
+    var data = Path.of("data");
+    assertEquals(Optional.empty(), Troubles.ofDisk(data, 180L << 20, 10L << 20));
+    assertEquals(
+        "the disk has less than 40 MiB left",
+        Troubles.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().what());
+    assertEquals(
+        "the disk has less than 1 GiB left",
+        Troubles.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().what());
   }
 
   @Test

@@ -47,9 +47,8 @@ final class DiskGuard {
     if (full.isPresent()) {
       return full;
     }
-    var file = directory.toFile();
-    long free = file.getUsableSpace();
-    long needed = Math.min(reserve.bytes(), file.getTotalSpace() / 100 * reserve.percent());
+    long free = directory.toFile().getUsableSpace();
+    long needed = reserve.bytesOn(directory);
     return free < needed ? Optional.of(new LogHealth.DiskLow(free, needed)) : Optional.empty();
   }
 

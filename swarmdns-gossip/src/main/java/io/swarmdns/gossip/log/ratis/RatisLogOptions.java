@@ -108,7 +108,17 @@ public record RatisLogOptions(
   ///
   /// @param percent of the file system, 0 to 99
   public record DiskReserve(long bytes, int percent) {
-    public static final DiskReserve DEFAULT = new DiskReserve(256L << 20, 5);
+    public static final DiskReserve DEFAULT = of(256L << 20);
+
+    /// A reserve of this many bytes, but of at most 5% of the file system.
+    public static DiskReserve of(long bytes) {
+      return new DiskReserve(bytes, 5);
+    }
+
+    /// The reserve on the file system of an existing directory.
+    public long bytesOn(Path directory) {
+      return Math.min(bytes, directory.toFile().getTotalSpace() / 100 * percent);
+    }
 
     /// @throws IllegalArgumentException when a number is out of range
     public DiskReserve {
