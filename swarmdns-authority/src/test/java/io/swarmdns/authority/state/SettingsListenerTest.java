@@ -12,6 +12,7 @@ import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,18 @@ class SettingsListenerTest {
     applying.join();
     assertEquals(2, told.getLast());
     assertEquals(2, told.size());
+  }
+
+  @Test
+  void anEntryCountsAsVisibleBeforeThePositionAdvances() {
+    place(0, 1);
+    var indexes = new ArrayList<List<Long>>();
+    state.subscribeSettings(
+        (_, _) -> indexes.add(List.of(state.position().index(), state.visibleIndex())));
+    place(1, 2);
+    assertEquals(List.of(List.of(0L, 0L), List.of(0L, 1L)), indexes);
+    state.clear();
+    assertEquals(-1, state.visibleIndex());
   }
 
   private static void await(CountDownLatch applied) {
