@@ -41,12 +41,14 @@ groups:
           summary: "{{ $labels.instance }} has not been READY for 5 minutes"
           description: "http://{{ $labels.instance }}/ready has its state and warnings. DRAINING: swarmctl node undrain, when the work is done. INITIALIZE: it still loads zones, or does not get the leader's changes: check its disk, and its log port (7532 and up)."
       - alert: SwarmdnsNoLeader
-        expr: swarmdns_swarm_leader_known == 0 or swarmdns_swarm_groups_without_leader > 0
+        expr: >-
+          swarmdns_swarm_group_leaderless
+          or on (job, instance) (swarmdns_swarm_leader_known == 0 or swarmdns_swarm_groups_without_leader > 0)
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} knows no leader, for all zones or for some: no edits can be made from there"
-          description: "Queries are answered. If other nodes know a leader (swarmctl status there), this one is cut off or has a full disk. Otherwise start the silent nodes, or mend the network: a majority of those that vote must reach each other."
+          summary: "{{ $labels.instance }} knows no leader{{ if $labels.group }} of placement group {{ $labels.group }}{{ end }}: zones cannot be changed from there"
+          description: "Queries are answered. A majority of the voters{{ if $labels.voters }} ({{ $labels.voters }}){{ end }} must reach each other{{ if $labels.port }} on TCP port {{ $labels.port }}{{ end }}: start the silent nodes, or repair the network. If other nodes know a leader, this one is cut off or has a full disk. If voters are lost for good, swarmctl status shows the command that recovers the group."
       - alert: SwarmdnsLeaderSilent
         expr: swarmdns_swarm_leader_silent_seconds > 300 unless on (job, instance) process_uptime_seconds < 300
         for: 1m

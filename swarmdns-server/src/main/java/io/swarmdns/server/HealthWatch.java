@@ -6,6 +6,7 @@ import io.swarmdns.server.backup.Backups;
 import io.swarmdns.server.observe.Outlook;
 import io.swarmdns.server.swarm.SwarmNode;
 import io.swarmdns.server.swarm.SwarmView;
+import io.swarmdns.server.trouble.RecoveryTroubles;
 import io.swarmdns.server.trouble.TrafficTroubles;
 import io.swarmdns.server.trouble.Trouble;
 import io.swarmdns.server.trouble.TroubleBook;
@@ -73,6 +74,14 @@ final class HealthWatch implements AutoCloseable {
         .flatMap(swarm -> Troubles.ofLog(swarm.parts().log().status().health()))
         .ifPresent(all::add);
     view().map(SwarmView::stalledEditors).ifPresent(all::addAll);
+    mode.swarm()
+        .flatMap(SwarmNode::recentDuplicate)
+        .map(RecoveryTroubles::ofDuplicate)
+        .ifPresent(all::add);
+    mode.swarm()
+        .map(SwarmNode::lostChanges)
+        .flatMap(RecoveryTroubles::ofLostChanges)
+        .ifPresent(all::add);
     Troubles.ofPrimaries(unconfirmed(), now).ifPresent(all::add);
     all.addAll(traffic.look());
     all.addAll(Troubles.ofCertificates(certificateEnds(), now));

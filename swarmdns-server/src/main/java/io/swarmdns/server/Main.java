@@ -1,5 +1,6 @@
 package io.swarmdns.server;
 
+import io.swarmdns.server.swarm.DuplicateNodeException;
 import io.swarmdns.server.swarm.RemovedNodeException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -110,6 +111,10 @@ final class Main implements Callable<Integer> {
   }
 
   private static int exitCode(Exception e) {
-    return e instanceof RemovedNodeException ? Node.EXIT_REMOVED : CommandLine.ExitCode.SOFTWARE;
+    return switch (e) {
+      case RemovedNodeException _ -> Node.EXIT_REMOVED;
+      case DuplicateNodeException _ -> Node.EXIT_DUPLICATE;
+      default -> CommandLine.ExitCode.SOFTWARE;
+    };
   }
 }

@@ -55,6 +55,7 @@ public final class Node implements AutoCloseable {
   static final String VAULT = "backup";
 
   static final int EXIT_REMOVED = 5;
+  static final int EXIT_DUPLICATE = 6;
 
   private static final Set<String> RELOADABLE_SECTIONS =
       Set.of("log", "answers", "cookies", "rate-limit", "query-log");
@@ -222,7 +223,7 @@ public final class Node implements AutoCloseable {
     ThreadPriorities.lowerAllButEventLoops(name);
   }
 
-  /// The swarm has removed this node: what it answers would only grow old.
+  /// The node was removed, or runs twice: its answers would only grow stale.
   private void dismissed() {
     Thread.ofPlatform()
         .name("dismissal")
@@ -232,7 +233,10 @@ public final class Node implements AutoCloseable {
           } catch (IOException e) {
             LOG.error("{}", FailureText.of(e));
           } finally {
-            System.exit(EXIT_REMOVED);
+            System.exit(
+                mode.swarm().filter(SwarmNode::isDuplicate).isPresent()
+                    ? EXIT_DUPLICATE
+                    : EXIT_REMOVED);
           }
         });
   }

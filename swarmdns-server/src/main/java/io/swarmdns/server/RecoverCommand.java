@@ -1,8 +1,10 @@
 package io.swarmdns.server;
 
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.server.swarm.SwarmFiles;
 import io.swarmdns.server.swarm.SwarmRecovery;
+import io.swarmdns.server.swarm.SwarmRecovery.GroupOutcome;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +30,10 @@ import picocli.CommandLine.Spec;
       "Edits that only the lost nodes had are lost. Listeners that live are taken in again by",
       "themselves.",
       "",
-      "For the only node of a swarm whose log is damaged there is --cut-damage.",
+      "Placement groups on this node are recovered when it starts, if they have no quorum either. The",
+      "others are listed with the command that restores them from a backup.",
+      "",
+      "If a log is damaged and no other node has it, add --cut-damage. It applies to every group.",
       "",
       "Example:",
       "  swarmdnsd recover --config /etc/swarmdns/swarmdns.yaml --i-know-that-edits-may-be-lost"
@@ -80,8 +85,32 @@ final class RecoverCommand implements Callable<Integer> {
         out.println("forgotten: " + String.join(", ", outcome.forgotten()));
         out.println("these must never start again with their old data");
       }
+      var groups = SwarmRecovery.recoverGroups(files, cutDamage);
+      groups.forEach((group, result) ->
+          out.println("placement group " + group + ": " + describe(group, result)));
       out.println(service.nextStep());
+      return groups.values().stream().anyMatch(GroupOutcome.Unusable.class::isInstance) ? 1 : 0;
     }
-    return 0;
+  }
+
+  private String describe(int group, GroupOutcome outcome) {
+    var restore = GroupQuorum.restoreCommand(group);
+    return switch (outcome) {
+      case GroupOutcome.Prepared(var copy) ->
+          "recovered from this node when it starts, unless the group still has a quorum"
+              + copy.map(path -> "; its log was damaged and is cut; as it was: " + path).orElse("");
+      case GroupOutcome.Unusable(var reason) ->
+          "NOT recovered: "
+              + reason
+              + ". "
+              + (cutDamage ? "Start" : "Run this command again with --cut-damage, or start")
+              + " the node and run: "
+              + restore;
+      case GroupOutcome.Elsewhere(var holders) ->
+          "not on this node. If "
+              + String.join(", ", holders)
+              + " cannot return, start this node and run: "
+              + restore;
+    };
   }
 }

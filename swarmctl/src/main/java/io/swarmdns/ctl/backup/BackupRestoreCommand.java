@@ -2,7 +2,6 @@ package io.swarmdns.ctl.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Moments;
 import io.swarmdns.ctl.command.Session;
@@ -18,11 +17,9 @@ import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.ctl.zone.DeletedZones;
 import io.swarmdns.proto.OpenedKey;
-import io.swarmdns.proto.SavedZoneRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,8 +45,6 @@ import picocli.CommandLine.Option;
       "  swarmctl backup restore --zone example.org --as old.example.org --key alice.key"
     })
 final class BackupRestoreCommand extends SwarmCommand {
-  /// The node reads a backup before the first line comes.
-  private static final Duration SILENCE_MAX = Duration.ofMinutes(10);
 
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
@@ -79,32 +74,11 @@ final class BackupRestoreCommand extends SwarmCommand {
   protected ExitCode run(Session session) throws InterruptedException, IOException {
     Path text = Files.createTempFile("swarmctl", ".zone"); // for its owner alone
     try {
-      fetch(session, text);
+      var origin = ZoneNames.absolute(zone);
+      new SavedZoneTexts(session, key, origin, until).download(origin, restoredName(), text);
       return restore(session, ZoneTextSource.of(text, "the backup"));
     } finally {
       Files.deleteIfExists(text);
-    }
-  }
-
-  private void fetch(Session session, Path to) throws InterruptedException, IOException {
-    var vault = new SwarmVault(session.swarm());
-    var keys = EpochKeys.of(vault, vault.identity(key, session.surroundings()));
-    var request =
-        SavedZoneRequest.newBuilder().setOrigin(ZoneNames.absolute(zone)).setAs(restoredName());
-    if (until != null) {
-      request.setUntilMillis(PointInTime.lastMillis(until));
-    }
-    var asked = request.build();
-    for (var epoch :
-        session.swarm().ask(admin -> admin.getSavedZoneEpochs(asked)).getEpochsList()) {
-      request.addKeys(opened(keys, epoch));
-    }
-    var opened = request.build();
-    try (var out = Files.newBufferedWriter(to);
-        var pieces = session.swarm().stream(admin -> admin.exportSavedZone(opened), SILENCE_MAX)) {
-      for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
-        out.write(piece.getText());
-      }
     }
   }
 

@@ -17,6 +17,12 @@ final class KeyOption {
       description = "Of a recipient, from swarmctl backup keygen.")
   private Path key = Path.of("");
 
+  static KeyOption of(Path file) {
+    var option = new KeyOption();
+    option.key = file;
+    return option;
+  }
+
   /// Reads it, with its passphrase.
   BackupIdentity read(Surroundings surroundings) throws IOException {
     return IdentityFile.read(Files.readString(key), Passphrase.known(surroundings));

@@ -25,6 +25,6 @@ import picocli.CommandLine.Command;
 public final class GroupCommand extends CommandGroup {
   @Override
   public List<Class<?>> commands() {
-    return List.of(GroupListCommand.class, GroupSpreadCommand.class);
+    return List.of(GroupListCommand.class, GroupSpreadCommand.class, GroupRecoverCommand.class);
   }
 }

@@ -29,7 +29,10 @@ final class NodeRemoveCommand extends SwarmCommand {
   @Parameters(paramLabel = "NODE", description = "The node's name.")
   private String node = "";
 
-  @Option(names = "--force", description = "Although it is alive, or the last of its kind.")
+  @Option(
+      names = "--force",
+      description =
+          "Even if it is running, is the last primary node, or a placement group needs its vote.")
   private boolean force;
 
   @Mixin private Confirmation yes = new Confirmation();

@@ -82,6 +82,13 @@ public final class GroupPlacement {
     return place == null || place.gone();
   }
 
+  /// Whether the region of a node is not known yet, because it has been silent since this one
+  /// started.
+  private boolean isUnheard(String node) {
+    var place = places.get(node);
+    return place != null && !place.available() && !place.gone() && place.region().isEmpty();
+  }
+
   private void replace(SettingsChange.Builder change, int group, PlacedGroup.Builder next) {
     var key = Settings.key(Kind.PLACED_GROUP, Integer.toString(group));
     settings
@@ -98,7 +105,7 @@ public final class GroupPlacement {
     }
     for (var entry : groups.entrySet()) {
       var group = entry.getValue();
-      if (group.getFounded() && group.getLeavingCount() == 0) {
+      if (group.getFounded() && !group.hasRecovery() && group.getLeavingCount() == 0) {
         var next = moved(entry.getKey(), group);
         if (next.isPresent()) {
           var change = SettingsChange.newBuilder();
@@ -113,6 +120,10 @@ public final class GroupPlacement {
   /// The group with one node more, one less, or one in the place of another.
   private Optional<PlacedGroup.Builder> moved(int number, PlacedGroup group) {
     var now = new LinkedHashSet<>(group.getNodesList());
+    // A move without a source never ends, and would keep other groups from moving.
+    if (now.stream().allMatch(this::isGone) || now.stream().anyMatch(this::isUnheard)) {
+      return Optional.empty();
+    }
     // Who is not available keeps what it has; only who is gone loses it.
     var wanted =
         wanted(number, place -> place.available() || (now.contains(place.node()) && !place.gone()));
@@ -205,6 +216,25 @@ public final class GroupPlacement {
     return hash ^ (hash >>> 31);
   }
 
+  /// Replaces a group's log by a new one, whose only member is this node. The former voters cannot
+  /// take part in the new log with their old data, because its ID differs.
+  ///
+  /// @param sourceFounding the log whose state the node keeps; 0 for none
+  public static SettingsChange.Builder recover(
+      Settings settings, int group, String node, int sourceFounding) {
+    var change = SettingsChange.newBuilder();
+    new GroupPlacement(settings, List.of())
+        .replace(
+            change,
+            group,
+            PlacedGroup.newBuilder()
+                .addNodes(node)
+                .setFounded(true)
+                .setFounding(settings.group(group).getFounding() + 1)
+                .setRecovery(PlacedGroup.Recovery.newBuilder().setSourceFounding(sourceFounding)));
+    return change;
+  }
+
   /// What a group's leader says of it: that its log is there, that a node which is to leave is
   /// needed no more. Empty when there is nothing new.
   ///
@@ -215,8 +245,8 @@ public final class GroupPlacement {
     if (!log.leads()) {
       return Optional.empty();
     }
-    if (!group.getFounded()) {
-      return Optional.of(group.toBuilder().setFounded(true).build());
+    if (!group.getFounded() || group.hasRecovery()) {
+      return Optional.of(group.toBuilder().setFounded(true).clearRecovery().build());
     }
     boolean all = group.getNodesList().stream().filter(alive).allMatch(node -> has(node, log));
     var stay =

@@ -102,8 +102,17 @@ public final class MemberKeeper {
     Map<String, HeardNode> alive = new HashMap<>();
     heard.get().forEach(node -> alive.put(node.node(), node));
     lastHeard.putAll(alive);
+    alive.values().stream().filter(node -> !node.peerId().equals(self)).forEach(this::locate);
     lastHeard.keySet().retainAll(new HashSet<>(roster.get().nodes().keySet()));
     return alive;
+  }
+
+  private void locate(HeardNode node) {
+    try {
+      log.locate(node.peerId(), node.host(), node.logPort());
+    } catch (IllegalArgumentException e) {
+      LOG.debug("{} advertises an invalid address: {}", node.node(), e.getMessage());
+    }
   }
 
   /// What is known of every enrolled node.
@@ -189,8 +198,12 @@ public final class MemberKeeper {
         .findFirst();
   }
 
-  /// A member that is reached elsewhere now.
+  /// A member whose address has changed. The configuration has to be changed only for nodes that do
+  /// not follow addresses, and before the second member joins.
   private Optional<MemberChange> moved(LogStatus status) {
+    if (status.members().size() > 1 && roster.get().followsAddresses()) {
+      return Optional.empty();
+    }
     for (var member : status.members()) {
       for (var node : heard.get()) {
         if (node.peerId().equals(member.peerId())

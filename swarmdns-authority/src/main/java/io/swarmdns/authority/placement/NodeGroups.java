@@ -23,7 +23,7 @@ public final class NodeGroups {
         : part(node, group).filter(GroupPart::getReady).isPresent();
   }
 
-  private static Optional<GroupPart> part(NodeMetadata node, int group) {
+  static Optional<GroupPart> part(NodeMetadata node, int group) {
     return node.getGroupsList().stream().filter(part -> part.getGroup() == group).findFirst();
   }
 }

@@ -1,5 +1,10 @@
 package io.swarmdns.authority.placement;
 
+import io.swarmdns.gossip.log.LogStatus;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
 /// Who a node is in the log: its name and how often it has begun anew, as `n2.1`.
 ///
 /// A node that has lost its log must not come back under its old id: it would vote as if it still
@@ -32,5 +37,13 @@ public final class PeerIds {
     } catch (NumberFormatException e) {
       return 0;
     }
+  }
+
+  /// The names of the nodes that vote in a log.
+  public static SortedSet<String> voters(LogStatus log) {
+    return log.members().stream()
+        .filter(member -> member.vote().counts())
+        .map(member -> node(member.peerId()))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -106,6 +106,10 @@ final class AuditEntries {
 
   private static Optional<String> changed(Optional<Setting> before, Setting now) {
     var name = now.getKey().getName();
+    if (now.getPlacedGroup().hasRecovery()) {
+      return Optional.of(
+          "placement group " + name + " recovered at " + now.getPlacedGroup().getNodes(0));
+    }
     return switch (now.getKey().getKind()) {
       case SWARM ->
           policy(

@@ -645,6 +645,11 @@ public final class GroupState implements LogStateMachine {
             .orElse(frozen));
   }
 
+  /// The state as the start of another log, in which unfinished uploads cannot be completed.
+  public LogSnapshot snapshotWithoutUploads() {
+    return freeze();
+  }
+
   /// The state as it is now, without what is coming in parts.
   SnapshotWriter freeze() {
     return SnapshotWriter.freeze(level, position, settings, ledger, zones, store);

@@ -327,4 +327,52 @@ class GroupPlacementTest {
     assertEquals(0, done.getLeavingCount());
     assertEquals(List.of("n1", "n2"), done.getNodesList());
   }
+
+  @Test
+  void aGroupThatShrinksWantsNoMoreVotersThanStay() {
+    List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
+    spread(1, 3);
+    untilAllIsWell();
+    assertEquals(3, Roster.of(settings(), 1).wantedVoters());
+
+    spread(1, 2);
+    assertTrue(step());
+    assertEquals(1, settings().group(1).getLeavingCount());
+    assertEquals(1, Roster.of(settings(), 1).wantedVoters());
+  }
+
+  @Test
+  void aVoterThatIsGoneCanLeaveWithoutAReplacement() {
+    List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
+    spread(1, 3);
+    untilAllIsWell();
+    gone("c");
+    assertTrue(step());
+    assertEquals(List.of("c"), settings().group(1).getLeavingList());
+    assertEquals(2, Roster.of(settings(), 1).wantedVoters());
+  }
+
+  @Test
+  void aRecoveredGroupWaitsForItsNewLogAndIsNeverStartedEmpty() {
+    List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
+    spread(1, 3);
+    untilAllIsWell();
+    change(GroupPlacement.recover(settings(), 1, "b", 1));
+    gone("b");
+    assertFalse(step());
+    assertEquals(List.of("b"), settings().group(1).getNodesList());
+    assertEquals(2, settings().group(1).getFounding());
+  }
+
+  @Test
+  void aGroupDoesNotMoveWhileItsHoldersAreUnheardOrAllGone() {
+    List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
+    spread(1, 2);
+    untilAllIsWell();
+    var holders = settings().group(1).getNodesList();
+    holders.forEach(name -> places.put(name, new Place(name, Role.PRIMARY, "", "", false, false)));
+    assertFalse(step());
+    holders.forEach(this::gone);
+    assertFalse(step());
+  }
 }

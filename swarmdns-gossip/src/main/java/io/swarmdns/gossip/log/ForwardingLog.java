@@ -2,6 +2,7 @@ package io.swarmdns.gossip.log;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /// A log that leaves to another one what it does not do itself.
@@ -62,6 +63,16 @@ public interface ForwardingLog extends ReplicatedLog {
   @Override
   default Optional<CommittedEntries> committedAfter(long index, long bytesMax) throws IOException {
     return log().committedAfter(index, bytesMax);
+  }
+
+  @Override
+  default OptionalLong termAt(long index) {
+    return log().termAt(index);
+  }
+
+  @Override
+  default void locate(String peerId, String host, int port) {
+    log().locate(peerId, host, port);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.swarmdns.gossip.log;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -72,6 +73,14 @@ public interface ReplicatedLog extends AutoCloseable {
   /// @param bytesMax of the entries together; but one is always given
   /// @return empty when some of it was deleted here, because snapshots have it
   Optional<CommittedEntries> committedAfter(long index, long bytesMax) throws IOException;
+
+  /// The term of the entry at an index; empty if the entry is not in this node's log.
+  default OptionalLong termAt(long index) {
+    return OptionalLong.empty();
+  }
+
+  /// Connects to a peer at this address from now on, whatever the log's configuration says.
+  default void locate(String peerId, String host, int port) {}
 
   /// The log's members, with their votes, as far as this node knows.
   default Set<LogMember> members() {

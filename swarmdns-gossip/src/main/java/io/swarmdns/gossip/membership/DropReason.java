@@ -19,5 +19,7 @@ public enum DropReason {
   /// What only the member itself may say; honest nodes pass such records on in their tables.
   HEARSAY,
   /// About an enrolment that was revoked.
-  REVOKED
+  REVOKED,
+  /// From a second process of a node whose first process is still a member.
+  DUPLICATE
 }

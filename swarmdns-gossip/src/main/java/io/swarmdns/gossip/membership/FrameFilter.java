@@ -358,12 +358,23 @@ final class FrameFilter {
     require(identity.belongsTo(sender), DropReason.NOT_ITS_OWN);
     require(identity.boot() >= known.boot, DropReason.NOT_ITS_OWN);
     if (!known.id.equals(member.getId())) {
+      require(!isDuplicate(identity, member.getAddress(), known), DropReason.DUPLICATE);
       require(known.boots.tryTake(nanoClock.getAsLong()), DropReason.TOO_MANY);
       known.id = member.getId();
       known.boot = identity.boot();
       known.incarnation = 0;
     }
     known.address = member.getAddress();
+  }
+
+  /// A new process at another address may run from a copy of the node's disk. It is accepted once
+  /// the known process has left or has stopped answering pings.
+  private boolean isDuplicate(MemberIdentity process, String address, Known known) {
+    return !address.equals(known.address)
+        && MemberIdentity.parse(known.id)
+            .filter(first -> first.enrolment().equals(process.enrolment()))
+            .filter(members)
+            .isPresent();
   }
 
   private static void ownId(CertifiedSubject sender, String id) throws Refused {

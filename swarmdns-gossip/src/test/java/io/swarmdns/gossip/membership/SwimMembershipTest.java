@@ -149,6 +149,17 @@ class SwimMembershipTest {
   }
 
   @Test
+  void aSecondProcessDoesNotReplaceARunningMember() throws IOException {
+    List<TestNode> three = three();
+    TestNode a = three.get(0);
+    TestNode b = three.get(1);
+    start(b.identity, 0);
+    Poll.until(
+        "its frames are dropped", () -> a.membership.counters().dropped(DropReason.DUPLICATE) > 0);
+    assertEquals(b.at(), member(a, "b").address());
+  }
+
+  @Test
   void aRevokedMemberIsGoneAtOnceAndStaysAway() throws IOException {
     List<TestNode> three = three();
     TestNode b = three.get(1);

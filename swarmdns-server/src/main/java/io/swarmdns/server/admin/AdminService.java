@@ -87,6 +87,8 @@ import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.PutKeysReply;
 import io.swarmdns.proto.PutKeysRequest;
 import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.RecoverGroupReply;
+import io.swarmdns.proto.RecoverGroupRequest;
 import io.swarmdns.proto.RemoveGrantsRequest;
 import io.swarmdns.proto.RemoveRecipientRequest;
 import io.swarmdns.proto.RemoveSecondaryRequest;
@@ -156,6 +158,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final ImportCalls imports;
   private final NodeCalls nodes;
   private final PlacementCalls placement;
+  private final GroupRecoveryCall recovery;
   private final TokenCalls tokens;
   private final AdministratorCalls administrators;
   private final IssuerCalls issuer;
@@ -226,6 +229,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             parts.state()::settings,
             parts.clock());
     placement = new PlacementCalls(parts.store(), parts.state(), settings, table);
+    recovery = new GroupRecoveryCall(parts.state()::settings, settings, table);
     tokens = new TokenCalls(parts, settings, table);
     administrators = new AdministratorCalls(parts, settings, table);
     issuer = new IssuerCalls(parts, table);
@@ -452,6 +456,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void spreadZones(SpreadZonesRequest request, StreamObserver<Done> observer) {
     answer(observer, Level.OWNER, actor -> placement.spread(actor, request));
+  }
+
+  @Override
+  public void recoverGroup(
+      RecoverGroupRequest request, StreamObserver<RecoverGroupReply> observer) {
+    answer(observer, Level.OWNER, actor -> recovery.recover(actor, request));
   }
 
   @Override

@@ -14,7 +14,9 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -70,6 +72,7 @@ record NodeCalls(
 
   Done remove(Actor actor, NodeRequest request) throws InterruptedException {
     var node = state.get().nodes().get(request.getNode());
+    var advice = new ArrayList<>(quorumAdvice(request.getNode(), state.get()));
     settings.change(
         actor.author(),
         now -> {
@@ -81,9 +84,22 @@ record NodeCalls(
           return Optional.of(removed(now, seen, "the node was removed", clock));
         });
     boolean signs = !state.get().all(Kind.SIGNED_ZONE).isEmpty();
-    return node != null && node.getRole() == Role.PRIMARY
-        ? Done.newBuilder().setAdvice(afterPrimary(request.getNode(), signs)).build()
-        : Done.getDefaultInstance();
+    if (node != null && node.getRole() == Role.PRIMARY) {
+      advice.add(afterPrimary(request.getNode(), signs));
+    }
+    return Done.newBuilder().setAdvice(String.join(". ", advice)).build();
+  }
+
+  private List<String> quorumAdvice(String name, Settings now) {
+    return needs.groupsLosingQuorum(name, now).stream()
+        .map(quorum ->
+            "Placement group "
+                + quorum.group()
+                + " has no quorum without "
+                + name
+                + "; recover it with: "
+                + quorum.recoveryCommand(name))
+        .toList();
   }
 
   /// A node that learns of its removal deletes the key itself.
@@ -117,16 +133,11 @@ record NodeCalls(
 
   /// Without any vote there would be no swarm, not even one that this can be taken back in.
   private void checkVotes(String name) {
-    needs
-        .onlyVoteOf(name)
-        .ifPresent(group -> {
-          throw Arguments.refused(
-              name
-                  + " is the only node that votes"
-                  + (group == 0 ? "" : " in placement group " + group)
-                  + ": without it no edit can be made any more, this included. Let another node"
-                  + " join and get a vote first: see swarmctl node list");
-        });
+    if (needs.isOnlyVoter(name)) {
+      throw Arguments.refused(
+          name
+              + " is the only node that votes: without it no edit can be made any more, this included. Let another node join and get a vote first: see swarmctl node list");
+    }
   }
 
   private void checkUnneeded(Settings now, String name) {
@@ -138,13 +149,17 @@ record NodeCalls(
       throw Arguments.refused(name + " is the last primary in service. Add one, or use --force");
     }
     needed.ifPresent(why -> {
+      var groups = quorumAdvice(name, now);
       throw Arguments.refused(
           name
               + " does not run, and "
               + why
               + ". Start it again, or others that have stopped; then drain it (swarmctl node drain "
               + name
-              + "), which says when it may be stopped. If it is lost for good: swarmdnsd recover");
+              + "), which says when it may be stopped. If it is lost for good: "
+              + (groups.isEmpty()
+                  ? "swarmdnsd recover"
+                  : "use --force. " + String.join(". ", groups)));
     });
   }
 

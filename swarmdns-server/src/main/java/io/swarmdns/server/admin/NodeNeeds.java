@@ -1,20 +1,20 @@
 package io.swarmdns.server.admin;
 
 import io.swarmdns.authority.door.GroupParts;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.PlacedGroup;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// For what the swarm needs a node: its vote, without which nothing can be changed, or zones that
-/// no other node has. Of placement groups that are not held here only the latter is known.
+/// no other node has.
 ///
 /// @param held the placement groups that this node holds, group 0 among them
 record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTable nodes) {
@@ -42,18 +42,27 @@ record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTable node
         .flatMap(group -> vote(node, group, counts).stream())
         .findFirst()
         .or(() ->
+            groupsLosingQuorum(node, now).stream()
+                .findFirst()
+                .map(quorum -> "its vote is needed in placement group " + quorum.group()))
+        .or(() ->
             now.groups().entrySet().stream()
                 .filter(group -> isAlone(node, group.getKey(), group.getValue()))
                 .findFirst()
                 .map(group -> "no other node has the zones of placement group " + group.getKey()));
   }
 
-  /// The placement group in which the node is the only one that votes.
-  Optional<Integer> onlyVoteOf(String node) {
+  /// The placement groups other than 0 that have no quorum without the node.
+  List<GroupQuorum> groupsLosingQuorum(String node, Settings now) {
+    return GroupQuorum.all(now, nodes::holder).stream()
+        .filter(quorum -> quorum.voters().contains(node) && !quorum.hasMajorityWithout(node))
+        .toList();
+  }
+
+  /// Whether the node is the only voter of group 0.
+  boolean isOnlyVoter(String node) {
     return held.get().stream()
-        .filter(group -> voters(group).equals(Set.of(node)))
-        .map(GroupParts::number)
-        .findFirst();
+        .anyMatch(group -> group.number() == 0 && voters(group).equals(Set.of(node)));
   }
 
   private static Optional<String> vote(String node, GroupParts group, Predicate<String> counts) {
@@ -74,11 +83,7 @@ record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTable node
   }
 
   private static Set<String> voters(GroupParts group) {
-    return group.log().members().stream()
-        .filter(member -> member.vote().counts())
-        .map(LogMember::peerId)
-        .map(PeerIds::node)
-        .collect(Collectors.toSet());
+    return PeerIds.voters(group.log().status());
   }
 
   private boolean isAlone(String node, int number, PlacedGroup group) {

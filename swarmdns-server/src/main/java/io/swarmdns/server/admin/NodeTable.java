@@ -2,6 +2,7 @@ package io.swarmdns.server.admin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.NodeGroups;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -91,5 +92,10 @@ record NodeTable(NodeSightings sightings) {
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  /// A holder of a placement group, for [GroupQuorum].
+  GroupQuorum.Holder holder(String node, Role role) {
+    return new GroupQuorum.Holder(node, role, isAlive(node), of(node).map(NodeSighting::metadata));
   }
 }

@@ -80,7 +80,10 @@ record PlacementCalls(
 
   private GroupInfo info(int number, PlacedGroup group, long zones) {
     var info =
-        GroupInfo.newBuilder().setGroup(number).setZones(zones).setFounded(group.getFounded());
+        GroupInfo.newBuilder()
+            .setGroup(number)
+            .setZones(zones)
+            .setFounded(group.getFounded() && !group.hasRecovery());
     addNodes(info, number, group.getNodesList(), false);
     addNodes(info, number, group.getLeavingList(), true);
     return info.build();

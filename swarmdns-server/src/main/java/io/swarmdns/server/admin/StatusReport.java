@@ -2,6 +2,7 @@ package io.swarmdns.server.admin;
 
 import io.swarmdns.authority.catalog.CatalogTexts;
 import io.swarmdns.authority.door.GroupParts;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.sign.SigningReport;
 import io.swarmdns.authority.state.Settings;
@@ -28,6 +29,7 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long st
     var log = parts.log().status();
     var settings = parts.state().settings();
     var held = desks.all();
+    var quorums = GroupQuorum.all(settings, nodes::holder);
     var status =
         SwarmStatus.newBuilder()
             .setSwarm(SwarmId.of(parts.root()))
@@ -37,10 +39,14 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long st
             .setTerm(log.term())
             .setTimeMillis(parts.clock().millis())
             .addAllGroupsWithoutLeader(
-                held.stream()
-                    .map(GroupDesk::group)
-                    .filter(group -> group.log().leader().isEmpty())
-                    .map(GroupParts::number)
+                Stream.concat(
+                        held.stream()
+                            .map(GroupDesk::group)
+                            .filter(group -> group.log().leader().isEmpty())
+                            .map(GroupParts::number),
+                        quorums.stream().filter(GroupQuorum::isLeaderless).map(GroupQuorum::group))
+                    .distinct()
+                    .sorted()
                     .toList())
             .setCommittedIndex(lastEdit(log))
             .setZones(zones(settings))
@@ -62,8 +68,11 @@ record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long st
                     parts.clocks().get(),
                     settings,
                     nodes.isAlone(parts.node()),
-                    Stream.concat(
-                            DeviceReport.of(parts).warnings().stream(), problems(settings).stream())
+                    Stream.of(
+                            quorums.stream().flatMap(quorum -> quorum.warning().stream()).toList(),
+                            DeviceReport.of(parts).warnings(),
+                            problems(settings))
+                        .flatMap(List::stream)
                         .toList(),
                     parts.clock().instant())))
         .build();

@@ -81,10 +81,34 @@ final class Warnings {
       warnings.add(
           "no node leads, as far as "
               + facts.status().getAskedNode()
-              + " can tell, so that no edits can be made there; queries are answered. A majority of the"
-              + " nodes that vote must run and reach each other: start those that are silent, or"
-              + " mend the network");
+              + " can tell, so that no edits can be made there; queries are answered. "
+              + leaderAdvice());
     }
+  }
+
+  private String leaderAdvice() {
+    if (!facts.health().follows()) {
+      return "The log of this node is not running";
+    }
+    var ports =
+        facts.status().getNodesList().stream()
+            .map(node -> node.getMetadata().getLogPort())
+            .filter(port -> port > 0)
+            .distinct()
+            .map(String::valueOf)
+            .toList();
+    var voters = voters().stream().map(node -> node.getMetadata().getName()).toList();
+    return "A majority of the voters"
+        + (voters.isEmpty() ? "" : " (" + String.join(", ", voters) + ")")
+        + " must run and reach each other"
+        + (ports.isEmpty() ? "" : " on TCP port " + String.join(", ", ports))
+        + ": start those that are silent, or repair the network. If they are lost for good, see swarmdnsd recover --help";
+  }
+
+  private List<NodeStatus> voters() {
+    return facts.status().getNodesList().stream()
+        .filter(node -> node.getVote() == Vote.VOTER || node.getVote() == Vote.LEADER)
+        .toList();
   }
 
   private void here() {
@@ -222,10 +246,10 @@ final class Warnings {
   }
 
   private void votes() {
-    var voters =
-        facts.status().getNodesList().stream()
-            .filter(node -> node.getVote() == Vote.VOTER || node.getVote() == Vote.LEADER)
-            .toList();
+    var voters = voters();
+    if (voters.isEmpty() || !facts.health().follows()) {
+      return; // without a running log this node does not know who votes
+    }
     int wanted = facts.status().getWantedVoters();
     if (voters.size() < wanted) {
       warnings.add(
@@ -234,7 +258,7 @@ final class Warnings {
               + wanted
               + " wanted nodes vote: let primaries or witnesses join (swarmctl token create)");
     }
-    if (voters.size() > 0 && voters.size() % 2 == 0) {
+    if (voters.size() % 2 == 0) {
       warnings.add(
           voters.size()
               + " nodes vote, and no more of them may fail than of "

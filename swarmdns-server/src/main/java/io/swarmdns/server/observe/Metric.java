@@ -62,9 +62,14 @@ public enum Metric {
       "node"),
   SWARM_VOTERS_WANTED(Kind.GAUGE, "swarmdns_swarm_voters_wanted", "Nodes that should vote."),
   SWARM_GROUPS_WITHOUT_LEADER(
+      Kind.GAUGE, "swarmdns_swarm_groups_without_leader", "Placement groups that have no leader."),
+  SWARM_GROUP_LEADERLESS(
       Kind.GAUGE,
-      "swarmdns_swarm_groups_without_leader",
-      "Placement groups here of which no leader is known."),
+      "swarmdns_swarm_group_leaderless",
+      "1 for each placement group that has no leader, with its voters and the port of its log.",
+      "group",
+      "voters",
+      "port"),
   BACKUP_RECIPIENTS(
       Kind.GAUGE,
       "swarmdns_backup_recipients",

@@ -1,6 +1,7 @@
 package io.swarmdns.server.observe;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,9 +20,14 @@ public record Outlook(
     Optional<OfSwarm> swarm) {
   /// @param heard whether each enrolled node is
   /// @param clocksAhead of this node's, by node
+  /// @param groupsWithoutLeader including group 0, and groups that this node does not hold
   public record OfSwarm(
       Map<String, Boolean> heard,
       Map<String, Duration> clocksAhead,
       int votersWanted,
-      int groupsWithoutLeader) {}
+      List<LeaderlessGroup> groupsWithoutLeader) {}
+
+  /// @param voters their names, separated by commas
+  /// @param port of the group's log
+  public record LeaderlessGroup(int group, String voters, String port) {}
 }

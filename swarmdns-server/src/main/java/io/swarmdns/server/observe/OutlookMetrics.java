@@ -24,6 +24,14 @@ public record OutlookMetrics(Supplier<Outlook> outlook) implements MetricSource 
         .clocksAhead()
         .forEach((node, ahead) -> samples.addSeconds(Metric.CLOCK_OFFSET, ahead, node));
     samples.add(Metric.SWARM_VOTERS_WANTED, swarm.votersWanted());
-    samples.add(Metric.SWARM_GROUPS_WITHOUT_LEADER, swarm.groupsWithoutLeader());
+    samples.add(Metric.SWARM_GROUPS_WITHOUT_LEADER, swarm.groupsWithoutLeader().size());
+    for (var group : swarm.groupsWithoutLeader()) {
+      samples.add(
+          Metric.SWARM_GROUP_LEADERLESS,
+          1,
+          Integer.toString(group.group()),
+          group.voters(),
+          group.port());
+    }
   }
 }

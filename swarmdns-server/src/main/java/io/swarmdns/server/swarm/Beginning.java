@@ -71,7 +71,12 @@ record Beginning(Path file, Path log, UUID group) {
   /// @param predecessors nodes of the same name that were removed before this one came
   /// @return the number from now on
   int next(int predecessors) throws IOException {
-    int next = Math.max(read(), predecessors * PER_NODE) + 1;
+    return above(predecessors * PER_NODE);
+  }
+
+  /// Takes a number above both the last one and one that is known to have been used.
+  int above(int used) throws IOException {
+    int next = Math.max(read(), used) + 1;
     PrivateFiles.write(file, next + "\n");
     return next;
   }

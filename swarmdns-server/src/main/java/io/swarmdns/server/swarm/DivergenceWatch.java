@@ -3,6 +3,7 @@ package io.swarmdns.server.swarm;
 import io.swarmdns.authority.live.ProgressBoard;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.log.LogStatus;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -18,6 +19,8 @@ import org.slf4j.LoggerFactory;
 /// one thread.
 final class DivergenceWatch {
   private static final String WHAT = "this node's zones differ from the leader's at the same index";
+  private static final String CONFLICT =
+      "this node has committed entries that the leader lacks, so another node's disk was rolled back";
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceWatch.class);
 
   /// How often in a row a difference must be seen to be believed.
@@ -27,6 +30,7 @@ final class DivergenceWatch {
   private final Supplier<LogStatus> log;
   private final ProgressBoard board;
   private final Predicate<String> alive;
+  private final BooleanSupplier conflicts;
   private final Consumer<String> diverged;
   private int ticks;
   private boolean told;
@@ -34,13 +38,16 @@ final class DivergenceWatch {
   /// @param self this node's name
   /// @param log how this node sees the log now
   /// @param alive whether a node is, by its name
+  /// @param conflicts whether this node has committed entries that the leader lacks
   /// @param diverged is told once of each difference, with what it is
   DivergenceWatch(
       String self,
       Supplier<LogStatus> log,
       ProgressBoard board,
       Predicate<String> alive,
+      BooleanSupplier conflicts,
       Consumer<String> diverged) {
+    this.conflicts = conflicts;
     this.self = self;
     this.log = log;
     this.board = board;
@@ -57,7 +64,8 @@ final class DivergenceWatch {
             .filter(leader -> !leader.equals(self))
             .filter(board::hasDiverged)
             .isPresent();
-    if (!differs) {
+    boolean conflict = conflicts.getAsBoolean();
+    if (!differs && !conflict) {
       ticks = 0;
       told = false;
       return;
@@ -66,11 +74,12 @@ final class DivergenceWatch {
     if (ticks < TICKS || told) {
       return;
     }
+    var what = conflict ? CONFLICT : WHAT;
     if (canBeSpared(status)) {
       told = true;
-      diverged.accept(WHAT);
+      diverged.accept(what);
     } else if (ticks == TICKS) {
-      LOG.error("{}: it keeps them as long as the others need its vote", WHAT);
+      LOG.error("{}: it keeps them as long as the others need its vote", what);
     }
   }
 

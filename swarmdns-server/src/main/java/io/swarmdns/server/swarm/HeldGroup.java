@@ -37,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +59,7 @@ final class HeldGroup implements AutoCloseable {
   private final LeaderContact contact;
   private final LeaderNews news;
   private final ZoneExpiry expiry;
+  private final QuorumMonitor quorum;
   private final AtomicBoolean telling = new AtomicBoolean();
 
   /// Whether this node has had a part in the group before, or has caught up with it.
@@ -113,6 +113,7 @@ final class HeldGroup implements AutoCloseable {
     group.state().signTextsBy(text -> around.signer().sign(text, around.shared().workers()));
     contact = new LeaderContact(place.contact(), around.shared().clock(), System::nanoTime);
     expiry = new ZoneExpiry(store, contact);
+    quorum = new QuorumMonitor(place, group, around);
     news = new LeaderNews(number(), System::nanoTime);
     // A node that is alone answers from zone files before it knows of anything else.
     isServed = around.options().isAlone() && number() == 0;
@@ -164,6 +165,10 @@ final class HeldGroup implements AutoCloseable {
   /// The nodes that hold the group.
   private Map<String, EnrolledNode> roster() {
     return Roster.of(around.settings().get(), number()).nodes();
+  }
+
+  LogPlace place() {
+    return place;
   }
 
   int number() {
@@ -249,6 +254,7 @@ final class HeldGroup implements AutoCloseable {
   void follow(Peers peers, SettingsDoor door, Runnable begunAnew) {
     group.follow(
         peers,
+        around.files().lostChanges(),
         () -> around.belongs() && (number() == 0 || roster().containsKey(node)),
         () -> {
           ready = false;
@@ -265,6 +271,7 @@ final class HeldGroup implements AutoCloseable {
       return;
     }
     group.tick();
+    quorum.tick(now.peers(), now.door());
     lookForLeader();
     if (!around.options().isAlone()) {
       tellLeader(now.peers());
@@ -283,11 +290,7 @@ final class HeldGroup implements AutoCloseable {
 
   private void tellLeader(Peers peers) {
     var status = group.status();
-    var voters =
-        status.members().stream()
-            .filter(member -> member.vote().counts())
-            .map(member -> PeerIds.node(member.peerId()))
-            .collect(Collectors.toSet());
+    var voters = PeerIds.voters(status);
     var heard = CatchUp.hearsLeader(status) ? status.leader() : Optional.<String>empty();
     news.look(
         heard.map(PeerIds::node),
@@ -337,6 +340,7 @@ final class HeldGroup implements AutoCloseable {
                 .setGroup(number())
                 .setBeginning(PeerIds.beginning(group.peerId()))
                 .setReady(ready)
+                .setQuorum(quorum.report())
                 .build());
   }
 

@@ -129,7 +129,9 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
   /// A group that cannot be opened is told of, and its zones are others'.
   private void open(int number, PlacedGroup placed) {
     try {
-      var group = new HeldGroup(place(number, placed), stores.get(), around);
+      var place = place(number, placed);
+      GroupRecovery.startLog(around, place, placed);
+      var group = new HeldGroup(place, stores.get(), around);
       group.group().state().leaveTo(this::handOn);
       group.open();
       held.put(number, group);
@@ -231,23 +233,25 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
     followedAsNow = asNow;
     try {
       if (asNow) {
-        changing.execute(() -> hold(wanted(settings)));
+        changing.execute(() -> hold(settings));
       } else {
         opening.incrementAndGet();
-        changing.execute(() -> openKnown(wanted(settings)));
+        changing.execute(() -> openKnown(settings));
       }
     } catch (RejectedExecutionException e) {
       LOG.debug("the node is closing"); // and so are its groups
     }
   }
 
-  private void openKnown(Map<Integer, PlacedGroup> wanted) {
+  private void openKnown(Settings settings) {
     try {
-      wanted.forEach((number, placed) -> {
-        if (Files.exists(around.files().group(number, placed.getFounding()))) {
-          openOnce(number, placed);
-        }
-      });
+      fence(settings);
+      wanted(settings)
+          .forEach((number, placed) -> {
+            if (Files.exists(around.files().group(number, placed.getFounding()))) {
+              openOnce(number, placed);
+            }
+          });
     } finally {
       opening.decrementAndGet();
     }
@@ -260,7 +264,11 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
   }
 
   /// Holds these groups, and no others.
-  private void hold(Map<Integer, PlacedGroup> wanted) {
+  private void hold(Settings settings) {
+    if (!fence(settings)) {
+      return;
+    }
+    var wanted = wanted(settings);
     for (var group : others().toList()) {
       var placed = wanted.get(group.number());
       if (placed == null || !group.is(placed)) {
@@ -269,6 +277,25 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
     }
     wanted.forEach(this::openOnce);
     deleteLeftovers(wanted);
+  }
+
+  /// Stops using the logs that a recovery has replaced. Foundings only increase, so this is safe
+  /// while older settings are replayed.
+  ///
+  /// @return whether that succeeded
+  private boolean fence(Settings settings) {
+    others()
+        .filter(group -> group.place().founding() < settings.group(group.number()).getFounding())
+        .toList()
+        .forEach(this::giveUp);
+    try {
+      GroupRecovery.fence(around.files(), settings);
+      return true;
+    } catch (IOException e) {
+      LOG.error("cannot move the old log of a placement group away, retrying: {}", e.toString());
+      againNanos = System.nanoTime() + PAUSE.toNanos() | 1;
+      return false;
+    }
   }
 
   /// Other nodes have it: the settings name no node as leaving before that.

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /// Looks after this node's part in the log while it runs: a log that has stopped is opened again, a
 /// little later each time; one that is lost, or that this node was taken out of though it is
-/// enrolled, is begun anew under another peer id. So is that of a node with another address than
-/// before, once the others do without it. The node answers queries all the while. Thread-safe.
+/// enrolled, is begun anew under another peer id. So is that of a node whose address has changed,
+/// if older nodes cannot follow it there. The node answers queries all the while. Thread-safe.
 final class LogCare implements LogListener, AutoCloseable {
   static final Duration REOPEN_FIRST = Duration.ofSeconds(1);
   static final Duration REOPEN_LAST = Duration.ofSeconds(60);
@@ -73,15 +73,21 @@ final class LogCare implements LogListener, AutoCloseable {
 
   /// Begins to look after it: a log that has stopped already counts as well.
   void start() {
-    var status = door.status();
-    moved = opening.hasMoved(status.members());
-    if (moved) {
-      LOG.warn("the other nodes look for this one's log at another address: it is to join again");
-    }
     door.subscribe(this);
-    healthChanged(status.health());
-    if (moved && status.role() == LogRole.LISTENER) { // the others do without it anyway
-      lose(LogOpening.Held.KEPT, ELSEWHERE);
+    healthChanged(door.status().health());
+  }
+
+  /// Handles a changed address in a cluster whose nodes do not all follow addresses. Their leader
+  /// removes this node from the log, and adds it again only under another peer ID.
+  synchronized void rejoinIfMoved() {
+    var status = door.status();
+    if (!moved && opening.hasMoved(status.members())) {
+      moved = true;
+      LOG.warn(
+          "this node's address has changed, and older nodes cannot follow it: it joins the log again");
+      if (status.role() == LogRole.LISTENER) { // the others do without it anyway
+        lose(LogOpening.Held.KEPT, ELSEWHERE);
+      }
     }
   }
 
@@ -125,6 +131,14 @@ final class LogCare implements LogListener, AutoCloseable {
   /// gets all of it from them.
   void giveUp(String why) {
     lose(LogOpening.Held.REPLACED, why);
+  }
+
+  /// Joins again under a peer ID that is newer than the given one.
+  void rejoinAfter(String usedPeerId) {
+    opening.skipPast(usedPeerId);
+    lose(
+        LogOpening.Held.KEPT,
+        "this node's disk was rolled back to a time before it was " + usedPeerId);
   }
 
   private synchronized void lose(LogOpening.Held state, String why) {

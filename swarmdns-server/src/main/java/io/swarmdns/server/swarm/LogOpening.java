@@ -32,6 +32,7 @@ final class LogOpening {
   private final LogStateMachine machine;
   private final Beginning beginning;
   private volatile String peerId = "";
+  private volatile int highestUsed;
 
   /// @param machine what the log leads to
   LogOpening(
@@ -107,8 +108,7 @@ final class LogOpening {
     };
   }
 
-  /// Whether the log's other members look for this node where it is no more. They cannot be told:
-  /// who knows a peer goes on looking for it where it was.
+  /// Whether the log's configuration has another address for this node.
   boolean hasMoved(Set<LogMember> members) {
     return members.size() > 1
         && members.stream()
@@ -119,6 +119,15 @@ final class LogOpening {
   /// Whether the node is alone: then nobody can become a member of its log.
   boolean isAlone() {
     return options.isAlone();
+  }
+
+  /// Makes the next peer ID newer than one that a rolled-back disk has forgotten.
+  void skipPast(String usedPeerId) {
+    highestUsed = PeerIds.beginning(usedPeerId);
+  }
+
+  LogPlace place() {
+    return place;
   }
 
   /// Where the node's log lies.
@@ -171,7 +180,9 @@ final class LogOpening {
   }
 
   private String anotherPeer() throws IOException {
-    return PeerIds.of(name, beginning.next(admission.predecessors()));
+    return PeerIds.of(
+        name,
+        beginning.above(Math.max(highestUsed, admission.predecessors() * Beginning.PER_NODE)));
   }
 
   private RatisLogOptions logOptions() {

@@ -1,6 +1,7 @@
 package io.swarmdns.server.swarm;
 
 import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.proto.GroupLog;
 import io.swarmdns.proto.PlacedGroup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -102,6 +103,11 @@ record LogPlace(
         () ->
             Stream.concat(placed.getNodesList().stream(), placed.getLeavingList().stream())
                 .anyMatch(node -> !node.equals(self)));
+  }
+
+  /// Identifies the log in calls to other nodes.
+  GroupLog groupLog() {
+    return GroupLog.newBuilder().setGroup(group).setFounding(founding).build();
   }
 
   /// How often the node has begun there.

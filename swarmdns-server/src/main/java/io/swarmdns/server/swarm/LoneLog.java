@@ -1,7 +1,5 @@
 package io.swarmdns.server.swarm;
 
-import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.SwarmTrust;
@@ -11,7 +9,6 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
-import io.swarmdns.zone.store.ZoneValidator;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutionException;
@@ -22,8 +19,7 @@ import java.util.concurrent.TimeoutException;
 final class LoneLog implements AutoCloseable {
   private static final long WRITE_MAX_SECONDS = 60;
 
-  private final ZoneStore store;
-  private final GroupState state;
+  private final OfflineState offline;
   private final ReplicatedLog log;
 
   /// @param files of the node then
@@ -32,8 +28,8 @@ final class LoneLog implements AutoCloseable {
     var identity = files.identity().load();
     var alone = options.alone(options.adminSocket());
     var admission = Admission.read(files.identity().path());
-    store = new ZoneStore(hasher, ZoneValidator.NONE);
-    state = new GroupState(store, new OwnEntries(store));
+    offline = new OfflineState(hasher);
+    var state = offline.state();
     log =
         new LogOpening(
                 LogPlace.everywhere(files, alone, admission, identity.subject().swarm()),
@@ -47,18 +43,18 @@ final class LoneLog implements AutoCloseable {
 
   /// The zones in it.
   ZoneStore store() {
-    return store;
+    return offline.store();
   }
 
   Settings settings() {
-    return state.settings();
+    return offline.state().settings();
   }
 
   /// Puts a setting into it.
   void enter(String author, Setting setting) throws IOException {
     var entry =
         LogEntry.newBuilder()
-            .setFormat(state.settings().featureLevel())
+            .setFormat(offline.state().settings().featureLevel())
             .setTimeMillis(InstantSource.system().millis())
             .setSettings(SettingsChange.newBuilder().setAuthor(author).addSet(setting));
     try {
@@ -78,8 +74,7 @@ final class LoneLog implements AutoCloseable {
     } catch (Exception e) {
       throw new IOException(e);
     } finally {
-      state.clear();
-      store.epochs().collect();
+      offline.close();
     }
   }
 }

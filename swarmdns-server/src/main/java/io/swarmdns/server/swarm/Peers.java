@@ -2,6 +2,7 @@ package io.swarmdns.server.swarm;
 
 import io.grpc.Channel;
 import io.grpc.StatusException;
+import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.HeardNode;
 import io.swarmdns.authority.placement.NodeGroups;
 import io.swarmdns.authority.placement.Place;
@@ -13,6 +14,7 @@ import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
+import io.swarmdns.gossip.membership.MembershipListener.Departure;
 import io.swarmdns.gossip.relay.RelayPeer;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.GroupPart;
@@ -202,10 +204,20 @@ public final class Peers {
 
   /// The connection to another node that is alive.
   public Optional<Channel> channel(String node) {
+    return address(node).map(address -> channels.toNode(node, address));
+  }
+
+  /// The peer port of another node that is alive.
+  Optional<HostPort> address(String node) {
     return membership.members().stream()
         .filter(member -> member.name().equals(node))
-        .findFirst()
-        .map(member -> channels.toNode(node, member.address()));
+        .map(Member::address)
+        .findFirst();
+  }
+
+  /// A holder of a placement group, for [GroupQuorum].
+  GroupQuorum.Holder holder(String node, Role role) {
+    return new GroupQuorum.Holder(node, role, isAlive(node), heard(node).map(Heard::metadata));
   }
 
   /// Asks a node for something.

@@ -15,6 +15,7 @@ import io.swarmdns.authority.live.ProgressBoard;
 import io.swarmdns.authority.placement.MemberKeeper;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
 import io.swarmdns.authority.state.Settings;
@@ -118,7 +119,8 @@ final class PlacementGroup implements AutoCloseable {
       LeaderClient leader) {}
 
   /// What exists once the group is followed.
-  private record Followed(Peers peers, LogCare care, DivergenceWatch divergence) {}
+  private record Followed(
+      Peers peers, LogCare care, LogComparison comparison, DivergenceWatch divergence) {}
 
   /// What the parts of a node share.
   ///
@@ -275,7 +277,8 @@ final class PlacementGroup implements AutoCloseable {
   ///
   /// @param belongs whether the swarm still counts this node as one of its own
   /// @param begunAnew is told that this node is another peer of the log from now on
-  void follow(Peers peers, BooleanSupplier belongs, Runnable begunAnew) {
+  /// @param lostChanges the directory for reports of changes that the leader lacks
+  void follow(Peers peers, Path lostChanges, BooleanSupplier belongs, Runnable begunAnew) {
     var now = joined();
     var care =
         new LogCare(
@@ -286,21 +289,39 @@ final class PlacementGroup implements AutoCloseable {
             () -> beginAnew(peers, begunAnew),
             shared.timer(),
             shared.workers());
+    var comparison =
+        new LogComparison(
+            now.opened.way, now.log, state, peers, shared.workers(), care::rejoinAfter);
     var divergence =
         new DivergenceWatch(
             shared.name(),
             now.log::status,
             board,
             peers::isAlive,
-            why -> {
-              isWrong = true;
-              care.giveUp(why);
-            });
-    followed = new Followed(peers, care, divergence);
+            comparison::conflicts,
+            why ->
+                shared
+                    .workers()
+                    .execute(() -> {
+                      export(comparison, lostChanges);
+                      isWrong = true;
+                      care.giveUp(why);
+                    }));
+    followed = new Followed(peers, care, comparison, divergence);
     keeper = now.opened.way.isAlone() ? null : keeper(peers);
     care.start();
     now.log.subscribe(
         new LeaderRoom(now.log, this::peerId, peers::hasRoom, shared.timer(), shared.workers()));
+  }
+
+  private void export(LogComparison comparison, Path directory) {
+    try {
+      LostChanges.export(directory, number, state, store, comparison::readMissing);
+    } catch (IOException | RuntimeException e) {
+      LOG.error(
+          "cannot list the changes that the leader lacks: {}. They remain in the old log, which is kept",
+          e.toString());
+    }
   }
 
   private MemberKeeper keeper(Peers peers) {
@@ -332,8 +353,18 @@ final class PlacementGroup implements AutoCloseable {
     var members = keeper;
     if (now != null && members != null) {
       members.tick();
+      now.comparison.tick();
       now.divergence.tick();
+      if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
+        now.care.rejoinIfMoved();
+      }
     }
+  }
+
+  /// Whether the settings are at least those with which the node stopped.
+  private boolean isReplayed() {
+    var status = status();
+    return number != 0 || status.appliedIndex() >= status.committedIndex();
   }
 
   /// Whether this node has what was committed when it asked.

@@ -4,7 +4,6 @@ import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.identity.SwarmTrust;
 import io.swarmdns.gossip.log.LogHealth;
-import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.server.observe.SwarmSummary;
 import java.time.Duration;
@@ -13,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// Gathers how a running node is as a part of its swarm.
 record Summary(
@@ -35,12 +33,7 @@ record Summary(
         log.term(),
         log.committedIndex(),
         log.appliedIndex(),
-        new TreeSet<>(
-            log.members().stream()
-                .filter(member -> member.vote().counts())
-                .map(LogMember::peerId)
-                .map(PeerIds::node)
-                .toList()),
+        PeerIds.voters(log),
         running.peers().alive(0).size(),
         lags(group, log),
         diverged(group),

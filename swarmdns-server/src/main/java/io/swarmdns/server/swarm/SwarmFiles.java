@@ -105,6 +105,21 @@ public record SwarmFiles(Path dataDirectory) {
     return groups().resolve(number + "." + founding);
   }
 
+  /// Logs of placement groups that a recovery has replaced. Only the operator deletes them.
+  Path fencedGroups() {
+    return dataDirectory.resolve("fenced");
+  }
+
+  /// Reports of changes that this node had committed and the cluster has lost.
+  public Path lostChanges() {
+    return dataDirectory.resolve("lost-changes");
+  }
+
+  /// The peer address with which the node started last.
+  Path lastAddress() {
+    return dataDirectory.resolve("last-address");
+  }
+
   /// The directories of [#group].
   Path groups() {
     return dataDirectory.resolve("groups");

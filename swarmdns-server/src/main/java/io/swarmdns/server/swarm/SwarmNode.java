@@ -21,6 +21,7 @@ import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.CertificateRenewal;
 import io.swarmdns.gossip.identity.EnrolmentDesk;
 import io.swarmdns.gossip.identity.EnrolmentService;
+import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.gossip.identity.SwarmTrust;
@@ -28,6 +29,7 @@ import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
+import io.swarmdns.gossip.membership.MembershipListener.Departure;
 import io.swarmdns.gossip.membership.NoOthers;
 import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.gossip.relay.LocalCopies;
@@ -46,6 +48,7 @@ import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -116,6 +119,8 @@ public final class SwarmNode implements AutoCloseable {
   private final PeerChannels channels;
   private final EnrolledKeys keys;
   private final Removal removal;
+  private final DuplicateGuard duplicates;
+  private final Runnable withdraw;
 
   private volatile NodeState phase = NodeState.SETUP;
   private volatile @Nullable Running running;
@@ -156,7 +161,7 @@ public final class SwarmNode implements AutoCloseable {
 
   /// @param zones nobody else changes them
   /// @param phases is told of each phase
-  /// @param dismissed is told once when the swarm has removed this node: it is to end
+  /// @param dismissed is told once when this node has to end: it was removed, or [#isDuplicate]
   /// @throws IOException when the node's identity cannot be used, with what to do
   public SwarmNode(
       SwarmFiles files,
@@ -210,18 +215,19 @@ public final class SwarmNode implements AutoCloseable {
     var place = LogPlace.everywhere(files, options, admission, identity.subject().swarm());
     everywhere = new HeldGroup(place, zones.everywhere(), around);
     groups = new HeldGroups(everywhere, around, zones.more());
-    removal =
-        new Removal(
-            files,
-            trust,
-            introduction().seeds(),
-            this::settings,
-            clock,
-            workers,
-            () -> {
-              enter(NodeState.DRAINING);
-              dismissed.run();
-            });
+    withdraw =
+        () -> {
+          enter(NodeState.DRAINING);
+          dismissed.run();
+        };
+    var seeds = introduction().seeds();
+    removal = new Removal(files, trust, seeds, this::settings, clock, workers, withdraw);
+    duplicates =
+        new DuplicateGuard(
+            files, trust, new HostPort(options.host(), options.peerPort()), seeds, random);
+    if (!options.isAlone()) {
+      duplicates.checkAtStart();
+    }
   }
 
   /// This node's name.
@@ -428,6 +434,7 @@ public final class SwarmNode implements AutoCloseable {
     var services = new ArrayList<ServerServiceDefinition>();
     services.add(GroupCalls.service(number -> groups.get(number).flatMap(HeldGroup::service)));
     services.add(new IssuingKeys(trust, this::settings).bindService());
+    services.add(new RecoveryService(groups, duplicates, workers).bindService());
     relaying.ifPresent(both -> services.add(both.service().bindService()));
     more.forEach(service -> services.add(service.bindService()));
     return services;
@@ -522,6 +529,7 @@ public final class SwarmNode implements AutoCloseable {
       tellGroups(now.membership);
       lookForRelays();
       removal.look(everywhere.contact());
+      duplicates.tick(now.peers, everywhere.group().status(), workers, withdraw);
       keys.note(trust.identity());
       if (isCurrent()) {
         keys.noteAll(name, door, workers);
@@ -576,7 +584,8 @@ public final class SwarmNode implements AutoCloseable {
         && enrolled.isPresent()
         && !draining
         && !closing
-        && !removal.isDone()) {
+        && !removal.isDone()
+        && !isDuplicate()) {
       enter(NodeState.INITIALIZE);
     } else if (phase == NodeState.READY && !ready) {
       LOG.warn("this node may lack edits that the others have: they are asked first");
@@ -608,6 +617,21 @@ public final class SwarmNode implements AutoCloseable {
   public List<String> warnings() {
     var now = running;
     return now == null ? List.of() : now.warnings.get();
+  }
+
+  /// Whether this process ends because another one runs as the same node.
+  public boolean isDuplicate() {
+    return duplicates.isDuplicate();
+  }
+
+  /// The address of a second process that has recently authenticated as this node.
+  public Optional<String> recentDuplicate() {
+    return duplicates.recentDuplicate();
+  }
+
+  /// The reports of changes that the cluster has lost after a disk rollback.
+  public List<Path> lostChanges() {
+    return LostChanges.reports(files.lostChanges());
   }
 
   /// Ends connections of those that were revoked. Cheap when nobody was.

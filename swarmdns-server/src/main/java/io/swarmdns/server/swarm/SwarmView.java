@@ -2,11 +2,15 @@ package io.swarmdns.server.swarm;
 
 import io.swarmdns.authority.door.GroupParts;
 import io.swarmdns.authority.edit.StallDetector;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.server.observe.Outlook;
 import io.swarmdns.server.observe.SwarmSummary;
 import io.swarmdns.server.trouble.Trouble;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +32,29 @@ public record SwarmView(SwarmParts parts, PeerClocks clocks) {
             .sorted()
             .limit(SwarmSummary.NODES_MAX)
             .collect(Collectors.toMap(node -> node, parts.peers()::isAlive));
-    int withoutLeader = (int) held().filter(group -> group.log().leader().isEmpty()).count();
     return Optional.of(
-        new Outlook.OfSwarm(heard, clocks.last().ahead(), settings.wantedVoters(), withoutLeader));
+        new Outlook.OfSwarm(
+            heard, clocks.last().ahead(), settings.wantedVoters(), leaderless(settings)));
+  }
+
+  private List<Outlook.LeaderlessGroup> leaderless(Settings settings) {
+    var groups = new ArrayList<Outlook.LeaderlessGroup>();
+    var log = parts.log().status();
+    if (!CatchUp.hearsLeader(log)) {
+      groups.add(
+          new Outlook.LeaderlessGroup(
+              0,
+              String.join(",", PeerIds.voters(log)),
+              Integer.toString(parts.options().logPort(0))));
+    }
+    for (var quorum : GroupQuorum.all(settings, parts.peers()::holder)) {
+      if (quorum.isLeaderless()) {
+        groups.add(
+            new Outlook.LeaderlessGroup(
+                quorum.group(), String.join(",", quorum.voters()), quorum.ports()));
+      }
+    }
+    return groups;
   }
 
   /// One warning for each placement group whose editor at this node makes no progress.

@@ -83,7 +83,10 @@ class MetricsTest {
           1L << 30,
           Optional.of(
               new Outlook.OfSwarm(
-                  Map.of("n2", false), Map.of("n3", Duration.ofMillis(-250)), 3, 0)));
+                  Map.of("n2", false),
+                  Map.of("n3", Duration.ofMillis(-250)),
+                  3,
+                  List.of(new Outlook.LeaderlessGroup(2, "n1,n2", "7534")))));
   private final RelayMetrics.Ends relaying =
       new RelayMetrics.Ends(
           new RelayCounters(), new HostCounters(), List.of(trail("n2", false), trail("n3", true)));

@@ -168,6 +168,16 @@ final class Daemon implements AutoCloseable {
     return JavaProgram.SWARMDNSD.run(command("restore", arguments.toArray(new String[0])));
   }
 
+  /// `swarmdnsd recover`, on a node that is stopped.
+  Ran recover() {
+    return runInThisJvm(command("recover", "--i-know-that-edits-may-be-lost"));
+  }
+
+  /// `swarmdnsd run` as a process, for a node that is expected to end by itself.
+  Ran runToEnd() throws IOException, InterruptedException {
+    return JavaProgram.SWARMDNSD.run(command("run"));
+  }
+
   /// Writes out what a node had saved of its own files.
   Ran restoreFiles(Path vault, Path key, String node, Path into)
       throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package io.swarmdns.server.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.live.ProgressBoard;
@@ -28,8 +29,9 @@ class DivergenceWatchTest {
   private final Set<LogMember> members = new TreeSet<>();
   private final Set<String> alive = new HashSet<>(Set.of("n1", "n2", "n3"));
   private final List<String> told = new ArrayList<>();
+  private boolean conflicts;
   private final DivergenceWatch watch =
-      new DivergenceWatch("n2", this::status, board, alive::contains, told::add);
+      new DivergenceWatch("n2", this::status, board, alive::contains, () -> conflicts, told::add);
 
   private LogStatus status() {
     return new LogStatus(
@@ -104,5 +106,13 @@ class DivergenceWatchTest {
     votes("n1.1");
     members.add(new LogMember("n2.1", "127.0.0.1", 7000, Vote.LISTENER));
     assertEquals(1, toldAfter(8));
+  }
+
+  @Test
+  void committedEntriesThatTheLeaderLacksAreReported() {
+    votes("n1.1", "n2.1", "n3.1");
+    conflicts = true;
+    assertEquals(1, toldAfter(LONG));
+    assertTrue(told.getFirst().contains("that the leader lacks"), told.getFirst());
   }
 }

@@ -1,5 +1,8 @@
 package io.swarmdns.server.swarm;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 /// Nodes that come back at another address, with real processes.
@@ -32,6 +35,12 @@ class MovedNodeIT {
         swarm.until(name + " has the edit", () -> node.answers(WWW, "192.0.2.2"));
       }
       swarm.until("all have a vote", () -> allVote(moved));
+      for (String name : new String[] {"n1", "n2", "n3"}) {
+        assertEquals(
+            "1",
+            Files.readString(swarm.named(name).data().resolve("beginning")).strip(),
+            name + " has kept its log");
+      }
     }
   }
 

@@ -139,6 +139,7 @@ class RightsIT {
         Set.of(
             "RemoveNode",
             "SpreadZones",
+            "RecoverGroup",
             "CreateToken",
             "ListTokens",
             "RevokeToken",

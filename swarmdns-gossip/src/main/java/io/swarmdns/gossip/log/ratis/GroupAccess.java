@@ -79,7 +79,8 @@ final class GroupAccess {
     };
   }
 
-  /// Who begins anew listens where its predecessor did: what the one is told is not for the other.
+  /// Whether a request is for a peer that had this address before: this node under its previous
+  /// peer ID, or a node that has moved.
   boolean isForAnother(RaftRpcRequestProto request) {
     return !request.getReplyId().equals(self);
   }

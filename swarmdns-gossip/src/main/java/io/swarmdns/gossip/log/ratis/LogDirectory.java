@@ -3,6 +3,7 @@ package io.swarmdns.gossip.log.ratis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 
 /// Where a log keeps what: Ratis' own layout below a directory of ours.
@@ -88,6 +89,15 @@ record LogDirectory(Path root, UUID group) {
       }
     }
     return target;
+  }
+
+  /// The log that was moved aside last.
+  Optional<Path> lastAside() {
+    Optional<Path> last = Optional.empty();
+    for (int number = 1; Files.exists(root.resolve("lost-" + number)); number++) {
+      last = Optional.of(root.resolve("lost-" + number));
+    }
+    return last;
   }
 
   private Path aside() {

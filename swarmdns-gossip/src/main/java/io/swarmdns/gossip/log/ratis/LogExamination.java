@@ -66,7 +66,7 @@ final class LogExamination {
     }
 
     /// As it is where one node decides alone.
-    private Result allCommitted() {
+    Result allCommitted() {
       return new Result(
           firstIndex, lastIndex, lastTerm, lastIndex, members, lostEnd, repairs, bytes);
     }

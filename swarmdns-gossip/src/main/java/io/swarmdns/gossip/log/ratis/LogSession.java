@@ -8,6 +8,7 @@ import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.SavedSnapshot;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /// What keeps a log, from its start until it stops for whatever reason. The methods that [RatisLog]
@@ -38,6 +39,12 @@ interface LogSession extends AutoCloseable {
   Optional<SavedSnapshot> openSnapshot() throws IOException;
 
   Optional<CommittedEntries> committedAfter(long index, long bytesMax) throws IOException;
+
+  default OptionalLong termAt(long index) {
+    return OptionalLong.empty();
+  }
+
+  default void locate(String peerId, String host, int port) {}
 
   @Override
   void close();

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /// changed by an entry in the log. Who has left is told to drop the group, if it can be reached; if
 /// not, it finds out by itself when it asks for votes.
 ///
-/// Ratis 3.3 takes a change of addresses for none, and no process that knows a peer ever reaches it
-/// at another address. So who has moved leaves, and comes back as another peer.
+/// Ratis 3.3 ignores a change that affects only addresses. [PeerAddresses] makes one unnecessary.
+/// In a cluster with older nodes, a member that has moved leaves and returns as another peer.
 final class MemberChanges {
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
   private static final int CALL_ATTEMPTS = 3;
@@ -50,12 +50,18 @@ final class MemberChanges {
   private final RatisLogOptions options;
   private final RatisSettings settings;
   private final RatisRequests requests;
+  private final PeerAddresses addresses;
   private final AtomicBoolean busy = new AtomicBoolean();
 
   /// Peers that this process would look for where they were.
   private final Set<String> moved = ConcurrentHashMap.newKeySet();
 
-  MemberChanges(RatisLogOptions options, RatisSettings settings, RatisRequests requests) {
+  MemberChanges(
+      RatisLogOptions options,
+      RatisSettings settings,
+      RatisRequests requests,
+      PeerAddresses addresses) {
+    this.addresses = addresses;
     this.options = options;
     this.settings = settings;
     this.requests = requests;
@@ -230,7 +236,7 @@ final class MemberChanges {
   }
 
   private void tellToLeave(LogMember leaver) {
-    try (var client = client(List.of(leaver))) {
+    try (var client = client(List.of(addresses.current(leaver)))) {
       client
           .getGroupManagementApi(RatisPeers.id(leaver.peerId()))
           .remove(requests.group(), true, false);

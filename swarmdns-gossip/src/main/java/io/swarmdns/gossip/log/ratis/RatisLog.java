@@ -242,6 +242,16 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
+  public OptionalLong termAt(long index) {
+    return session.termAt(index);
+  }
+
+  @Override
+  public void locate(String peerId, String host, int port) {
+    session.locate(peerId, host, port);
+  }
+
+  @Override
   public synchronized void close() {
     if (closed) {
       return;

@@ -52,15 +52,21 @@ public final class RatisPlanting {
   /// @throws IOException when there is a log, or it cannot be written
   public static void plant(Path root, UUID group, LogMember self, LogSnapshot state)
       throws IOException {
+    plant(root, group, self, state, INDEX);
+  }
+
+  /// The same, for a log that continues after the given index.
+  public static void plant(Path root, UUID group, LogMember self, LogSnapshot state, long index)
+      throws IOException {
     if (Files.exists(root)) {
       throw new IOException(
           root + " is there already: a log, or what an interrupted restore has left. Move it away");
     }
     var directory = new LogDirectory(root, group);
-    var _ = new SnapshotStore(directory).write(TERM, INDEX, state);
+    var _ = new SnapshotStore(directory).write(TERM, index, state);
     Files.createDirectories(directory.current());
     MetaFile.replace(
-        directory.configuration(), RatisRecovery.entry(TERM, INDEX + 1, self).toByteArray());
+        directory.configuration(), RatisRecovery.entry(TERM, index + 1, self).toByteArray());
     MetaFile.write(directory.meta(), TERM);
   }
 }

@@ -1,9 +1,11 @@
 package io.swarmdns.gossip.log.ratis;
 
 import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.gossip.log.LogStateMachine;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -48,14 +50,68 @@ public final class RatisRecovery {
     if (survivor.vote() != LogMember.Vote.VOTER) {
       throw new IllegalArgumentException(survivor.peerId() + " must become a voter");
     }
-    var directory = new LogDirectory(root, group);
-    if (!directory.exists()) {
-      throw new LogLostException(directory.log(), "there is none");
-    }
+    var directory = usable(root, group, damage);
     try (var lock =
         FileChannel.open(directory.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       hold(lock, directory);
       return rewrite(directory, survivor, damage);
+    }
+  }
+
+  /// Checks a log and, if allowed, cuts off its damage. The configuration stays. Offline.
+  ///
+  /// @return a copy of the log as it was, if it was cut
+  /// @throws LogLostException if there is no usable log
+  public static Optional<Path> repair(Path root, UUID group, Damage damage) throws IOException {
+    return cutDamage(usable(root, group, damage), damage);
+  }
+
+  /// Applies every entry of a log to an empty state machine, including those that are not known to
+  /// be committed: the lost voters may have acknowledged them. Offline.
+  ///
+  /// @throws LogLostException if there is no usable log
+  public static void replay(Path root, UUID group, LogStateMachine machine) throws IOException {
+    var directory = usable(root, group, Damage.REFUSED);
+    var snapshots = new SnapshotStore(directory);
+    var found = new LogExamination(directory, snapshots).examineForRecovery();
+    LogReplay.into(machine, directory, snapshots, found.allCommitted());
+  }
+
+  /// A node that starts with a damaged log moves it aside and waits for its peers. If the peers are
+  /// lost, that log is all there is.
+  private static LogDirectory usable(Path root, UUID group, Damage damage) throws IOException {
+    var directory = new LogDirectory(root, group);
+    if (!directory.exists()) {
+      var aside = directory.lastAside();
+      if (aside.isEmpty()) {
+        throw new LogLostException(directory.log(), "there is none");
+      }
+      if (damage == Damage.REFUSED) {
+        throw new LogLostException(
+            directory.log(),
+            "it was moved to " + aside.get() + "; use --cut-damage to continue with that");
+      }
+      if (Files.exists(directory.log())) {
+        directory.moveAside();
+      }
+      Files.move(aside.get(), directory.log());
+    }
+    return directory;
+  }
+
+  private static Optional<Path> cutDamage(LogDirectory directory, Damage damage)
+      throws IOException {
+    var snapshots = new SnapshotStore(directory);
+    try {
+      var _ = new LogExamination(directory, snapshots).examineForRecovery();
+      return Optional.empty();
+    } catch (LogLostException e) {
+      if (damage == Damage.REFUSED) {
+        throw e;
+      }
+      var copy = directory.copyAside();
+      LogCut.cut(directory, snapshots);
+      return Optional.of(copy);
     }
   }
 
@@ -72,19 +128,8 @@ public final class RatisRecovery {
 
   private static Outcome rewrite(LogDirectory directory, LogMember survivor, Damage damage)
       throws IOException {
-    var snapshots = new SnapshotStore(directory);
-    Optional<Path> copy = Optional.empty();
-    LogExamination.Result found;
-    try {
-      found = new LogExamination(directory, snapshots).examineForRecovery();
-    } catch (LogLostException e) {
-      if (damage == Damage.REFUSED) {
-        throw e;
-      }
-      copy = Optional.of(directory.copyAside());
-      LogCut.cut(directory, snapshots);
-      found = new LogExamination(directory, snapshots).examineForRecovery();
-    }
+    var copy = cutDamage(directory, damage);
+    var found = new LogExamination(directory, new SnapshotStore(directory)).examineForRecovery();
     var before = new TreeSet<>(found.members());
     // Where the list of members is damaged, the survivor's own word counts.
     if (before.isEmpty() || before.removeIf(member -> member.peerId().equals(survivor.peerId()))) {

@@ -55,6 +55,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private final RaftProperties properties;
   private volatile long snapshotAskedNanos;
   private final RatisRequests requests;
+  private final PeerAddresses addresses = new PeerAddresses();
   private final MemberChanges memberChanges;
   private final Proposals proposals;
   private final SnapshotStore snapshots;
@@ -148,7 +149,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     this.settings = new RatisSettings(options);
     this.properties = settings.server(directory.storage());
     this.requests = new RatisRequests(options.peerId(), options.group());
-    this.memberChanges = new MemberChanges(options, settings, requests);
+    this.memberChanges = new MemberChanges(options, settings, requests, addresses);
     this.proposals = new Proposals(options.bounds().entries(), options.bounds().bytes());
     this.rhythm = new SnapshotRhythm(machine, snapshots, options.snapshots());
     this.promises = new PromisesFile(directory, options.peerId(), found.lostEnd());
@@ -171,7 +172,8 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
             .setParameters(
                 settings.parameters(
                     new GroupAccess(options, this),
-                    new Voting(new LostEnd(found.lostEnd()), promises, () -> division)))
+                    new Voting(new LostEnd(found.lostEnd()), promises, () -> division),
+                    addresses))
             .setStateMachineRegistry(this::stateMachine);
     if (!initial.isEmpty()) {
       builder.setGroup(RatisPeers.group(options.group(), initial));
@@ -453,6 +455,22 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     } catch (IllegalStateException e) {
       throw new IOException("the log is being opened, or closed", e);
     }
+  }
+
+  @Override
+  public OptionalLong termAt(long index) {
+    var here = division;
+    try {
+      var entry = here == null ? null : here.getRaftLog().getTermIndex(index);
+      return entry == null ? OptionalLong.empty() : OptionalLong.of(entry.getTerm());
+    } catch (IllegalStateException e) {
+      return OptionalLong.empty(); // the log is being opened or closed
+    }
+  }
+
+  @Override
+  public void locate(String peerId, String host, int port) {
+    addresses.locate(peerId, host, port);
   }
 
   @Override

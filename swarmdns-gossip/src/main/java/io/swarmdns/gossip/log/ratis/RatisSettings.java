@@ -204,9 +204,10 @@ final class RatisSettings {
   }
 
   /// The same, and for the server what of its services other nodes may call, and how it votes.
-  Parameters parameters(GroupAccess groups, Voting votes) {
+  Parameters parameters(GroupAccess groups, Voting votes, PeerAddresses addresses) {
     var parameters = parameters();
     votes.putInto(parameters);
+    addresses.putInto(parameters);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         (builder, _) -> builder.intercept(new ServiceAccess(options.access(), groups, votes)));

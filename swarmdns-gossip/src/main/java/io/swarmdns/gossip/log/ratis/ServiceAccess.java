@@ -128,14 +128,17 @@ final class ServiceAccess implements ServerInterceptor {
       if (!call.hasEnded()) {
         objection(message).ifPresent(why -> end(call, why));
       }
+      // Ratis would process it. The sender would count the answer for the wrong peer, and two
+      // streams
+      // of entries or snapshots would be mixed up.
+      if (request(message).filter(groups::isForAnother).isPresent()) {
+        call.close(
+            Status.NOT_FOUND.withDescription("another peer has this address"), new Metadata());
+      }
       if (message instanceof RequestVoteRequestProto request && !call.hasEnded()) {
         vote(request);
       }
-      // Two snapshots at a time would be mixed up.
-      if (message instanceof InstallSnapshotRequestProto install
-          && groups.isForAnother(install.getServerRequest())) {
-        call.close(Status.NOT_FOUND.withDescription("this peer began anew"), new Metadata());
-      }
+
       if (!call.hasEnded()) {
         if (hasMembers(message)) {
           votes.membersComing();

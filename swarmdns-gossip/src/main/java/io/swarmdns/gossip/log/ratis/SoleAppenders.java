@@ -68,6 +68,7 @@ public final class SoleAppenders extends GrpcFactory {
   public GrpcServices newRaftServerRpc(RaftServer server) {
     var own = super.newRaftServerRpc(server);
     services = (GrpcServicesImpl) own;
+    PeerAddresses.attach(parameters, ((GrpcServicesImpl) own)::getProxies);
     return Candidacy.of(parameters, own);
   }
 

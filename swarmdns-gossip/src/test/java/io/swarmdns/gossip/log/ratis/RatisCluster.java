@@ -235,6 +235,14 @@ final class RatisCluster implements LogCluster, AutoCloseable {
     node.running = true;
   }
 
+  /// Restarts a stopped node on another port, which is returned.
+  int restartElsewhere(String id) throws Exception {
+    var options = options(id);
+    var machine = new RecordingMachine();
+    nodes.put(id, new Node(options, RatisLog.restart(options, machine), machine));
+    return options.port();
+  }
+
   @Override
   public void await(String what, Condition condition) throws Exception {
     Poll.until(() -> what + states(), Poll.TIMEOUT, condition::holds);

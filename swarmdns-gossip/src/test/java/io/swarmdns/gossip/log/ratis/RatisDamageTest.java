@@ -565,6 +565,20 @@ final class RatisDamageTest {
   }
 
   @Test
+  void aLogThatWasMovedAsideIsRecoveredOnlyWithConsent() throws Exception {
+    cluster.start(1);
+    propose("n0", "one");
+    cluster.stop("n0");
+    RatisLog.moveAside(cluster.node("n0").options);
+
+    var refusal = assertThrows(LogLostException.class, () -> recover(Damage.REFUSED));
+    assertTrue(refusal.toString().contains("--cut-damage"), refusal.toString());
+    recover(Damage.CUT);
+    cluster.restart("n0");
+    cluster.await("the entry is back", () -> cluster.machine("n0").texts().equals(List.of("one")));
+  }
+
+  @Test
   void ofSeveralSegmentsThoseBeforeTheDamageAreKept() throws Exception {
     cluster.start(1);
     for (int i = 0; i < 40; i++) {

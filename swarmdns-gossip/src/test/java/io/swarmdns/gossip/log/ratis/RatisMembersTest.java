@@ -92,6 +92,18 @@ final class RatisMembersTest {
     cluster.await("it follows", () -> cluster.machine(id).texts().contains("one"));
   }
 
+  @Test
+  void aMemberKeepsItsLogAndItsVoteAtAnotherAddress() throws Exception {
+    cluster.start(2);
+    cluster.propose("before");
+    cluster.stop("n1");
+    int port = cluster.restartElsewhere("n1");
+    cluster.log("n0").locate("n1", "127.0.0.1", port);
+    cluster.propose("after");
+    cluster.await(
+        "n1 has both", () -> cluster.machine("n1").texts().containsAll(List.of("before", "after")));
+  }
+
   private void cutOff() {
     CodeInjectionForTesting.put(
         APPEND_ENTRIES,

@@ -1,0 +1,193 @@
+package io.swarmdns.ctl.group;
+
+import io.swarmdns.ctl.backup.SavedZoneTexts;
+import io.swarmdns.ctl.bulk.Tally;
+import io.swarmdns.ctl.command.Confirmation;
+import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SwarmCommand;
+import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.edit.EditOptions;
+import io.swarmdns.ctl.edit.EditOutcome;
+import io.swarmdns.ctl.edit.EditReport;
+import io.swarmdns.ctl.edit.ImportCall;
+import io.swarmdns.ctl.edit.ZoneTextSource;
+import io.swarmdns.ctl.outcome.ExitCode;
+import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.proto.GroupNode;
+import io.swarmdns.proto.ListGroupsRequest;
+import io.swarmdns.proto.RecoverGroupRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `swarmctl group recover`.
+@Command(
+    name = "recover",
+    description = "Makes a placement group writable again after its voters are lost for good.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {
+      "",
+      "The command shows what may be lost, and asks. The group then continues with a new log, and the",
+      "cluster copies it to other nodes. Former voters that return cannot use their old copy.",
+      "",
+      "Examples:",
+      "  swarmctl group recover 2 --from ns3",
+      "  swarmctl group recover 2 --from-backup --key alice.key"
+    })
+final class GroupRecoverCommand extends SwarmCommand {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+
+  @Parameters(paramLabel = "GROUP", description = "The group's number.")
+  private int group;
+
+  @Option(
+      names = "--from",
+      paramLabel = "NODE",
+      description = "The running node whose copy is kept.")
+  private String node = "";
+
+  @Option(
+      names = "--from-backup",
+      description = "No copy is left: restore the zones from the newest backup.")
+  private boolean fromBackup;
+
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "With --from-backup: a key from swarmctl backup keygen.")
+  private @Nullable Path key;
+
+  @Option(
+      names = "--without-missing",
+      description = "With --from-backup: give up zones that cannot be restored.")
+  private boolean withoutMissing;
+
+  @Mixin private Confirmation yes = new Confirmation();
+
+  @Override
+  protected ExitCode run(Session session) throws InterruptedException, IOException {
+    if (fromBackup != node.isEmpty() || (!fromBackup && (key != null || withoutMissing))) {
+      throw Failure.usage("give either --from NODE, or --from-backup --key FILE");
+    }
+    if (fromBackup && key == null && !withoutMissing) {
+      throw Failure.usage(
+          "--from-backup needs --key FILE. If there is no backup, --without-missing gives up the group's zones");
+    }
+    var request = RecoverGroupRequest.newBuilder().setGroup(group).setNode(node).build();
+    var plan =
+        session
+            .swarm()
+            .ask(admin -> admin.recoverGroup(request.toBuilder().setDryRun(true).build()));
+    plan.getConsequencesList().forEach(session::warn);
+    // Before anything changes: the new, empty group will soon have a backup of its own.
+    var files = download(session, plan.getZonesList());
+    if (!session.confirmed("Recover placement group " + group + "?", yes)) {
+      delete(files.values());
+      return ExitCode.FAILED;
+    }
+    session.swarm().ask(admin -> admin.recoverGroup(request));
+    awaitGroup(session);
+    if (fromBackup) {
+      return restore(session, files);
+    }
+    session.done("placement group " + group + " is recovered from " + node);
+    return ExitCode.DONE;
+  }
+
+  private Map<String, Path> download(Session session, List<String> zones)
+      throws InterruptedException, IOException {
+    var files = new LinkedHashMap<String, Path>();
+    if (key == null || zones.isEmpty()) {
+      zones.forEach(zone -> session.warn("zone " + zone + " is given up"));
+      return files;
+    }
+    var backups = SavedZoneTexts.newest(session, key, zones.getFirst());
+    for (var zone : zones) {
+      var file = Files.createTempFile("swarmctl", ".zone"); // readable by its owner only
+      try {
+        backups.download(zone, zone, file);
+        files.put(zone, file);
+      } catch (Failure e) {
+        Files.delete(file);
+        var problem = "zone " + zone + " cannot be restored: " + e.getMessage();
+        if (!withoutMissing) {
+          delete(files.values());
+          throw Failure.failed(
+              problem
+                  + ". Nothing was changed. To continue without such zones, add --without-missing");
+        }
+        session.warn(problem);
+      }
+    }
+    return files;
+  }
+
+  private static void delete(Collection<Path> files) throws IOException {
+    for (var file : files) {
+      Files.delete(file);
+    }
+  }
+
+  private void awaitGroup(Session session) throws InterruptedException {
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    while (session
+        .swarm()
+        .ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()))
+        .getGroupsList()
+        .stream()
+        .noneMatch(info ->
+            info.getGroup() == group
+                && info.getFounded()
+                && info.getNodesList().stream().anyMatch(GroupNode::getReady))) {
+      if (System.nanoTime() - deadline > 0) {
+        throw Failure.failed(
+            "the new log of placement group " + group + " has not started; see swarmctl status");
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private ExitCode restore(Session session, Map<String, Path> files) throws InterruptedException {
+    var tally = new Tally(session);
+    var options = new EditOptions();
+    for (var entry : files.entrySet()) {
+      var zone = entry.getKey();
+      var file = entry.getValue();
+      tally.add(
+          zone,
+          () -> {
+            var header =
+                options
+                    .header(zone, "the backup")
+                    .setGroup(group)
+                    .setComment("restored from a backup");
+            var call = new ImportCall(header.build(), ZoneTextSource.of(file, "the backup"));
+            if (!(new EditReport(session, options, "the backup").submit(call)
+                instanceof EditOutcome.Done)) {
+              throw Failure.failed(
+                  "was not imported; retry with: swarmctl zone import "
+                      + zone
+                      + " "
+                      + file
+                      + " --group "
+                      + group);
+            }
+            Files.delete(file);
+            return Tally.End.DONE;
+          });
+    }
+    return tally.end("restored");
+  }
+}

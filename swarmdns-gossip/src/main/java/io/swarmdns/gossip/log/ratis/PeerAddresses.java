@@ -1,0 +1,86 @@
+package io.swarmdns.gossip.log.ratis;
+
+import io.swarmdns.gossip.log.LogMember;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.util.PeerProxyMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Redirects Ratis' connections to peers whose address has changed.
+///
+/// Ratis 3.3 keeps the first address that it sees for a peer ID until the process ends, and has no
+/// call to change it. This class replaces the entry in its private table of connections.
+/// `RatisMembersTest` fails if a new version of Ratis changes that table. Thread-safe.
+final class PeerAddresses {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
+
+  private final Map<String, LogMember> located = new ConcurrentHashMap<>();
+  private volatile @Nullable Supplier<PeerProxyMap<?>> connections;
+
+  /// Makes this object known to the server that gets these parameters.
+  void putInto(Parameters parameters) {
+    parameters.put(PeerAddresses.class.getName(), this, PeerAddresses.class);
+  }
+
+  /// Hands a server's connections to the object in its parameters.
+  static void attach(Parameters parameters, Supplier<PeerProxyMap<?>> connections) {
+    parameters.getNonNull(PeerAddresses.class.getName(), PeerAddresses.class).connections =
+        connections;
+  }
+
+  /// Does not block, and is cheap if the address has not changed.
+  void locate(String peerId, String host, int port) {
+    var table = connections;
+    var member = new LogMember(peerId, host, port, LogMember.Vote.VOTER);
+    if (table != null && !member.equals(located.put(peerId, member))) {
+      // Closing the old connection can take seconds.
+      Thread.startVirtualThread(() -> redirect(table.get(), peerId));
+    }
+  }
+
+  /// The member at its current address.
+  LogMember current(LogMember member) {
+    var known = located.get(member.peerId());
+    return known == null ? member : member.at(known.host(), known.port());
+  }
+
+  private synchronized void redirect(PeerProxyMap<?> table, String peerId) {
+    var peer = RatisPeers.peer(Objects.requireNonNull(located.get(peerId)));
+    try {
+      var entries = (Map<?, ?>) field(table, "peers");
+      var entry = entries.get(peer.getId());
+      if (entry != null) {
+        if (((RaftPeer) field(entry, "peer")).getAddress().equals(peer.getAddress())) {
+          return;
+        }
+        LOG.info("the log of {} has moved to {}", peerId, peer.getAddress());
+      }
+      var lock = field(table, "resetLock");
+      synchronized (lock) {
+        entry = entries.remove(peer.getId());
+        table.addRaftPeers(List.of(peer));
+      }
+      if (entry != null && field(entry, "proxy") instanceof Closeable connection) {
+        connection.close();
+      }
+    } catch (ReflectiveOperationException | IOException e) {
+      LOG.error("cannot connect to {} at its new address {}", peerId, peer.getAddress(), e);
+    }
+  }
+
+  /// Returns the owner itself for a field that is null.
+  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    var field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return Objects.requireNonNullElse(field.get(owner), owner);
+  }
+}
