@@ -3,6 +3,7 @@ package io.swarmdns.gossip.relay;
 import io.swarmdns.gossip.route.Router;
 import io.swarmdns.gossip.route.Trail;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ final class Neighbour {
   private int linksLost;
   private long openedNanos;
   private long openAgainNanos;
-  private long awaitedUntilNanos;
+  private OptionalLong awaitedUntilNanos = OptionalLong.empty();
   private Map<Integer, Long> edits = Map.of();
   private long answers;
   private long failures;
@@ -47,7 +48,6 @@ final class Neighbour {
   Neighbour(RelayPeer peer, long nowNanos) {
     this.peer = peer;
     openAgainNanos = nowNanos;
-    awaitedUntilNanos = nowNanos + LINK_AWAITED_NANOS;
   }
 
   RelayPeer peer() {
@@ -84,9 +84,14 @@ final class Neighbour {
         : edits.getOrDefault(group, SeenEdits.NONE) >= edit;
   }
 
-  /// Whether a link is expected shortly: there is none, and no attempt has failed or timed out.
+  /// Whether a link is expected shortly: there is none, and no attempt has failed or timed out. The
+  /// wait for the first link begins with the first call, because a starting node connects some time
+  /// before it accepts queries.
   boolean isAwaited(long nowNanos) {
-    return slot == Router.NOBODY && nowNanos - awaitedUntilNanos < 0;
+    if (awaitedUntilNanos.isEmpty()) {
+      awaitedUntilNanos = OptionalLong.of(nowNanos + LINK_AWAITED_NANOS);
+    }
+    return slot == Router.NOBODY && nowNanos - awaitedUntilNanos.getAsLong() < 0;
   }
 
   /// The messages on the link that there is; null where there is none.
@@ -124,7 +129,8 @@ final class Neighbour {
 
   /// The link has ended. Another one follows after a pause, the longer the more have ended soon.
   void lost(long nowNanos, RandomGenerator random) {
-    awaitedUntilNanos = slot == Router.NOBODY ? nowNanos : nowNanos + LINK_AWAITED_NANOS;
+    awaitedUntilNanos =
+        OptionalLong.of(slot == Router.NOBODY ? nowNanos : nowNanos + LINK_AWAITED_NANOS);
     line = null;
     slot = Router.NOBODY;
     linksLost = nowNanos - openedNanos >= GOOD_NANOS ? 0 : linksLost + 1;

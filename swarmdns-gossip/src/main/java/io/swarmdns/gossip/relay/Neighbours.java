@@ -76,8 +76,11 @@ final class Neighbours {
 
   /// Whether a link is expected shortly to a peer that may have a copy of a placement group.
   boolean isAwaited(int group, long nowNanos) {
-    return byName.values().stream()
-        .anyMatch(each -> each.isAwaited(nowNanos) && each.mayHold(group));
+    boolean awaited = false;
+    for (var neighbour : byName.values()) { // all of them, so that their waits begin together
+      awaited |= neighbour.isAwaited(nowNanos) && neighbour.mayHold(group);
+    }
+    return awaited;
   }
 
   /// Whether any peer may have this edit of a placement group.

@@ -305,6 +305,7 @@ class MonotonicAnswersTest {
   @Test
   void aStartingNodeAnswersFromDiskAfterTwoSecondsIfItsPeersAreSilent() {
     remember("a", "b");
+    side.pass(1_000); // until the DNS ports are open
     var first = send();
     side.pass(1_990);
     var second = send();
