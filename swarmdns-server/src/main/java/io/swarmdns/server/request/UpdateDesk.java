@@ -75,12 +75,22 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
     }
     var group = held(zone);
     if (group.isEmpty()) {
-      return new Result(
-          Rcode.NOTAUTH,
-          "there is no such zone here"
-              + enclosing(zone).map(it -> ", but the name is in zone " + it).orElse(""));
+      return notHeld(zone);
     }
     return submit(order, update, group.get());
+  }
+
+  /// A zone of another placement group exists, so the failure is temporary and the client should
+  /// try another server (RFC 2136 §4.6).
+  Result notHeld(DomainName zone) {
+    int group = settings.get().placedZone(zone).getGroup();
+    return group != 0
+        ? new Result(
+            Rcode.SERVFAIL, "no node that holds placement group " + group + " is reachable")
+        : new Result(
+            Rcode.NOTAUTH,
+            "there is no such zone here"
+                + enclosing(zone).map(it -> ", but the name is in zone " + it).orElse(""));
   }
 
   /// For clients that were told a name instead of its zone.
