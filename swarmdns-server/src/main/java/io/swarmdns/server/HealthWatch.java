@@ -132,6 +132,7 @@ final class HealthWatch implements AutoCloseable {
         expiries,
         unconfirmed.size(),
         Troubles.diskWarningBytes(parts.diskReserveBytes()),
+        view().map(swarm -> swarm.stalledEditors().size()).orElse(0),
         view().flatMap(SwarmView::outlook));
   }
 

@@ -61,6 +61,10 @@ public enum Metric {
       "Whether this node hears an enrolled one: 0 or 1.",
       "node"),
   SWARM_VOTERS_WANTED(Kind.GAUGE, "swarmdns_swarm_voters_wanted", "Nodes that should vote."),
+  SWARM_EDITORS_STALLED(
+      Kind.GAUGE,
+      "swarmdns_swarm_editors_stalled",
+      "Placement groups whose editor at this node has work and makes no progress."),
   SWARM_GROUPS_WITHOUT_LEADER(
       Kind.GAUGE, "swarmdns_swarm_groups_without_leader", "Placement groups that have no leader."),
   SWARM_GROUP_LEADERLESS(

@@ -11,12 +11,14 @@ import java.util.Optional;
 /// @param zoneExpiries until the first zone expires, by who is missing: "leader" or "primary"
 /// @param zonesUnconfirmed that their primaries have failed
 /// @param diskWarningBytes the free disk space below which the node warns
+/// @param editorsStalled placement groups whose editor at this node makes no progress
 /// @param swarm empty on a node that is alone
 public record Outlook(
     Map<String, Duration> certificates,
     Map<String, Duration> zoneExpiries,
     int zonesUnconfirmed,
     long diskWarningBytes,
+    int editorsStalled,
     Optional<OfSwarm> swarm) {
   /// @param heard whether each enrolled node is
   /// @param clocksAhead of this node's, by node

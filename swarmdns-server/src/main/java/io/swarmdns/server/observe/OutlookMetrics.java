@@ -13,6 +13,7 @@ public record OutlookMetrics(Supplier<Outlook> outlook) implements MetricSource 
         .forEach((without, left) -> samples.add(Metric.ZONE_EXPIRY, left.toSeconds(), without));
     samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
     samples.add(Metric.SWARM_DISK_WARNING, now.diskWarningBytes());
+    samples.add(Metric.SWARM_EDITORS_STALLED, now.editorsStalled());
     now.swarm().ifPresent(swarm -> collect(samples, swarm));
   }
 

@@ -81,6 +81,7 @@ class MetricsTest {
           Map.of("primary", Duration.ofSeconds(-5)),
           1,
           1L << 30,
+          0,
           Optional.of(
               new Outlook.OfSwarm(
                   Map.of("n2", false),
