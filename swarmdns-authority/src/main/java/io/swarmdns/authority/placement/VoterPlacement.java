@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -123,7 +124,7 @@ public final class VoterPlacement {
       }
       var successor = best(exceptFor(voter));
       if (successor.isPresent()) {
-        return Optional.of(new MemberStep.Replace(voter, successor.get().peerId()));
+        return Optional.of(exchange(voter, successor.get(), MemberStep.Replace::new));
       }
       // The node's newer peer may still catch up, unless it is to leave or votes already.
       boolean mayReturn =
@@ -136,6 +137,15 @@ public final class VoterPlacement {
       }
     }
     return listeners.stream().filter(this::isGone).findFirst().map(MemberStep.Remove::new);
+  }
+
+  /// Ratis rejects a change that replaces half of the voters. So one of two voters is exchanged in
+  /// two steps: its successor is promoted, and a later step takes its own vote away.
+  private MemberStep exchange(
+      String voter, LogNode successor, BiFunction<String, String, MemberStep> inOneStep) {
+    return voters.size() == 2
+        ? new MemberStep.Promote(successor.peerId())
+        : inOneStep.apply(voter, successor.peerId());
   }
 
   /// Whether no enrolled node is this peer, though each that could be has said who it is.
@@ -164,7 +174,7 @@ public final class VoterPlacement {
       if (node.draining() || node.silentForMillis() >= REPLACE_AFTER_MILLIS) {
         var successor = best(exceptFor(voter));
         if (successor.isPresent()) {
-          return Optional.of(new MemberStep.Swap(voter, successor.get().peerId()));
+          return Optional.of(exchange(voter, successor.get(), MemberStep.Swap::new));
         }
       }
     }

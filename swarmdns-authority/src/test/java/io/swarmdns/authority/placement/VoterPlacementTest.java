@@ -305,4 +305,16 @@ class VoterPlacementTest {
       case Remove(String peer) -> assertTrue(voters.remove(peer) || listeners.remove(peer));
     }
   }
+
+  @Test
+  void oneOfTwoVotersIsExchangedInTwoSteps() {
+    var leaving = new LogNode("b", "b.1", Role.PRIMARY, "north", LONG, 0, true, true, true);
+    var nodes = List.of(primary("a"), leaving, primary("c"));
+    assertEquals(
+        Optional.of(new Promote("c.1")),
+        VoterPlacement.next(nodes, List.of("a.1", "b.1"), List.of("c.1"), "a.1", 1));
+    assertEquals(
+        Optional.of(new MemberStep.Demote("b.1")),
+        VoterPlacement.next(nodes, List.of("a.1", "b.1", "c.1"), List.of(), "a.1", 1));
+  }
 }
