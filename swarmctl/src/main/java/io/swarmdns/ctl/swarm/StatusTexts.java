@@ -41,18 +41,28 @@ final class StatusTexts {
   }
 
   private static boolean isEditable(SwarmStatus status) {
-    return !status.getLeader().isEmpty();
+    return !status.getLeader().isEmpty() && !isLeaderFull(status);
+  }
+
+  private static boolean isLeaderFull(SwarmStatus status) {
+    return status.getNodesList().stream()
+        .anyMatch(
+            node -> node.getVote() == NodeStatus.Vote.LEADER && node.getMetadata().getDiskFull());
   }
 
   /// How it is, in one line.
   private static String verdict(SwarmStatus status) {
     var facts = new ArrayList<String>();
     facts.add(
-        isEditable(status)
-            ? "zones can be changed"
-            : "no zone can be changed at "
-                + Printable.of(status.getAskedNode())
-                + ", which knows no leader");
+        isLeaderFull(status)
+            ? "no zone can be changed, because the disk of the leader "
+                + Printable.of(status.getLeader())
+                + " is full"
+            : isEditable(status)
+                ? "zones can be changed"
+                : "no zone can be changed at "
+                    + Printable.of(status.getAskedNode())
+                    + ", which knows no leader");
     if (isEditable(status) && status.getGroupsWithoutLeaderCount() > 0) {
       facts.add(
           "but not those of placement group "

@@ -247,8 +247,11 @@ final class Warnings {
 
   private void votes() {
     var voters = voters();
-    if (voters.isEmpty() || !facts.health().follows()) {
-      return; // without a running log this node does not know who votes
+    // Without a running log this node does not know who votes, and without space it can add nobody.
+    if (voters.isEmpty()
+        || !facts.health().follows()
+        || facts.health() instanceof LogHealth.NoRoom) {
+      return;
     }
     int wanted = facts.status().getWantedVoters();
     if (voters.size() < wanted) {

@@ -39,6 +39,10 @@ final class FullDiskIT {
         node.start();
         swarm.until("it answers", () -> node.answers("www.a.test.", "192.0.2.1"));
         assertTrue(hasKeys(node));
+        swarm.until("status names the disk", () -> node.ctl("status").text().contains("disk"));
+        var status = node.ctl("status").text();
+        assertFalse(
+            status.startsWith("zones can be changed") || status.contains("token create"), status);
 
         disk.free();
         swarm.until(
