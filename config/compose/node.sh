@@ -114,6 +114,7 @@ announce() {
 
 # Prints "member", "empty", or nothing if the node is unknown. Only members listen on the control port.
 state_of() {
+  # shellcheck disable=SC2016 # bash expands the arguments
   if timeout 2 bash -c ': <> "/dev/tcp/$0/$1"' "$1" "${SWARMDNS_SWARM_PORT:-7530}" 2> /dev/null; then
     echo member
   else
@@ -125,7 +126,7 @@ state_of() {
 found_or_rejoin() {
   local name=$SWARMDNS_NODE_NAME start=$SECONDS node member unknown reported=
   until [ -s "$SHARED/$name.token" ]; do
-    member= unknown=
+    member='' unknown=''
     for node in $FOUNDS_FOR ${BACKUPS:-}; do
       case $(state_of "$node") in
         member) member=$node && break ;;
