@@ -67,7 +67,8 @@ record PlacementModel(
     Set<MemberStep> steps = new HashSet<>();
     for (String voter : otherVoters()) {
       if (isGone(voter)) {
-        successors(voter).forEach(peer -> steps.add(new MemberStep.Replace(voter, peer)));
+        successors(voter)
+            .forEach(peer -> steps.add(exchange(new MemberStep.Replace(voter, peer), peer)));
       }
     }
     return steps;
@@ -104,10 +105,16 @@ record PlacementModel(
                   node.draining() || node.silentForMillis() >= VoterPlacement.REPLACE_AFTER_MILLIS)
               .isPresent();
       if (leaves) {
-        successors(voter).forEach(peer -> steps.add(new MemberStep.Swap(voter, peer)));
+        successors(voter)
+            .forEach(peer -> steps.add(exchange(new MemberStep.Swap(voter, peer), peer)));
       }
     }
     return steps;
+  }
+
+  /// No step may replace half of the voters, so the successor of one of two is promoted first.
+  private MemberStep exchange(MemberStep inOneStep, String successor) {
+    return voters.size() == 2 ? new MemberStep.Promote(successor) : inOneStep;
   }
 
   /// Never from an odd number to an even one, unless the next odd one can be had.
