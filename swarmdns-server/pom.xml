@@ -180,6 +180,15 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>${waiting.forks}</forkCount>
+          <!-- These integration tests mostly wait for timers. Failsafe runs one class at a time and would
+               finish last, so they run beside the unit tests. -->
+          <includes>
+            <include>**/*Test.java</include>
+            <include>**/BootstrapIT.java</include>
+            <include>**/CopiedDiskIT.java</include>
+            <include>**/FullDiskIT.java</include>
+            <include>**/GroupRecoveryIT.java</include>
+          </includes>
         </configuration>
       </plugin>
       <plugin>
@@ -189,6 +198,12 @@
           <!-- scripts/test runs Surefire at the same time, and each deletes this directory. -->
           <tempDir>failsafe</tempDir>
           <excludedGroups>${long.tests}</excludedGroups>
+          <excludes>
+            <exclude>**/BootstrapIT.java</exclude>
+            <exclude>**/CopiedDiskIT.java</exclude>
+            <exclude>**/FullDiskIT.java</exclude>
+            <exclude>**/GroupRecoveryIT.java</exclude>
+          </excludes>
         </configuration>
         <executions>
           <execution>
