@@ -67,7 +67,7 @@ final class Bootstrap {
     secret.check();
     files = new SwarmFiles(configuration.node().dataDirectory());
     state = new BootstrapFiles(configuration, file);
-    name = NameOption.ofHost(configuration);
+    name = new Options(configuration).memberName();
     self = ownEntry();
     decision = new BootstrapDecision(plan, self);
   }

@@ -2,7 +2,6 @@ package io.swarmdns.server;
 
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.server.config.Configuration;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,19 +22,12 @@ final class NameOption {
   /// @throws ParameterException when it cannot be one
   String orDefault(Configuration configuration) {
     try {
-      return NodeName.check(name == null ? ofHost(configuration) : name);
+      return NodeName.check(name == null ? new Options(configuration).memberName() : name);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(
           command.commandLine(),
           e.getMessage() + (name == null ? ". Choose one with --name" : ""),
           e);
     }
-  }
-
-  /// The host's name up to its first dot: a node's name has none.
-  static String ofHost(Configuration configuration) {
-    String host = new Options(configuration).nodeName();
-    int dot = host.indexOf('.');
-    return (dot < 0 ? host : host.substring(0, dot)).toLowerCase(Locale.ROOT);
   }
 }

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// What the configuration says, in the terms of each part: the parts do not know its file.
@@ -213,5 +214,12 @@ record Options(Configuration configuration) {
 
   private static int orProcessors(int threads) {
     return threads == 0 ? Runtime.getRuntime().availableProcessors() : threads;
+  }
+
+  /// The default name of this node in a cluster: [#nodeName] up to its first dot, in lower case.
+  String memberName() {
+    String host = nodeName();
+    int dot = host.indexOf('.');
+    return (dot < 0 ? host : host.substring(0, dot)).toLowerCase(Locale.ROOT);
   }
 }

@@ -106,7 +106,10 @@ final class SwarmTasks {
             new FileSigning(member::authority)),
         parts -> {
           var holders = new BackupHolders(parts, vault, configuration.backup().vaults());
-          var saving = new Backups(parts, vault, holders, configuration.backup());
+          var section = configuration.backup();
+          var schedule =
+              new Backups.Schedule(section.every(), section.journalDelay(), section.copies());
+          var saving = new Backups(parts, vault, holders, schedule);
           saving.start();
           backups = Optional.of(saving);
           new CopyCare(parts, vault, holders, configuration.backup().copies()).start();

@@ -60,7 +60,16 @@ final class WebServices implements AutoCloseable {
     openId =
         Optional.of(configuration.openId())
             .filter(section -> !section.issuer().isEmpty())
-            .map(OpenId::new);
+            .map(section ->
+                new OpenId(
+                    new OpenId.Client(
+                        section.issuer(),
+                        section.clientId(),
+                        section.clientSecretFile(),
+                        section.scopes(),
+                        section.owners(),
+                        section.editors(),
+                        section.readers())));
   }
 
   /// Begins to listen.

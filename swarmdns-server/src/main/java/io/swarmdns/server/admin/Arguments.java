@@ -4,9 +4,12 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.OwnerText;
 import io.swarmdns.zone.text.RecordTypes;
@@ -88,5 +91,13 @@ final class Arguments {
       throw invalid("a comment longer than " + ChangesetParser.COMMENT_LENGTH_MAX + " characters");
     }
     return origin(header.getOrigin());
+  }
+
+  /// The setting of the TSIG key with this name.
+  static Setting tsigKey(Settings now, String text) {
+    var name = owner(text, DomainName.ROOT);
+    return now.get(SettingKey.Kind.TSIG_KEY, name.toString())
+        .orElseThrow(
+            () -> CallFailure.of(Status.NOT_FOUND, "no key " + name + "; see swarmctl key list"));
   }
 }

@@ -70,7 +70,7 @@ record GrantCalls(
             .addSet(Setting.newBuilder().setKey(key).setGrant(grant))
             .addAbsent(key);
     // Nobody deletes a key at the same moment.
-    grant.getKeysList().forEach(name -> change.addExpected(KeyCalls.existing(now, name)));
+    grant.getKeysList().forEach(name -> change.addExpected(Arguments.tsigKey(now, name)));
     return Optional.of(change);
   }
 

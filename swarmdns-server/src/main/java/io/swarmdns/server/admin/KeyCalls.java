@@ -14,7 +14,6 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SharedKeyInfo;
-import io.swarmdns.zone.name.DomainName;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -84,7 +83,7 @@ record KeyCalls(
     settings.change(
         actor.author(),
         now -> {
-          var seen = existing(now, request.getName());
+          var seen = Arguments.tsigKey(now, request.getName());
           var shown = seen.getTsigKey().toBuilder().setShownMillis(clock.millis());
           return Optional.of(
               SettingsChange.newBuilder()
@@ -92,23 +91,17 @@ record KeyCalls(
                   .addSet(seen.toBuilder().setTsigKey(shown)));
         });
     var now = state.get();
-    var key = existing(now, request.getName());
+    var key = Arguments.tsigKey(now, request.getName());
     return info(key).addAllUses(KeyUses.of(now).of(key.getKey().getName())).build();
   }
 
   /// @throws io.grpc.StatusRuntimeException when there is no such key
-  static Setting existing(Settings now, String text) {
-    var name = Arguments.owner(text, DomainName.ROOT);
-    return now.get(Kind.TSIG_KEY, name.toString())
-        .orElseThrow(
-            () -> CallFailure.of(Status.NOT_FOUND, "no key " + name + "; see swarmctl key list"));
-  }
 
   Done delete(Actor actor, KeyRequest request) throws InterruptedException {
     settings.change(
         actor.author(),
         now -> {
-          var key = existing(now, request.getName());
+          var key = Arguments.tsigKey(now, request.getName());
           var uses = KeyUses.of(now).of(key.getKey().getName());
           if (!uses.isEmpty() && !request.getForce()) {
             throw CallFailure.of(

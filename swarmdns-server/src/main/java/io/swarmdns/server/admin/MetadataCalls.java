@@ -87,7 +87,7 @@ record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
       var _ = GrantCheck.network(value);
     }
     return kind.equals(MetadataOfZone.TRANSFER_KEYS)
-        ? KeyCalls.existing(now, value).getKey().getName()
+        ? Arguments.tsigKey(now, value).getKey().getName()
         : value;
   }
 

@@ -28,7 +28,7 @@ record RightQuestion(Settings now, ZonePlaces places) {
     var key =
         Optional.of(request.getKey())
             .filter(name -> !name.isEmpty())
-            .map(name -> DomainName.parse(KeyCalls.existing(now, name).getKey().getName()));
+            .map(name -> DomainName.parse(Arguments.tsigKey(now, name).getKey().getName()));
     var asker = new Asker(address(request.getAddress()), key);
     return request.getName().isEmpty() ? ofZone(request, asker) : ofRecords(request, asker);
   }

@@ -17,7 +17,6 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.server.audit.AuditReader;
-import io.swarmdns.server.config.BackupSection;
 import io.swarmdns.server.observe.JournalSummary;
 import io.swarmdns.server.swarm.SwarmParts;
 import io.swarmdns.system.PatientThread;
@@ -48,7 +47,7 @@ public final class Backups {
 
   private final SwarmParts parts;
   private final DirectoryVault vault;
-  private final BackupSection options;
+  private final Schedule options;
   private final SettingsDoor settings;
   private final BackupHolders holders;
   private final SealingKeys epochs;
@@ -57,10 +56,14 @@ public final class Backups {
   private final RoomWatch room;
   private final AtomicBoolean saving = new AtomicBoolean();
 
+  /// @param every the age at which the newest backup is replaced
+  /// @param journalDelay the time after which an edit is saved
+  /// @param copies the number of nodes that keep each backup
+  public record Schedule(Duration every, Duration journalDelay, int copies) {}
+
   /// @param vault this node's own
   /// @param holders of copies
-  public Backups(
-      SwarmParts parts, DirectoryVault vault, BackupHolders holders, BackupSection options) {
+  public Backups(SwarmParts parts, DirectoryVault vault, BackupHolders holders, Schedule options) {
     this.parts = parts;
     this.vault = vault;
     this.holders = holders;

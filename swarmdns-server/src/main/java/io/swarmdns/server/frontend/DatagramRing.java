@@ -16,12 +16,8 @@ import java.lang.foreign.MemorySegment;
 /// of the loop: nothing stays in the ring between two wakeups. For an answer that comes later the
 /// way back is taken out ([#wayBack]) and put in again with it ([#add]). Belongs to one thread.
 final class DatagramRing {
-  /// Datagrams a system call. Larger batches gain little and let the first answer wait longer.
-  static final int SLOTS = 32;
-
-  /// Longest message accepted over UDP. Some clients send updates of 50 records that way, in
-  /// fragments.
-  static final int QUERY_BYTES = 16 << 10;
+  static final int SLOTS = MessageLimits.UDP_BATCH_MAX;
+  static final int QUERY_BYTES = MessageLimits.UDP_QUERY_BYTES_MAX;
 
   /// Space of one answer; the engine stays below by the configured maximum and the client's EDNS.
   static final int ANSWER_BYTES = 4096;

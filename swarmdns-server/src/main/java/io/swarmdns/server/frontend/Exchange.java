@@ -68,7 +68,7 @@ public final class Exchange implements RelayReply {
     if (client.transport() == Batch.Transport.UDP) {
       throw new IllegalStateException("one of many messages cannot leave by UDP");
     }
-    if (message.length > StreamService.MESSAGE_BYTES_MAX) {
+    if (message.length > MessageLimits.MESSAGE_BYTES_MAX) {
       throw new IllegalArgumentException("a message of " + message.length + " bytes");
     }
     room.acquire();

@@ -77,7 +77,7 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   private void answer(ByteBuf query, InetAddress client, Reply reply) {
-    if (query.readableBytes() < StreamService.MESSAGE_BYTES_MIN) {
+    if (query.readableBytes() < MessageLimits.MESSAGE_BYTES_MIN) {
       reply.refuse(HttpResponseStatus.BAD_REQUEST);
       return;
     }

@@ -16,7 +16,7 @@ final class MessageGlance {
 
   static boolean asksForTransfer(ByteBuffer query) {
     try {
-      DomainName.skip(query.position(StreamService.MESSAGE_BYTES_MIN));
+      DomainName.skip(query.position(MessageLimits.MESSAGE_BYTES_MIN));
       int type = query.getChar();
       return type == RrType.AXFR || type == RrType.IXFR;
     } catch (BufferUnderflowException | IllegalArgumentException _) {
@@ -30,7 +30,7 @@ final class MessageGlance {
     if (records == 0 || answer.getChar(QUESTIONS_AT) != 1) {
       return 0;
     }
-    skipToTtl(answer.position(StreamService.MESSAGE_BYTES_MIN));
+    skipToTtl(answer.position(MessageLimits.MESSAGE_BYTES_MIN));
     int least = Integer.MAX_VALUE;
     for (int i = 0; i < records; i++) {
       skipToTtl(answer);

@@ -53,7 +53,7 @@ final class NativeUdp extends NativeListener {
       throws IOException {
     NativeUdp udp = new NativeUdp(loop, ring, address, LinuxUdpSocket.open(address, options));
     udp.listen(loop.eventLoop());
-    loop.eventLoop().submit(() -> loop.add(udp)).syncUninterruptibly();
+    loop.eventLoop().submit(() -> loop.add(udp::answerWaiting)).syncUninterruptibly();
     return udp;
   }
 

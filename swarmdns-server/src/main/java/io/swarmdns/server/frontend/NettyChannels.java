@@ -53,10 +53,10 @@ final class NettyChannels {
   /// See [StreamSocket#limitUnsent].
   static final int STREAM_UNSENT_BYTES = 128 << 10;
 
-  private static final int DATAGRAMS_PER_READ = DatagramRing.SLOTS;
+  private static final int DATAGRAMS_PER_READ = MessageLimits.UDP_BATCH_MAX;
 
   // One byte more than is accepted, so that a longer query shows.
-  private static final int DATAGRAM_BYTES = DatagramRing.QUERY_BYTES + 1;
+  private static final int DATAGRAM_BYTES = MessageLimits.UDP_QUERY_BYTES_MAX + 1;
 
   private static final ChannelOption<Integer> IP_MTU_DISCOVER =
       new IntegerUnixChannelOption("IP_MTU_DISCOVER", 0, 10);

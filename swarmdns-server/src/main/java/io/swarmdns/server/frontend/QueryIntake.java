@@ -170,7 +170,7 @@ final class QueryIntake {
   /// What the engine says to a query that nobody else has answered.
   private byte[] answerHere(Exchange exchange) {
     if (returned == null) {
-      int area = StagedBatch.stride(StreamService.MESSAGE_BYTES_MAX);
+      int area = StagedBatch.stride(MessageLimits.MESSAGE_BYTES_MAX);
       returned = new StagedBatch(transport, 1, area, answerBytesMax);
     }
     returned.clear();

@@ -28,7 +28,7 @@ final class ServingLoop {
   private final Relay relay;
   private final FrontendCounters counters = new FrontendCounters();
 
-  private final List<NativeUdp> datagrams = new ArrayList<>();
+  private final List<Runnable> datagrams = new ArrayList<>();
 
   private int relayed;
   private int connectionsServed;
@@ -61,9 +61,9 @@ final class ServingLoop {
     return RELAYED_MAX - relayed;
   }
 
-  /// Adds a socket that [#connectionServed] looks after.
-  void add(NativeUdp socket) {
-    datagrams.add(socket);
+  /// Adds a task that answers the datagrams waiting at a socket: see [#connectionServed].
+  void add(Runnable answerWaiting) {
+    datagrams.add(answerWaiting);
   }
 
   /// Notes that a connection was opened, read from or closed.
@@ -74,7 +74,7 @@ final class ServingLoop {
   void connectionServed() {
     if (++connectionsServed % CONNECTIONS_PER_TURN == 0) {
       for (int i = 0; i < datagrams.size(); i++) {
-        datagrams.get(i).answerWaiting();
+        datagrams.get(i).run();
       }
     }
   }

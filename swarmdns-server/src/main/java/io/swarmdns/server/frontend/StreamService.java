@@ -12,13 +12,9 @@ final class StreamService {
   static final int SLOTS = 16;
 
   static final int LENGTH_BYTES = 2;
-  static final int MESSAGE_BYTES_MAX = 0xffff;
-
-  /// Shortest that is a DNS message at all: its header (RFC 1035 §4.1.1).
-  static final int MESSAGE_BYTES_MIN = 12;
 
   // Room for one message of every length; short ones share it.
-  private static final int QUERY_AREA_BYTES = StagedBatch.stride(MESSAGE_BYTES_MAX);
+  private static final int QUERY_AREA_BYTES = StagedBatch.stride(MessageLimits.MESSAGE_BYTES_MAX);
 
   private final ServingLoop loop;
   private final StreamProtocol protocol;
@@ -40,8 +36,11 @@ final class StreamService {
     this.protocol = protocol;
     this.connections = connections;
     this.options = options;
-    this.staged = new StagedBatch(protocol.transport, SLOTS, QUERY_AREA_BYTES, MESSAGE_BYTES_MAX);
-    this.intake = new QueryIntake(loop, protocol.transport, _ -> asking, MESSAGE_BYTES_MAX);
+    this.staged =
+        new StagedBatch(
+            protocol.transport, SLOTS, QUERY_AREA_BYTES, MessageLimits.MESSAGE_BYTES_MAX);
+    this.intake =
+        new QueryIntake(loop, protocol.transport, _ -> asking, MessageLimits.MESSAGE_BYTES_MAX);
   }
 
   StreamOptions options() {
@@ -74,7 +73,7 @@ final class StreamService {
     Batch batch = staged.batch();
     while (batch.size() < limit && in.readableBytes() >= LENGTH_BYTES) {
       int length = in.getUnsignedShort(in.readerIndex());
-      if (length < MESSAGE_BYTES_MIN) {
+      if (length < MessageLimits.MESSAGE_BYTES_MIN) {
         return -1;
       }
       if (in.readableBytes() < LENGTH_BYTES + length || !staged.fits(length)) {

@@ -26,7 +26,7 @@ final class WaitProbe {
 
   /// Datagrams that the next batch may have.
   int batchMax() {
-    return Math.min(DatagramRing.SLOTS, untilNext);
+    return Math.min(MessageLimits.UDP_BATCH_MAX, untilNext);
   }
 
   /// The answers of a batch have left.

@@ -14,7 +14,6 @@ import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.server.api.ApiFailure;
 import io.swarmdns.server.api.Fields;
 import io.swarmdns.server.api.Json;
-import io.swarmdns.server.config.OpenIdSection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -32,6 +31,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,13 +43,23 @@ public final class OpenId implements AutoCloseable {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
   private static final int ANSWER_BYTES_MAX = 1 << 20;
 
-  private final OpenIdSection options;
+  private final Client options;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(ANSWER_MAX).build();
+
+  /// This cluster's registration at the provider, and who gets which role.
+  public record Client(
+      String issuer,
+      String clientId,
+      Optional<Path> clientSecretFile,
+      String scopes,
+      List<String> owners,
+      List<String> editors,
+      List<String> readers) {}
 
   /// Whom the provider vouches for.
   record Person(String name, Level level) {}
 
-  public OpenId(OpenIdSection options) {
+  public OpenId(Client options) {
     this.options = options;
   }
 
