@@ -3,23 +3,34 @@ package io.swarmdns.gossip.membership;
 /// Why a frame, or a part of one, was not passed on.
 public enum DropReason {
   /// Larger than 64 KiB.
-  OVERSIZE,
+  OVERSIZE("oversize"),
   /// Not what its qualifier promises, or out of range.
-  MALFORMED,
+  MALFORMED("malformed"),
   /// No message of the protocol.
-  UNKNOWN_QUALIFIER,
+  UNKNOWN_QUALIFIER("unknown_qualifier"),
   /// Speaks for another than the one whose certificate the connection has.
-  NOT_ITS_OWN,
+  NOT_ITS_OWN("not_its_own"),
   /// Asks to ping whom this node does not know, at that address.
-  UNKNOWN_TARGET,
+  UNKNOWN_TARGET("unknown_target"),
   /// An answer that nobody waits for: too late, or made up.
-  UNSOLICITED,
+  UNSOLICITED("unsolicited"),
   /// More than a peer may send in that time.
-  TOO_MANY,
+  TOO_MANY("too_many"),
   /// What only the member itself may say; honest nodes pass such records on in their tables.
-  HEARSAY,
+  HEARSAY("hearsay"),
   /// About an enrolment that was revoked.
-  REVOKED,
+  REVOKED("revoked"),
   /// From a second process of a node whose first process is still a member.
-  DUPLICATE
+  DUPLICATE("duplicate");
+
+  private final String label;
+
+  DropReason(String label) {
+    this.label = label;
+  }
+
+  /// The value of the metric's label, which dashboards depend on.
+  public String label() {
+    return label;
+  }
 }

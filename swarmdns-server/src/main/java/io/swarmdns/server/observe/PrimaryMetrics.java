@@ -1,7 +1,6 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.authority.transfer.in.Fetched;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,10 +14,7 @@ public record PrimaryMetrics(Supplier<Optional<Map<Fetched, Long>>> counts)
         .get()
         .ifPresent(now -> {
           for (var outcome : Fetched.values()) {
-            samples.add(
-                Metric.ZONE_REFRESHES,
-                now.getOrDefault(outcome, 0L),
-                outcome.name().toLowerCase(Locale.ROOT));
+            samples.add(Metric.ZONE_REFRESHES, now.getOrDefault(outcome, 0L), outcome.label());
           }
         });
   }

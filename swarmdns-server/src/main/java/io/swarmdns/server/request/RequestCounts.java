@@ -7,26 +7,36 @@ import io.swarmdns.server.observe.Samples;
 import io.swarmdns.zone.name.Rcode;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counts what became of requests. Thread-safe.
 public final class RequestCounts implements MetricSource {
-  private enum Outcome {
-    WHOLE_ZONE,
-    DIFFERENCES,
-    SERIAL,
+  enum Outcome {
+    WHOLE_ZONE("whole_zone"),
+    DIFFERENCES("differences"),
+    SERIAL("serial"),
     /// The client left before the end.
-    CUT_OFF,
-    REFUSED,
-    UPDATED,
+    CUT_OFF("cut_off"),
+    REFUSED("refused"),
+    UPDATED("updated"),
     /// The update's client wanted the zone to be otherwise first, or somebody else failed.
-    NOT_UPDATED,
+    NOT_UPDATED("not_updated"),
     /// An update went on to the zone's primary.
-    FORWARDED,
+    FORWARDED("forwarded"),
     /// Too many were under way.
-    OVERLOADED
+    OVERLOADED("overloaded");
+
+    private final String label;
+
+    Outcome(String label) {
+      this.label = label;
+    }
+
+    /// The value of the metric's label, which dashboards depend on.
+    String label() {
+      return label;
+    }
   }
 
   private final Map<Outcome, LongAdder> counts =
@@ -73,10 +83,7 @@ public final class RequestCounts implements MetricSource {
   public void collect(Samples samples) {
     for (var outcome : Outcome.values()) {
       var count = counts.get(outcome);
-      samples.add(
-          Metric.REQUESTS,
-          count == null ? 0 : count.sum(),
-          outcome.name().toLowerCase(Locale.ROOT));
+      samples.add(Metric.REQUESTS, count == null ? 0 : count.sum(), outcome.label());
     }
   }
 }

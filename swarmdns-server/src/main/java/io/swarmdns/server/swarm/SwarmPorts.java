@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -83,7 +82,7 @@ final class SwarmPorts implements AutoCloseable {
   Map<String, Long> drops() {
     var drops = new TreeMap<String, Long>();
     for (var reason : DropReason.values()) {
-      drops.put(reason.name().toLowerCase(Locale.ROOT), membership.counters().dropped(reason));
+      drops.put(reason.label(), membership.counters().dropped(reason));
     }
     return drops;
   }
