@@ -24,6 +24,9 @@
     <module>swarmdns-gossip</module>
     <module>swarmdns-authority</module>
     <module>quantumbackup</module>
+    <module>swarmdns-transport</module>
+    <module>swarmdns-cluster</module>
+    <module>swarmdns-admin</module>
     <module>swarmdns-server</module>
     <module>swarmctl</module>
     <module>swarmdns-bench</module>
@@ -193,6 +196,21 @@
       <dependency>
         <groupId>io.swarmdns</groupId>
         <artifactId>swarmctl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swarmdns</groupId>
+        <artifactId>swarmdns-transport</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swarmdns</groupId>
+        <artifactId>swarmdns-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swarmdns</groupId>
+        <artifactId>swarmdns-admin</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -9,7 +9,7 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.ratis.RatisPlanting;
-import io.swarmdns.server.backup.Restoration;
+import io.swarmdns.cluster.backup.Restoration;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

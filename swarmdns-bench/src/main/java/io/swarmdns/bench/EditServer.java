@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.server.Node;
+import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.testkit.wire.UdpClient;

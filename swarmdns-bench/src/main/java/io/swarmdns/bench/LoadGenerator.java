@@ -2,7 +2,7 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.CpuTime;
 import io.swarmdns.bench.swarm.Tool;
-import io.swarmdns.server.frontend.Frontends;
+import io.swarmdns.transport.Frontends;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

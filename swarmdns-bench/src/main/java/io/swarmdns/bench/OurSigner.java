@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.authority.sign.ZoneKeys;
+import io.swarmdns.authority.dnssec.ZoneKeys;
 import io.swarmdns.bench.swarm.CpuTime;
 import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.name.DomainName;

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.Tool;
-import io.swarmdns.server.frontend.Frontends;
+import io.swarmdns.transport.Frontends;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;

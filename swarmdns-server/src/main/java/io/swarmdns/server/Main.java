@@ -1,7 +1,20 @@
 package io.swarmdns.server;
 
-import io.swarmdns.server.swarm.DuplicateNodeException;
-import io.swarmdns.server.swarm.RemovedNodeException;
+import io.swarmdns.server.cli.CheckConfigCommand;
+import io.swarmdns.server.cli.CheckZoneCommand;
+import io.swarmdns.server.cli.DrillCommand;
+import io.swarmdns.server.cli.InitCommand;
+import io.swarmdns.server.cli.JoinCommand;
+import io.swarmdns.server.cli.PrepareCommand;
+import io.swarmdns.server.cli.RecoverCommand;
+import io.swarmdns.server.cli.RestoreCommand;
+import io.swarmdns.server.cli.RunCommand;
+import io.swarmdns.server.cli.SampleConfigCommand;
+import io.swarmdns.server.daemon.FailureText;
+import io.swarmdns.server.daemon.Node;
+import io.swarmdns.server.daemon.Version;
+import io.swarmdns.cluster.node.DuplicateNodeException;
+import io.swarmdns.cluster.node.RemovedNodeException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

@@ -1,4 +1,4 @@
-/// The daemon: its command line, its life cycle, and [Node], which wires everything else.
+/// The entry point of `swarmdnsd`.
 @NullMarked
 package io.swarmdns.server;
 

@@ -1,6 +1,6 @@
 package io.swarmdns.server;
 
-import io.swarmdns.server.swarm.JavaProgram.Ran;
+import io.swarmdns.server.it.JavaProgram.Ran;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

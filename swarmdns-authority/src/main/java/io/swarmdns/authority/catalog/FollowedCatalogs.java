@@ -2,8 +2,8 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Sound;
-import io.swarmdns.authority.door.GroupParts;
-import io.swarmdns.authority.door.SettingsDoor;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.CatalogStanding;

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.catalog;
 
-import io.swarmdns.authority.door.GroupParts;
-import io.swarmdns.authority.door.Refusals;
-import io.swarmdns.authority.door.ZoneNames;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.ZoneNames;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.state.Settings;

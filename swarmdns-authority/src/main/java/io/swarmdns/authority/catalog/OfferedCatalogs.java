@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Sound;
-import io.swarmdns.authority.door.GroupParts;
+import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.edit.Scope;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.proto.Operation;

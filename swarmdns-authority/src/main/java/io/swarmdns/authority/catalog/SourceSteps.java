@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogPlan.Step;
-import io.swarmdns.authority.door.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;

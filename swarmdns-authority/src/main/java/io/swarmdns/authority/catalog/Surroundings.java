@@ -1,8 +1,8 @@
 package io.swarmdns.authority.catalog;
 
-import io.swarmdns.authority.door.GroupParts;
-import io.swarmdns.authority.door.SettingsDoor;
-import io.swarmdns.authority.door.ZonePlaces;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.secondary.ServerAddress;
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.proto.Secondary;

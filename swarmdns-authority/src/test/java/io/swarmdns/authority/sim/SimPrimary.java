@@ -1,6 +1,6 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.secondary.ServerAddress;
+import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.EditOperation;
 import io.swarmdns.zone.store.SerialArithmetic;

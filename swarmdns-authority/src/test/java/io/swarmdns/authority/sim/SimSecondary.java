@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.secondary.ServerAddress;
-import io.swarmdns.authority.transfer.TransferQuery;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.xfrout.TransferQuery;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.SerialArithmetic;

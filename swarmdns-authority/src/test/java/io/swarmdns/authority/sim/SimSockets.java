@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.secondary.ServerAddress;
-import io.swarmdns.authority.secondary.Sockets;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.client.Sockets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.config;
 
-import io.swarmdns.authority.device.DeviceOptions;
+import io.swarmdns.authority.dnssec.hsm.DeviceOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,5 +1,9 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.cluster.status.BackupSummary;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.Samples;
 import java.util.Optional;
 import java.util.function.Supplier;
 

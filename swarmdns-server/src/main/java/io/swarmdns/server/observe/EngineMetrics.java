@@ -1,5 +1,8 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.Samples;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.LatencyBuckets;

@@ -1,7 +1,10 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.server.frontend.FrontendCounters;
-import io.swarmdns.server.frontend.FrontendCounters.Counter;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch.Transport;
 import java.util.Collection;
 import java.util.function.Supplier;

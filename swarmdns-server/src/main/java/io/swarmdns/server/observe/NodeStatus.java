@@ -1,5 +1,6 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.cluster.status.NodeState;
 import java.util.List;
 import java.util.Optional;
 

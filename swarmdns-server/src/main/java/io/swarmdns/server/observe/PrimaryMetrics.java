@@ -1,6 +1,9 @@
 package io.swarmdns.server.observe;
 
-import io.swarmdns.authority.transfer.in.Fetched;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.authority.xfrin.Fetched;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,5 +1,9 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.SwarmSummary;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.proto.Refused;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.swarmdns.server.zones;
 
-import io.swarmdns.authority.door.FollowedZones;
-import io.swarmdns.authority.door.ImportStage;
-import io.swarmdns.authority.door.Refusals;
-import io.swarmdns.authority.door.SettingsDoor;
-import io.swarmdns.authority.door.ZoneImport;
+import io.swarmdns.authority.submit.FollowedZones;
+import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;

@@ -1,5 +1,12 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.cluster.status.BackupSummary;
+import io.swarmdns.cluster.status.JournalSummary;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.status.Outlook;
+import io.swarmdns.cluster.status.RelayMetrics;
+import io.swarmdns.cluster.status.SwarmSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,9 +16,9 @@ import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.gossip.relay.HostCounters;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.gossip.relay.RelayCounters;
-import io.swarmdns.server.api.ApiCounts;
-import io.swarmdns.server.frontend.FrontendCounters;
-import io.swarmdns.server.request.RequestCounts;
+import io.swarmdns.admin.http.ApiCounts;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.cluster.request.RequestCounts;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;

@@ -1,5 +1,6 @@
 package io.swarmdns.server.observe;
 
+import io.swarmdns.cluster.status.NodeState;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.signing;
 
-import io.swarmdns.server.swarm.JavaProgram;
+import io.swarmdns.server.it.JavaProgram;
 import io.swarmdns.testkit.peer.ServerKind;
 import io.swarmdns.testkit.peer.ZoneFile;
 import java.io.IOException;

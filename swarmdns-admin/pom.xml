@@ -1,0 +1,117 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.swarmdns</groupId>
+    <artifactId>swarmdns</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>swarmdns-admin</artifactId>
+  <name>SwarmDNS admin: the gRPC and HTTP APIs, and the web page</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-system</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-zone</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-proto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-gossip</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-authority</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>quantumbackup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-transport</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-inprocess</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java-util</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swarmdns</groupId>
+      <artifactId>swarmdns-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>${waiting.forks}</forkCount>
+        </configuration>
+      </plugin>
+      <!-- The tests of the daemon use some of the fixtures here. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Even when tests are left out (maven.test.skip): Maven looks for it all the same. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,179 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.node.NodeCalls;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.NodeTable;
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.identity.Certificates;
+import io.swarmdns.gossip.identity.CertifiedKey;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.IdentityException;
+import io.swarmdns.gossip.identity.SigningRequest;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.proto.AdminInfo;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.CreateAdminReply;
+import io.swarmdns.proto.CreateAdminRequest;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.ListAdminsReply;
+import io.swarmdns.proto.RevokeAdminRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/// Administrators: people and programs with a certificate of their own and what it lets them do.
+public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTable nodes) {
+  private static final int COUNT_MAX = 1_000;
+  private static final int ZONES_MAX = 1_000;
+
+  public CreateAdminReply create(Actor actor, CreateAdminRequest request) throws InterruptedException {
+    var name = Arguments.name(request.getName());
+    if (name.equals(NodeRights.LOCAL)) {
+      throw Arguments.invalid(
+          "'" + name + "' stands in histories for the socket on a node: choose another name");
+    }
+    var enrolment = SwarmAuthority.newEnrolment();
+    var policy = policy(request, enrolment);
+    // First the certificate: what cannot be certified leaves nothing behind.
+    var chain = certify(name, enrolment, request.getSigningRequest());
+    var setting =
+        Setting.newBuilder().setKey(Settings.key(Kind.ADMIN, name)).setAdmin(policy).build();
+    settings.change(actor.author(), now -> Optional.of(created(now, setting)));
+    return chain;
+  }
+
+  private AdminPolicy.Builder policy(CreateAdminRequest request, String enrolment) {
+    var level = request.getLevel();
+    if (level == Level.LEVEL_UNSPECIFIED || level == Level.UNRECOGNIZED) {
+      throw Arguments.invalid("which level? reader, editor or owner");
+    }
+    if (request.getZonesCount() > 0 && level != Level.EDITOR) {
+      throw Arguments.invalid("zones are for editors");
+    }
+    if (request.getZonesCount() > ZONES_MAX) {
+      throw Arguments.invalid(request.getZonesCount() + " zones; at most " + ZONES_MAX);
+    }
+    var policy =
+        AdminPolicy.newBuilder()
+            .setLevel(level)
+            .setEnrolment(ByteString.copyFrom(HexFormat.of().parseHex(enrolment)))
+            .setKey(key(request.getSigningRequest()))
+            .setCreatedMillis(parts.clock().millis());
+    request.getZonesList().forEach(zone -> policy.addZones(Arguments.origin(zone).toString()));
+    return policy;
+  }
+
+  private static ByteString key(ByteString signingRequest) {
+    try {
+      return CertifiedKey.hash(SigningRequest.read(signingRequest.toByteArray()));
+    } catch (IdentityException e) {
+      throw Arguments.invalid("the request for a certificate: " + e.getMessage());
+    }
+  }
+
+  private CreateAdminReply certify(String name, String enrolment, ByteString signingRequest) {
+    var authority = parts.authority().get().orElseThrow(this::noIssuer);
+    var subject =
+        new CertifiedSubject(authority.swarm(), CertifiedSubject.Kind.ADMIN, name, enrolment);
+    try {
+      var chain = authority.certify(subject, signingRequest.toByteArray());
+      return CreateAdminReply.newBuilder()
+          .addAllCertificateChain(Certificates.encoded(chain))
+          .build();
+    } catch (IdentityException e) {
+      throw Arguments.invalid("the request for a certificate: " + e.getMessage());
+    }
+  }
+
+  private StatusRuntimeException noIssuer() {
+    if (nodes.isAlone(parts.node())) {
+      return NodeTable.alone();
+    }
+    return CallFailure.of(
+        Status.FAILED_PRECONDITION,
+        "this node, "
+            + parts.node()
+            + ", does not issue certificates: ask a primary"
+            + nodes.primaryBeside(parts.node(), parts.state().settings()));
+  }
+
+  private static SettingsChange.Builder created(Settings now, Setting setting) {
+    var name = setting.getKey().getName();
+    if (now.admin(name).isPresent()) {
+      throw CallFailure.of(
+          Status.ALREADY_EXISTS,
+          "an administrator " + name + " exists: revoke that one first, or choose another name");
+    }
+    if (now.all(Kind.ADMIN).size() >= COUNT_MAX) {
+      throw CallFailure.of(
+          Status.RESOURCE_EXHAUSTED, COUNT_MAX + " administrators are there: revoke some");
+    }
+    var policy = setting.getAdmin().toBuilder().setPredecessors(now.revokedOf(name));
+    return SettingsChange.newBuilder()
+        .addSet(setting.toBuilder().setAdmin(policy))
+        .addAbsent(setting.getKey());
+  }
+
+  public ListAdminsReply list() {
+    var reply = ListAdminsReply.newBuilder();
+    for (var setting : parts.state().settings().all(Kind.ADMIN)) {
+      reply.addAdmins(
+          AdminInfo.newBuilder()
+              .setName(setting.getKey().getName())
+              .setLevel(setting.getAdmin().getLevel())
+              .addAllZones(setting.getAdmin().getZonesList())
+              .setCreatedMillis(setting.getAdmin().getCreatedMillis()));
+    }
+    return reply.build();
+  }
+
+  public Done revoke(Actor actor, RevokeAdminRequest request) throws InterruptedException {
+    var name = request.getName();
+    settings.change(
+        actor.author(),
+        now -> {
+          var seen =
+              now.get(Kind.ADMIN, name)
+                  .orElseThrow(() ->
+                      CallFailure.of(
+                          Status.NOT_FOUND,
+                          "no administrator "
+                              + Arguments.shown(name)
+                              + "; see swarmctl admin list"));
+          if (!request.getForce() && isLastOwner(now, seen)) {
+            throw CallFailure.of(
+                Status.FAILED_PRECONDITION,
+                name
+                    + " is the last owner: nobody else could administer the swarm but by the socket"
+                    + " on a node. Make another one first, or use --force");
+          }
+          var enrolment = HexFormat.of().formatHex(seen.getAdmin().getEnrolment().toByteArray());
+          return Optional.of(
+              SettingsChange.newBuilder()
+                  .addExpected(seen)
+                  .addRemove(seen.getKey())
+                  .addSet(
+                      NodeCalls.revocation(
+                          enrolment, name, "the administrator was revoked", parts.clock())));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  private static boolean isLastOwner(Settings now, Setting admin) {
+    return admin.getAdmin().getLevel() == Level.OWNER
+        && now.all(Kind.ADMIN).stream()
+            .filter(other -> !other.getKey().equals(admin.getKey()))
+            .noneMatch(other -> other.getAdmin().getLevel() == Level.OWNER);
+  }
+}

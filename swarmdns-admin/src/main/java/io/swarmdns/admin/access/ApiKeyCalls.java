@@ -1,0 +1,31 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.ApiKeys;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.NodeFacts;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.proto.NewApiKey;
+import io.swarmdns.proto.PageLink;
+
+/// Makes secrets for HTTP, and says where they are of use.
+public record ApiKeyCalls(ApiKeys keys, NodeFacts node) {
+
+  public NewApiKey create(Actor actor, ApiKey wanted) throws InterruptedException {
+    return keys.create(actor, wanted).toBuilder().setUrl(node.page().orElse("")).build();
+  }
+
+  /// The secret stands behind `#`, which browsers send to nobody.
+  public PageLink link(Actor actor) throws InterruptedException {
+    var page =
+        node.page()
+            .orElseThrow(() ->
+                Arguments.refused(
+                    "this node has no page: set api.enabled: true in its configuration, and restart it"));
+    var link = keys.link(actor);
+    return PageLink.newBuilder()
+        .setUrl(page + "/#/link/" + link.getSecret())
+        .setExpiresMillis(link.getKey().getExpiresMillis())
+        .build();
+  }
+}

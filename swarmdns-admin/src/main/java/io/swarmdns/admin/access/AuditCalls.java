@@ -1,0 +1,68 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.rpc.Arguments;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
+import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.proto.AuditReply;
+import io.swarmdns.proto.AuditRequest;
+import io.swarmdns.cluster.audit.AuditReader;
+import io.swarmdns.admin.rpc.ForwardedCalls;
+import io.swarmdns.admin.rpc.GroupHolders;
+import java.io.IOException;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Tells who has changed what. Every node has kept what it took part in: this one's record and the
+/// others' are put together, so that one that is new, or whose files were changed, hides nothing.
+public record AuditCalls(AuditReader record, GroupHolders holders) {
+  private static final int USUAL = 100;
+  private static final int MAX = 10_000;
+
+  /// Another node asks for this one's record, people for all. Blocks.
+  public AuditReply get(AuditRequest request) throws IOException {
+    int limit = Arguments.pageSize(request.getLimit(), USUAL, MAX);
+    var newest = new TreeSet<>(AuditReader.ORDER.reversed());
+    newest.addAll(record.newest(limit + 1, wanted(request)));
+    boolean more = false;
+    if (ForwardedCalls.group().isEmpty()) {
+      for (var reply : holders.askAll(0, admin -> ask(admin, request))) {
+        newest.addAll(reply.getEntriesList());
+        more |= reply.getMore();
+      }
+    }
+    return AuditReply.newBuilder()
+        .addAllEntries(newest.stream().limit(limit).toList())
+        .setMore(more || newest.size() > limit)
+        .build();
+  }
+
+  private static AuditReply ask(AdminBlockingStub admin, AuditRequest request) {
+    try {
+      return admin.getAudit(request);
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        return AuditReply.getDefaultInstance(); // a node of an older version keeps none
+      }
+      throw e;
+    }
+  }
+
+  private static Predicate<AuditEntry> wanted(AuditRequest request) {
+    long until = request.getUntilMillis() == 0 ? Long.MAX_VALUE : request.getUntilMillis();
+    var origin =
+        request.getOrigin().isEmpty() ? "" : Arguments.origin(request.getOrigin()).toString();
+    return entry ->
+        entry.getTimeMillis() >= request.getFromMillis()
+            && entry.getTimeMillis() < until
+            && (request.getAuthor().isEmpty() || entry.getAuthor().equals(request.getAuthor()))
+            && (origin.isEmpty() || isAbout(origin, entry));
+  }
+
+  private static boolean isAbout(String origin, AuditEntry entry) {
+    return entry.getZonesList().stream().anyMatch(zone -> zone.getOrigin().equalsIgnoreCase(origin))
+        || entry.getSettingsList().stream()
+            .anyMatch(sentence -> sentence.startsWith("zone " + origin + " "));
+  }
+}

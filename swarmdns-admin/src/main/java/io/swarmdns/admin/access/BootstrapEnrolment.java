@@ -1,0 +1,153 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.node.NodeCalls;
+import io.swarmdns.admin.node.NodeNeeds;
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.NodeTable;
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.gossip.identity.BootstrapPlan;
+import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.SwarmId;
+import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Enrols nodes that have proven the bootstrap secret, in addition to those with a token. A member
+/// of the same name is revoked in the same committed change, so a replacement needs a majority.
+/// Thread-safe.
+///
+/// @param tokens enrols nodes with a token
+public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, EnrolmentDesk tokens)
+    implements EnrolmentDesk, EnrolmentDesk.Bootstrap {
+  private static final Logger LOG = LoggerFactory.getLogger(BootstrapEnrolment.class);
+
+  @Override
+  public Verdict spend(byte[] secretHash, String node, String enrolment) {
+    return tokens.spend(secretHash, node, enrolment);
+  }
+
+  @Override
+  public Optional<Bootstrap> bootstrap() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public byte[] rootFingerprint() {
+    return SwarmId.fingerprint(parts.root());
+  }
+
+  @Override
+  public Verdict admit(String node, Role role, String enrolment) {
+    var verdict = new AtomicReference<Verdict>(new Refused(Refusal.NO_QUORUM));
+    try {
+      var outcome =
+          parts
+              .settings()
+              .attempt(
+                  "node " + node,
+                  now -> {
+                    var obstacle = obstacle(now, node, enrolment);
+                    if (obstacle.isPresent()) {
+                      verdict.set(obstacle.get());
+                      return Optional.empty();
+                    }
+                    var change = change(now, node, role, enrolment);
+                    verdict.set(granted(now, node, role, change));
+                    return change;
+                  });
+      if (outcome instanceof SettingsDoor.Outcome.NotMade(var _, var reason)) {
+        return new Deferred("the cluster cannot commit the enrolment: " + reason);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Refused(Refusal.NO_QUORUM);
+    }
+    var result = Objects.requireNonNull(verdict.get());
+    if (result instanceof Granted) {
+      LOG.info("enrolled node {} as {} with the bootstrap secret", node, role);
+    }
+    return result;
+  }
+
+  private Optional<Verdict> obstacle(Settings now, String node, String enrolment) {
+    if (!now.nodes().containsKey(parts.node())) {
+      // The founder enrols itself only in a cluster without nodes, so it must be first.
+      return Optional.of(new Deferred("this member is still starting"));
+    }
+    if (now.isRevoked(enrolment)) {
+      return Optional.of(new Deferred("this node's key was revoked; restart the node"));
+    }
+    var member = now.nodes().get(node);
+    if (member == null || member.getEnrolment().equals(bytes(enrolment))) {
+      return Optional.empty();
+    }
+    if (nodes().isAlive(node)) {
+      return Optional.of(new Deferred("the member " + node + " is still reported as alive"));
+    }
+    // The old disk may only be unmounted, and its revocation cannot be undone.
+    var needs =
+        new NodeNeeds(
+            () ->
+                IntStream.rangeClosed(0, GroupPlacement.GROUPS_MAX)
+                    .mapToObj(parts.groups())
+                    .flatMap(Optional::stream)
+                    .toList(),
+            nodes());
+    return needs
+        .of(node, now)
+        .map(reason ->
+            new Deferred(
+                "cannot replace the member %s, because %s. Start the other members; if they are lost, see docs/recovery.md"
+                    .formatted(node, reason)));
+  }
+
+  /// Empty if the node is already enrolled with this key, because the previous reply was lost.
+  private Optional<SettingsChange.Builder> change(
+      Settings now, String node, Role role, String enrolment) {
+    var member = now.get(Kind.NODE, node);
+    if (member.isPresent() && member.get().getNode().getEnrolment().equals(bytes(enrolment))) {
+      return Optional.empty();
+    }
+    var key = Settings.key(Kind.NODE, node);
+    var change =
+        member
+            .map(old ->
+                NodeCalls.removed(now, old, "the node was replaced", parts.clock()).clearRemove())
+            .orElseGet(() -> SettingsChange.newBuilder().addAbsent(key));
+    var enrolled =
+        EnrolledNode.newBuilder()
+            .setRole(role)
+            .setEnrolment(bytes(enrolment))
+            .setEnrolledMillis(parts.clock().millis());
+    return Optional.of(change.addSet(Setting.newBuilder().setKey(key).setNode(enrolled)));
+  }
+
+  private Granted granted(
+      Settings now, String node, Role role, Optional<SettingsChange.Builder> change) {
+    boolean replaces = change.isPresent() && now.nodes().containsKey(node);
+    int predecessors = now.revokedOf(node) + (replaces ? 1 : 0);
+    return new Granted(
+        role, nodes().gossip(now), Math.min(predecessors, Admission.PREDECESSORS_MAX));
+  }
+
+  private NodeTable nodes() {
+    return new NodeTable(parts.sightings());
+  }
+
+  private static ByteString bytes(String enrolment) {
+    return ByteString.copyFrom(HexFormat.of().parseHex(enrolment));
+  }
+}

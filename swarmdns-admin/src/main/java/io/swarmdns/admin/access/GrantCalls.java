@@ -1,0 +1,151 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.GrantCheck;
+import io.swarmdns.admin.rpc.RecordConditions;
+import io.grpc.Status;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.GrantInfo;
+import io.swarmdns.proto.ListGrantsReply;
+import io.swarmdns.proto.RemoveGrantsRequest;
+import io.swarmdns.proto.RightDecision;
+import io.swarmdns.proto.RightRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.DomainName;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What others may do by DNS itself.
+///
+/// @param state the settings as they are
+public record GrantCalls(
+    Supplier<Settings> state, SettingsDoor settings, ZonePlaces places, InstantSource clock) {
+  private static final int GRANTS_MAX = 10_000;
+
+  /// As sentences have it.
+  static String noun(Grant grant) {
+    return grant.getException() ? "exception" : "grant";
+  }
+
+  public GrantInfo add(Actor actor, Grant request) throws InterruptedException {
+    boolean isForUpdates = request.getVerbsList().contains(Verb.UPDATE);
+    SettingsDoor.requireLevel(
+        state.get(), isForUpdates ? FeatureLevel.UPDATES : FeatureLevel.TRANSFERS);
+    var grant = GrantCheck.of(request).toBuilder().setCreatedMillis(clock.millis()).build();
+    settings.change(
+        actor.author(), now -> find(now, grant).isPresent() ? Optional.empty() : added(now, grant));
+    return find(state.get(), grant)
+        .map(GrantCalls::info)
+        .orElseGet(GrantInfo::newBuilder)
+        .setAdvice(advice(grant))
+        .build();
+  }
+
+  /// The grant that says the same.
+  private static Optional<Setting> find(Settings now, Grant grant) {
+    var wanted = grant.toBuilder().clearCreatedMillis().build();
+    return now.all(Kind.GRANT).stream()
+        .filter(there -> there.getGrant().toBuilder().clearCreatedMillis().build().equals(wanted))
+        .findFirst();
+  }
+
+  private static Optional<SettingsChange.Builder> added(Settings now, Grant grant) {
+    var there = now.all(Kind.GRANT);
+    if (there.size() >= GRANTS_MAX) {
+      throw CallFailure.of(
+          Status.RESOURCE_EXHAUSTED, "there are " + GRANTS_MAX + " grants: revoke some");
+    }
+    int number = 1 + there.stream().mapToInt(GrantCalls::number).max().orElse(0);
+    var key = Settings.key(Kind.GRANT, Integer.toString(number));
+    var change =
+        SettingsChange.newBuilder()
+            .addSet(Setting.newBuilder().setKey(key).setGrant(grant))
+            .addAbsent(key);
+    // Nobody deletes a key at the same moment.
+    grant.getKeysList().forEach(name -> change.addExpected(Arguments.tsigKey(now, name)));
+    return Optional.of(change);
+  }
+
+  private static int number(Setting grant) {
+    return Integer.parseInt(grant.getKey().getName());
+  }
+
+  private static GrantInfo.Builder info(Setting setting) {
+    return GrantInfo.newBuilder().setNumber(number(setting)).setGrant(setting.getGrant());
+  }
+
+  private String advice(Grant grant) {
+    if (grant.getVerbsList().contains(Verb.UPDATE)
+        && grant.getKeysCount() == 0
+        && !RecordConditions.needKey(grant)
+        && !grant.getException()) {
+      return "addresses can be forged: let updates be signed, with --key";
+    }
+    return grant.getZonesList().stream()
+        .map(DomainName::parse)
+        .filter(zone -> !isThere(zone))
+        .findFirst()
+        .map(zone -> "there is no zone " + zone + " yet, nor any below it" + hint(grant, zone))
+        .orElse("");
+  }
+
+  /// Who grants updates may take a name for a zone.
+  private String hint(Grant grant, DomainName name) {
+    return places
+        .zoneOf(name)
+        .filter(_ -> grant.getVerbsList().contains(Verb.UPDATE))
+        .map(zone -> "; for names in " + zone + " grant that zone, with --below " + name)
+        .orElse("");
+  }
+
+  private boolean isThere(DomainName zone) {
+    return places.groupOf(zone).isPresent()
+        || places.names().anyMatch(other -> other.isAtOrBelow(zone));
+  }
+
+  public ListGrantsReply list() {
+    var reply = ListGrantsReply.newBuilder();
+    state.get().all(Kind.GRANT).stream()
+        .sorted(Comparator.comparingInt(GrantCalls::number))
+        .forEach(grant -> reply.addGrants(info(grant)));
+    return reply.build();
+  }
+
+  public Done remove(Actor actor, RemoveGrantsRequest request) throws InterruptedException {
+    if (request.getNumbersCount() == 0) {
+      throw Arguments.invalid("which grants? their numbers are in swarmctl grants");
+    }
+    settings.change(
+        actor.author(),
+        now -> {
+          var change = SettingsChange.newBuilder();
+          for (int number : request.getNumbersList().stream().distinct().toList()) {
+            var text = Integer.toUnsignedString(number);
+            var there =
+                now.get(Kind.GRANT, text)
+                    .orElseThrow(() ->
+                        CallFailure.of(
+                            Status.NOT_FOUND, "no grant " + text + "; see swarmctl grants"));
+            change.addExpected(there).addRemove(there.getKey());
+          }
+          return Optional.of(change);
+        });
+    return Done.getDefaultInstance();
+  }
+
+  public RightDecision decide(RightRequest request) {
+    return new RightQuestion(state.get(), places).answer(request);
+  }
+}

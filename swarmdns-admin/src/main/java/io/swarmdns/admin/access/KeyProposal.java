@@ -1,0 +1,115 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.rpc.Arguments;
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.tsig.KeyAlgorithm;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.PutKeysReply.Outcome;
+import io.swarmdns.proto.PutKeysRequest.NewKey;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.TsigKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.OwnerText;
+import io.swarmdns.zone.text.TextRefused;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+
+/// A key that somebody wants the swarm to have.
+///
+/// @param refused for people: why it cannot be one; empty: it can
+record KeyProposal(Setting setting, String refused) {
+  private static final String USUAL = KeyAlgorithm.HMAC_SHA256.toString();
+  private static final int SECRET_BYTES_MAX = 1_024;
+
+  /// @param random makes the secret, if none is given
+  static KeyProposal of(NewKey key, SecureRandom random, long nowMillis) {
+    try {
+      var algorithm = algorithm(key.getAlgorithm().isEmpty() ? USUAL : key.getAlgorithm());
+      var secret = key.getSecret().isEmpty() ? secret(algorithm, random) : key.getSecret();
+      if (secret.size() > SECRET_BYTES_MAX) {
+        throw new IllegalArgumentException("a secret of more than " + SECRET_BYTES_MAX + " bytes");
+      }
+      var made =
+          TsigKey.newBuilder()
+              .setAlgorithm(algorithm.toString())
+              .setSecret(secret)
+              .setCreatedMillis(nowMillis);
+      var name = Settings.key(Kind.TSIG_KEY, name(key.getName()).toString());
+      return new KeyProposal(Setting.newBuilder().setKey(name).setTsigKey(made).build(), "");
+    } catch (IllegalArgumentException e) {
+      var name = Settings.key(Kind.TSIG_KEY, key.getName());
+      return new KeyProposal(
+          Setting.newBuilder().setKey(name).build(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static DomainName name(String text) {
+    try {
+      var name = OwnerText.parse(text, DomainName.ROOT);
+      if (name.equals(DomainName.ROOT)) {
+        throw new IllegalArgumentException("a key has a name, such as transfer.example.org");
+      }
+      return name;
+    } catch (TextRefused e) {
+      throw new IllegalArgumentException("this is no key's name: " + e.getMessage(), e);
+    }
+  }
+
+  private static KeyAlgorithm algorithm(String text) {
+    return KeyAlgorithm.named(text)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                Arguments.shown(text)
+                    + " is not supported: make a new key for both sides, with one of "
+                    + List.of(KeyAlgorithm.values())));
+  }
+
+  private static ByteString secret(KeyAlgorithm algorithm, SecureRandom random) {
+    byte[] secret = new byte[algorithm.bytes()];
+    random.nextBytes(secret);
+    return ByteString.copyFrom(secret);
+  }
+
+  SettingKey key() {
+    return setting.getKey();
+  }
+
+  /// The key of this name that is there already.
+  Optional<Setting> namesake(Settings now) {
+    return now.get(Kind.TSIG_KEY, key().getName());
+  }
+
+  /// Whether the settings have it, whenever it was made.
+  boolean isIn(Settings now) {
+    return namesake(now).map(Setting::getTsigKey).filter(this::isSame).isPresent();
+  }
+
+  private boolean isSame(TsigKey other) {
+    return setting.getTsigKey().getAlgorithm().equals(other.getAlgorithm())
+        && setting.getTsigKey().getSecret().equals(other.getSecret());
+  }
+
+  /// What has become of it, now that all that can be are in the settings.
+  Outcome outcome(Settings now) {
+    if (refused.isEmpty() && isIn(now)) {
+      return Outcome.newBuilder().setKey(KeyCalls.info(namesake(now).orElseThrow())).build();
+    }
+    return Outcome.newBuilder()
+        .setKey(KeyCalls.info(setting).clearSecret())
+        .setRefused(refused.isEmpty() ? obstacle(now) : refused)
+        .build();
+  }
+
+  private String obstacle(Settings now) {
+    if (namesake(now).isPresent()) {
+      return "another key of this name is there: choose another name, and grant the new key beside"
+          + " the old one";
+    }
+    return now.all(Kind.TSIG_KEY).size() >= KeyCalls.KEYS_MAX
+        ? "there are " + KeyCalls.KEYS_MAX + " keys: delete some"
+        : "it is not there yet: look with swarmctl key list";
+  }
+}

@@ -1,0 +1,80 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.acl.Asker;
+import io.swarmdns.authority.acl.Rights;
+import io.swarmdns.authority.acl.Rights.Decision;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.RightDecision;
+import io.swarmdns.proto.RightRequest;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.Prefix;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+
+/// Whether somebody might do something by DNS, as requests are decided about.
+record RightQuestion(Settings now, ZonePlaces places) {
+  RightDecision answer(RightRequest request) {
+    if (request.getVerb() == Verb.VERB_UNSPECIFIED || request.getVerb() == Verb.UNRECOGNIZED) {
+      throw Arguments.invalid("may somebody do what? transfer, notify or update");
+    }
+    if (request.getVerb() != Verb.UPDATE
+        && !(request.getName().isEmpty() && request.getType().isEmpty())) {
+      throw Arguments.invalid("only updates are about names and types");
+    }
+    var key =
+        Optional.of(request.getKey())
+            .filter(name -> !name.isEmpty())
+            .map(name -> DomainName.parse(Arguments.tsigKey(now, name).getKey().getName()));
+    var asker = new Asker(address(request.getAddress()), key);
+    return request.getName().isEmpty() ? ofZone(request, asker) : ofRecords(request, asker);
+  }
+
+  private RightDecision ofZone(RightRequest request, Asker asker) {
+    var zone = Arguments.origin(request.getZone());
+    if (request.getVerb() == Verb.NOTIFY && PrimaryWatch.isPrimary(now, zone, asker.address())) {
+      return reply(new Decision(true, "it is a primary of " + zone), List.of());
+    }
+    var rights = new Rights(now);
+    var decision = rights.decide(request.getVerb(), zone, asker);
+    var known = places.groupOf(zone).isPresent() ? "" : ", but there is no such zone";
+    return reply(
+        new Decision(decision.allowed(), decision.why() + known),
+        rights.almost(request.getVerb(), zone, asker));
+  }
+
+  private RightDecision ofRecords(RightRequest request, Asker asker) {
+    var name = Arguments.owner(request.getName(), DomainName.ROOT);
+    int type = request.getType().isEmpty() ? Rights.USUAL_TYPES : Arguments.type(request.getType());
+    var zone =
+        request.getZone().isEmpty()
+            ? places.zoneOf(name)
+            : Optional.of(Arguments.origin(request.getZone()));
+    var rights = new Rights(now);
+    return zone.map(origin ->
+            reply(
+                rights.decideUpdate(origin, asker, name, type),
+                rights.almostUpdate(origin, asker, name, type)))
+        .orElseGet(() -> reply(new Decision(false, "no zone here has " + name), List.of()));
+  }
+
+  private static RightDecision reply(Decision decision, List<String> almost) {
+    return RightDecision.newBuilder()
+        .setAllowed(decision.allowed())
+        .setWhy(decision.why())
+        .addAllAlmost(decision.allowed() ? List.of() : almost)
+        .build();
+  }
+
+  private static InetAddress address(String text) {
+    try {
+      return Prefix.address(text);
+    } catch (IllegalArgumentException e) {
+      throw Arguments.invalid("'" + Arguments.shown(text) + "' is no address such as 192.0.2.53");
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.swarmdns.admin.backup;
+
+import io.swarmdns.admin.node.PlacementCalls;
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.Arguments;
+import io.grpc.Status;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.AddRecipientRequest;
+import io.swarmdns.proto.BackupRecipient;
+import io.swarmdns.proto.BackupsReply;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.RecipientInfo;
+import io.swarmdns.proto.SavedFilesInfo;
+import io.swarmdns.proto.SavedGroupInfo;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.Unsaved;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/// Who can open backups, and what has been saved.
+public record BackupCalls(AdminParts parts, SettingsDoor settings) {
+  /// Each costs 1.2 kB with every backup, and some time.
+  private static final int RECIPIENTS_MAX = 20;
+
+  /// A backup that is due is being made, as a rule.
+  private static final long LATE_MILLIS_MIN = 60_000;
+
+  public BackupsReply get() {
+    var now = parts.state().settings();
+    var reply = BackupsReply.newBuilder().setAsked(now.backupsAsked());
+    parts.facts().backupSigner().get().ifPresent(reply::setSigner);
+    for (var setting : now.all(Kind.BACKUP_RECIPIENT)) {
+      reply.addRecipients(
+          RecipientInfo.newBuilder()
+              .setName(setting.getKey().getName())
+              .setRecipient(setting.getBackupRecipient().getRecipient())
+              .setAddedMillis(setting.getBackupRecipient().getAddedMillis()));
+    }
+    now.get(Kind.BACKUP_DRILL, Settings.ONLY)
+        .map(Setting::getBackupDrill)
+        .ifPresent(reply::setDrill);
+    var withZones = new HashSet<Integer>();
+    withZones.add(0);
+    now.placedZones().values().forEach(zone -> withZones.add(zone.getGroup()));
+    var groups = new TreeSet<>(now.groups().keySet());
+    groups.addAll(withZones);
+    for (int group : groups) {
+      var saved = now.savedGroup(group);
+      var late = late(now, group);
+      // Else there is nothing to save.
+      if (saved.isPresent() || late.isPresent() || withZones.contains(group)) {
+        var info = SavedGroupInfo.newBuilder().setGroup(group);
+        saved.ifPresent(info::setSaved);
+        now.savedJournal(group).ifPresent(info::setJournal);
+        late.ifPresent(info::setUnsaved);
+        reply.addGroups(info);
+      }
+    }
+    for (var setting : now.all(Kind.SAVED_FILES)) {
+      reply.addFiles(
+          SavedFilesInfo.newBuilder()
+              .setNode(setting.getKey().getName())
+              .setSaved(setting.getSavedGroup()));
+    }
+    return reply.build();
+  }
+
+  /// Since when a backup is due, and why it is not made, as far as somebody knows.
+  private Optional<Unsaved> late(Settings now, int group) {
+    if (now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+      return Optional.empty();
+    }
+    return now.unsavedGroup(group)
+        .or(() ->
+            now.backupDueMillis(group)
+                .filter(due -> due + LATE_MILLIS_MIN < parts.clock().millis())
+                .map(due -> Unsaved.newBuilder().setSinceMillis(due).build()));
+  }
+
+  public Done add(Actor actor, AddRecipientRequest request) throws InterruptedException {
+    var name = Arguments.name(request.getName());
+    String recipient;
+    try {
+      recipient = Recipient.parse(request.getRecipient()).toString();
+    } catch (IllegalArgumentException e) {
+      throw Arguments.invalid("this is no recipient of backups: " + e.getMessage());
+    }
+    var added =
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.BACKUP_RECIPIENT, name))
+            .setBackupRecipient(
+                BackupRecipient.newBuilder()
+                    .setRecipient(recipient)
+                    .setAddedMillis(parts.clock().millis()))
+            .build();
+    settings.change(
+        actor.author(),
+        now -> {
+          if (now.get(Kind.BACKUP_RECIPIENT, name).isPresent()) {
+            throw CallFailure.of(
+                Status.ALREADY_EXISTS, name + " is a recipient already: remove it first");
+          }
+          if (now.all(Kind.BACKUP_RECIPIENT).size() >= RECIPIENTS_MAX) {
+            throw CallFailure.of(
+                Status.RESOURCE_EXHAUSTED,
+                "there are " + RECIPIENTS_MAX + " recipients: remove one");
+          }
+          return Optional.of(SettingsChange.newBuilder().addSet(added).addAbsent(added.getKey()));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  public Done remove(Actor actor, String name) throws InterruptedException {
+    settings.change(
+        actor.author(),
+        now -> {
+          var recipient =
+              now.get(Kind.BACKUP_RECIPIENT, name)
+                  .orElseThrow(() ->
+                      CallFailure.of(Status.NOT_FOUND, "no recipient " + Arguments.shown(name)));
+          return Optional.of(
+              SettingsChange.newBuilder().addExpected(recipient).addRemove(recipient.getKey()));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  /// The leaders see it in the settings.
+  public Done backUpNow(Actor actor) throws InterruptedException {
+    settings.change(
+        actor.author(),
+        now -> {
+          if (now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+            throw CallFailure.of(
+                Status.FAILED_PRECONDITION,
+                "nobody could open the backup: swarmctl backup keygen, then swarmctl backup"
+                    + " recipients add");
+          }
+          return PlacementCalls.changed(
+              now, policy -> policy.toBuilder().setBackupsAsked(now.backupsAsked() + 1));
+        });
+    return Done.getDefaultInstance();
+  }
+}

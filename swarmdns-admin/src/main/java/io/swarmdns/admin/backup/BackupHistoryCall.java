@@ -1,0 +1,168 @@
+package io.swarmdns.admin.backup;
+
+import io.swarmdns.admin.rpc.AdminParts;
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.BackupDrill;
+import io.swarmdns.proto.BackupHistory;
+import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.DamagedBackup;
+import io.swarmdns.proto.EpochKey;
+import io.swarmdns.proto.FormerRecipient;
+import io.swarmdns.proto.KeptBackup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignedPoint;
+import io.swarmdns.proto.StoredObject;
+import io.swarmdns.proto.WrappedKey;
+import io.swarmdns.cluster.backup.AnsweringVaults;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What was saved, for whoever has to account for it: all backups in all vaults that answer, and
+/// who can open them. Takes no key.
+public final class BackupHistoryCall {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupHistoryCall.class);
+  private static final int OBJECT_BYTES_MAX = 16 << 20;
+
+  private final AnsweringVaults vaults;
+  private final Settings settings;
+  private final Map<ByteString, List<WrappedKey>> keys = new HashMap<>();
+
+  /// What the recipients are called now, by what their wrapped keys are marked with.
+  private final Map<ByteString, String> names = new HashMap<>();
+
+  /// When the newest backup was made that somebody can open, by name.
+  private final Map<String, Long> openUntilMillis = new TreeMap<>();
+
+  private BackupHistoryCall(AdminParts parts) {
+    vaults = parts.vaults().get();
+    settings = parts.state().settings();
+    for (var setting : settings.all(Kind.BACKUP_RECIPIENT)) {
+      var recipient = Recipient.parse(setting.getBackupRecipient().getRecipient());
+      names.putIfAbsent(recipient.id(), setting.getKey().getName());
+    }
+  }
+
+  public static BackupHistory answer(AdminParts parts) {
+    return new BackupHistoryCall(parts).answer();
+  }
+
+  private BackupHistory answer() {
+    var history = BackupHistory.newBuilder();
+    var holders = holders();
+    for (var point : holders.keySet()) {
+      try {
+        history.addBackups(backup(point, holders.get(point)));
+      } catch (IOException e) {
+        history.addDamaged(
+            DamagedBackup.newBuilder()
+                .setName(point.text())
+                .addAllHolders(holders.get(point))
+                .setFailure(
+                    e instanceof NoSuchFileException
+                        ? "there is no " + e.getMessage()
+                        : String.valueOf(e.getMessage())));
+      }
+    }
+    history.addAllDrills(drills(settings));
+    settings
+        .all(Kind.BACKUP_RECIPIENT)
+        .forEach(setting -> openUntilMillis.remove(setting.getKey().getName()));
+    openUntilMillis.forEach((name, millis) ->
+        history.addFormerRecipients(
+            FormerRecipient.newBuilder().setName(name).setUntilMillis(millis)));
+    return history.build();
+  }
+
+  /// Who has which point, the newest first.
+  private Map<ObjectName, Set<String>> holders() {
+    var newestFirst =
+        Comparator.comparingLong(ObjectName::sequence)
+            .reversed()
+            .thenComparing(Comparator.naturalOrder());
+    var holders = new TreeMap<ObjectName, Set<String>>(newestFirst);
+    vaults
+        .byHolder()
+        .forEach((holder, vault) -> {
+          for (var point : points(holder, vault)) {
+            holders.computeIfAbsent(point, _ -> new TreeSet<>()).add(holder);
+          }
+        });
+    return holders;
+  }
+
+  private static List<ObjectName> points(String holder, Vault vault) {
+    try {
+      return vault.list(ObjectName.POINTS);
+    } catch (IOException e) {
+      LOG.info("{} does not tell which backups it has: {}", holder, e.getMessage());
+      return List.of();
+    }
+  }
+
+  private KeptBackup backup(ObjectName name, Set<String> holders) throws IOException {
+    var point = BackupPoint.parseFrom(content(name));
+    var recipients = new TreeSet<String>();
+    for (var key : point.getKeysCount() > 0 ? point.getKeysList() : keys(point.getEpoch())) {
+      recipients.add(name(key));
+    }
+    recipients.forEach(each -> openUntilMillis.merge(each, point.getTimeMillis(), Math::max));
+    return KeptBackup.newBuilder()
+        .setGroup(point.getGroup())
+        .setNode(point.getNode())
+        .setTimeMillis(point.getTimeMillis())
+        .setBytes(
+            point.getContents().getSize()
+                + point.getPacksList().stream().mapToLong(StoredObject::getSize).sum())
+        .addAllHolders(holders)
+        .addAllRecipients(recipients)
+        .build();
+  }
+
+  private ByteString content(ObjectName name) throws IOException {
+    return SignedPoint.parseFrom(vaults.read(name, OBJECT_BYTES_MAX)).getPoint();
+  }
+
+  private List<WrappedKey> keys(ByteString epoch) throws IOException {
+    var known = keys.get(epoch);
+    if (known == null) {
+      known = EpochKey.parseFrom(content(ObjectName.ofKey(epoch))).getKeysList();
+      keys.put(epoch, known);
+    }
+    return known;
+  }
+
+  /// Older versions wrote no names.
+  private String name(WrappedKey key) {
+    var called = names.get(key.getRecipient());
+    if (called != null) {
+      return called;
+    }
+    return key.getName().isEmpty()
+        ? "key " + HexFormat.of().formatHex(key.getRecipient().toByteArray(), 0, 4)
+        : key.getName();
+  }
+
+  /// The newest first. Of older versions there is the last alone.
+  private static List<BackupDrill> drills(Settings settings) {
+    return settings.all(Kind.BACKUP_DRILL).stream()
+        .map(Setting::getBackupDrill)
+        .distinct()
+        .sorted(Comparator.comparingLong(BackupDrill::getTimeMillis).reversed())
+        .toList();
+  }
+}

@@ -1,0 +1,208 @@
+package io.swarmdns.admin.backup;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.zone.ExportCall;
+import io.swarmdns.admin.zone.ZoneContent;
+import io.swarmdns.gossip.channel.Outlet;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.BackupDrill;
+import io.swarmdns.proto.DrillRequest;
+import io.swarmdns.proto.ObjectNames;
+import io.swarmdns.proto.ObjectPiece;
+import io.swarmdns.proto.SavedZoneEpochs;
+import io.swarmdns.proto.SavedZoneRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.proto.TextPiece;
+import io.swarmdns.cluster.backup.DrillProcess;
+import io.swarmdns.cluster.backup.SavedZones;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Reads backups for people: as they are stored, and single zones for who has the keys. Blocks.
+public final class SavedCalls {
+  private static final int OBJECT_BYTES_MAX = 1 << 30;
+  private static final int PIECE_BYTES = 256 << 10;
+
+  /// One each night for a year, and some.
+  private static final int DRILLS_KEPT = 400;
+
+  /// About half a mebibyte.
+  private static final int NAMES_MAX = 8_000;
+
+  private final AdminParts parts;
+  private final SettingsDoor settings;
+  private final AtomicBoolean drilling = new AtomicBoolean();
+
+  public SavedCalls(AdminParts parts, SettingsDoor settings) {
+    this.parts = parts;
+    this.settings = settings;
+  }
+
+  public void list(String start, Outlet<ObjectNames> outlet) throws IOException, InterruptedException {
+    if (!start.matches("[a-z]*|[a-z]+/[0-9a-f/-]*")) {
+      throw Arguments.invalid("no objects have such names");
+    }
+    var names = parts.vaults().get().list(start).stream().map(ObjectName::text).toList();
+    for (int at = 0; at < names.size(); at += NAMES_MAX) {
+      var some = names.subList(at, Math.min(names.size(), at + NAMES_MAX));
+      outlet.sendPatiently(ObjectNames.newBuilder().addAllNames(some).build());
+    }
+    outlet.end();
+  }
+
+  public void get(String name, Outlet<ObjectPiece> outlet) throws IOException, InterruptedException {
+    var object =
+        ObjectName.parse(name)
+            .orElseThrow(() -> Arguments.invalid("not the name of an object of a backup"));
+    byte[] bytes;
+    try {
+      bytes = parts.vaults().get().read(object, OBJECT_BYTES_MAX);
+    } catch (NoSuchFileException e) {
+      throw CallFailure.of(Status.NOT_FOUND, "there is no " + object);
+    }
+    for (int at = 0; at < bytes.length; at += PIECE_BYTES) {
+      int length = Math.min(PIECE_BYTES, bytes.length - at);
+      var piece = ObjectPiece.newBuilder().setName(at == 0 ? name : "");
+      outlet.sendPatiently(
+          piece.setBytes(UnsafeByteOperations.unsafeWrap(bytes, at, length)).build());
+    }
+    outlet.end();
+  }
+
+  private SavedZones zones() {
+    return new SavedZones(parts.vaults().get(), signer());
+  }
+
+  private SignerKeys signer() {
+    return parts
+        .facts()
+        .backupSigner()
+        .get()
+        .or(parts.state().settings()::backupSigner)
+        .orElseThrow(() -> CallFailure.of(Status.FAILED_PRECONDITION, "there are no backups yet"));
+  }
+
+  /// Only one at a time: it reads everything.
+  public BackupDrill drill(Actor actor, DrillRequest request) throws InterruptedException {
+    var signer = signer();
+    if (!drilling.compareAndSet(false, true)) {
+      throw CallFailure.of(Status.RESOURCE_EXHAUSTED, "this node does that already");
+    }
+    try {
+      var vault = parts.vaults().get();
+      var drill = new io.swarmdns.cluster.backup.BackupDrill(parts.groups(), vault);
+      var swarm = parts.state().settings();
+      var outcome =
+          drill.run(swarm, signer, request.getKeysList(), new DrillProcess(vault)).toBuilder()
+              .setTimeMillis(parts.clock().millis())
+              .setNode(parts.node());
+      boolean good = outcome.getFailure().isEmpty() && outcome.getDifferingCount() == 0;
+      outcome.setGoodMillis(
+          good
+              ? outcome.getTimeMillis()
+              : swarm
+                  .get(Kind.BACKUP_DRILL, Settings.ONLY)
+                  .map(last -> last.getBackupDrill().getGoodMillis())
+                  .orElse(0L));
+      settings.change(actor.author(), now -> Optional.of(remembering(now, outcome.build())));
+      return outcome.build();
+    } finally {
+      drilling.set(false);
+    }
+  }
+
+  /// As the last one, and among all.
+  private static SettingsChange.Builder remembering(Settings now, BackupDrill drill) {
+    var change = SettingsChange.newBuilder();
+    for (String name : List.of(Settings.ONLY, String.format("%015d", drill.getTimeMillis()))) {
+      change.addSet(
+          Setting.newBuilder().setKey(Settings.key(Kind.BACKUP_DRILL, name)).setBackupDrill(drill));
+    }
+    var known = now.all(Kind.BACKUP_DRILL); // the last one, and then by time
+    if (known.size() > DRILLS_KEPT) {
+      change.addRemove(known.get(1).getKey());
+    }
+    return change;
+  }
+
+  private static long untilMillis(SavedZoneRequest request) {
+    return request.getUntilMillis() == 0 ? Long.MAX_VALUE : request.getUntilMillis();
+  }
+
+  /// What stands against reading a backup is for whoever asked, too.
+  private static StatusRuntimeException unreadable(IOException failure) {
+    return CallFailure.of(
+        Status.FAILED_PRECONDITION, "the backup cannot be read: " + failure.getMessage());
+  }
+
+  public SavedZoneEpochs epochs(SavedZoneRequest request) {
+    try {
+      return SavedZoneEpochs.newBuilder()
+          .addAllEpochs(zones().epochs(untilMillis(request)))
+          .build();
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  public void export(SavedZoneRequest request, Outlet<TextPiece> outlet) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    var as = request.getAs().isEmpty() ? origin : Arguments.origin(request.getAs());
+    var keys = new HashMap<ByteString, ByteString>();
+    request.getKeysList().forEach(key -> keys.put(key.getEpoch(), key.getKey()));
+    try {
+      boolean there =
+          zones()
+              .read(
+                  origin,
+                  untilMillis(request),
+                  keys,
+                  (zone, serial) -> ExportCall.write(content(zone, serial, as), outlet));
+      if (!there) {
+        throw noSuchZone(origin);
+      }
+    } catch (IOException e) {
+      throw unreadable(e);
+    } catch (IllegalArgumentException e) {
+      throw Arguments.invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static StatusRuntimeException noSuchZone(DomainName origin) {
+    return CallFailure.of(Status.NOT_FOUND, "there was no zone " + origin + " then");
+  }
+
+  /// The zone under its name or another, and the serial after the highest that it has had, be it
+  /// gone since or not. Where the SOA is signed, only its signer can make another.
+  private static ZoneContent content(ZoneVersion zone, int highest, DomainName as) {
+    if (!as.equals(zone.origin())) {
+      return ZoneContent.of(zone, raised(zone, highest)).as(as);
+    }
+    return ZoneContent.of(zone, zone.isSigned() ? List.of() : raised(zone, highest));
+  }
+
+  private static List<RRsetChange> raised(ZoneVersion zone, int highest) {
+    return Soa.change(zone, SerialArithmetic.next(highest)).stream().toList();
+  }
+}

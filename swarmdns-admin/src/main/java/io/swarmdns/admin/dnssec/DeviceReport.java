@@ -1,0 +1,82 @@
+package io.swarmdns.admin.dnssec;
+
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.NodeSightings;
+import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.DeviceKeys;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.zone.name.DomainName;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Who can use the keys in the device that primaries share, for people.
+///
+/// @param self this node's name
+/// @param settings the swarm's
+/// @param device as this node reaches it
+public record DeviceReport(
+    String self, Supplier<Settings> settings, NodeSightings nodes, SigningDevice device) {
+  public static DeviceReport of(AdminParts parts) {
+    return new DeviceReport(
+        parts.node(),
+        parts.state()::settings,
+        parts.sightings(),
+        parts.zoneKeys().vault().device());
+  }
+
+  /// What other living nodes, and this one, say of themselves.
+  private List<NodeMetadata> primaries() {
+    return settings.get().nodes().entrySet().stream()
+        .filter(node -> node.getValue().getRole() == Role.PRIMARY)
+        .flatMap(node -> nodes.of(node.getKey()).stream())
+        .filter(NodeSighting::alive)
+        .map(NodeSighting::metadata)
+        .toList();
+  }
+
+  /// How a zone is signed, and that it is not where no node can use its keys.
+  ZoneSigning with(ZoneSigning signing) {
+    if (signing.getKeysList().stream().allMatch(key -> key.getDeviceKey().isEmpty())) {
+      return signing;
+    }
+    var swarm = settings.get();
+    var zone = DomainName.parse(signing.getOrigin());
+    int group = swarm.placedZone(zone).getGroup();
+    if (primaries().stream().anyMatch(node -> node.getDeviceGroupsList().contains(group))) {
+      return signing;
+    }
+    return swarm
+        .signedZone(zone)
+        .flatMap(each -> DeviceKeys.trouble(each, device))
+        .map(why ->
+            signing.toBuilder()
+                .setNext("cannot be signed, no primary can use its keys: " + why)
+                .setNextMillis(0)
+                .build())
+        .orElse(signing);
+  }
+
+  /// What needs somebody's attention: who cannot use what others can, or what this node should.
+  public List<String> warnings() {
+    var primaries = primaries();
+    var usable = new HashSet<Integer>();
+    primaries.forEach(node -> usable.addAll(node.getDeviceGroupsList()));
+    return primaries.stream()
+        .filter(node ->
+            !node.getDeviceGroupsList().containsAll(usable) || here(node.getName()).isPresent())
+        .map(node ->
+            "%s cannot use all keys of zones that are in the device: %s"
+                .formatted(node.getName(), here(node.getName()).orElse("its log says why")))
+        .toList();
+  }
+
+  private Optional<String> here(String node) {
+    return node.equals(self) && device.isConfigured() ? device.trouble() : Optional.empty();
+  }
+}

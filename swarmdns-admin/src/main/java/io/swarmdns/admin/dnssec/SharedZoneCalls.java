@@ -1,0 +1,78 @@
+package io.swarmdns.admin.dnssec;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.dnssec.SharedZones;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.proto.ForeignKeysChange;
+import io.swarmdns.proto.SignatureRequest;
+import io.swarmdns.proto.SignatureText;
+import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.offline.RequestText;
+import java.time.Duration;
+
+/// Zones that the swarm signs with somebody else: with a KSK that is kept outside, or with the keys
+/// of other operators.
+public record SharedZoneCalls(SettingsDoor settings, SigningCalls signing, SharedZones zones) {
+  private static final int DAYS = 180;
+  private static final int DAYS_MAX = 1_100;
+
+  /// What may not fit.
+  @FunctionalInterface
+  private interface Change {
+    boolean make() throws InterruptedException;
+  }
+
+  private DomainName signed(Actor actor, String name) {
+    var origin = Arguments.origin(name);
+    actor.requireZone(origin);
+    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.SIGNING_TOGETHER);
+    signing.show(origin);
+    return origin;
+  }
+
+  public SignatureText request(Actor actor, SignatureRequest request) throws InterruptedException {
+    var origin = signed(actor, request.getOrigin());
+    int days = request.getDays() == 0 ? DAYS : request.getDays();
+    if (days < 0 || days > DAYS_MAX) {
+      throw Arguments.invalid("a request is for 1 to " + DAYS_MAX + " days");
+    }
+    try (var zone = signing.held(origin)) {
+      var written =
+          zones.request(actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
+      return SignatureText.newBuilder()
+          .setOrigin(origin.toString())
+          .setText(RequestText.write(written))
+          .setSum(RequestText.sum(written))
+          .setUntilMillis(1_000 * written.untilSeconds())
+          .build();
+    } catch (IllegalArgumentException e) {
+      throw Arguments.refused(String.valueOf(e.getMessage()));
+    }
+  }
+
+  public ZoneSigning take(Actor actor, SignatureText response) throws InterruptedException {
+    var origin = signed(actor, response.getOrigin());
+    return after(
+        origin, "the response ", () -> zones.take(actor.author(), origin, response.getText()));
+  }
+
+  public ZoneSigning change(Actor actor, ForeignKeysChange change) throws InterruptedException {
+    var origin = signed(actor, change.getOrigin());
+    return after(
+        origin,
+        "",
+        () -> zones.change(actor.author(), origin, change.getAddList(), change.getRemoveList()));
+  }
+
+  private ZoneSigning after(DomainName origin, String subject, Change change)
+      throws InterruptedException {
+    try {
+      return signing.shown(origin, change.make());
+    } catch (IllegalArgumentException e) {
+      throw Arguments.refused(subject + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,328 @@
+package io.swarmdns.admin.dnssec;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.zone.MissingZone;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.dnssec.NameServerKeys;
+import io.swarmdns.authority.dnssec.SignedZones;
+import io.swarmdns.authority.dnssec.SignedZones.Which;
+import io.swarmdns.authority.dnssec.SigningReport;
+import io.swarmdns.authority.dnssec.TakenKeys;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.EndSigningRequest;
+import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.ListSigningPoliciesReply;
+import io.swarmdns.proto.ListSigningReply;
+import io.swarmdns.proto.RollKeysRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningPolicySetting;
+import io.swarmdns.proto.ZoneKeyPairs;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.zone.memory.Lease;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Zones that the swarm signs: what people want is a setting, and whoever leads the zone's
+/// placement group does the work.
+///
+/// @param groups the placement groups that this node holds, by number
+public record SigningCalls(
+    ZonePlaces places,
+    SettingsDoor settings,
+    SignedZones zones,
+    DeviceReport device,
+    BroughtKeys brought,
+    NameServerKeys nameServers,
+    IntFunction<Optional<GroupParts>> groups) {
+  private static final Logger LOG = LoggerFactory.getLogger(SigningCalls.class);
+  private static final int POLICY_NAME_MAX = 100;
+  private static final Duration COMING_MAX = Duration.ofSeconds(1);
+
+  private Settings swarm() {
+    return settings.state().settings();
+  }
+
+  public ZoneSigning sign(Actor actor, SignZoneRequest request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    actor.requireZone(origin);
+    SettingsDoor.requireLevel(
+        swarm(), request.getOfflineKsk() ? FeatureLevel.SIGNING_TOGETHER : FeatureLevel.SIGNING);
+    awaitZone(origin);
+    requirePolicy(request.getPolicy());
+    requireSignable(origin);
+    try {
+      var keys = keys(origin, request).map(taken -> taken.withParents(request.getParentsList()));
+      var warnings = keys.map(taken -> brought.check(origin, taken, request)).orElse(List.of());
+      zones.sign(actor.author(), origin, request.getPolicy(), keys);
+      return show(origin).toBuilder().addAllWarnings(warnings).build();
+    } catch (DeviceFailure e) {
+      throw refused(e);
+    }
+  }
+
+  /// A zone that was made a moment ago may have yet to come to this node.
+  private void awaitZone(DomainName origin) throws InterruptedException {
+    long end = System.nanoTime() + COMING_MAX.toNanos();
+    while (!isHere(origin)) {
+      if (System.nanoTime() > end) {
+        throw MissingZone.failure(places, origin);
+      }
+      Thread.sleep(COMING_MAX.toMillis() / 50);
+    }
+  }
+
+  private boolean isHere(DomainName origin) {
+    var zone = lease(origin);
+    zone.ifPresent(Lease::close);
+    return zone.isPresent();
+  }
+
+  private static StatusRuntimeException refused(DeviceFailure why) {
+    return Arguments.refused(
+        "%s; or ask another primary, whose device works".formatted(why.getMessage()));
+  }
+
+  /// The keys that a signed zone has; none for one that is not signed yet. Whoever trusts these
+  /// would refuse the zone with others.
+  private Optional<TakenKeys> keys(DomainName origin, SignZoneRequest request) {
+    if (swarm().signedZone(origin).isPresent()) {
+      return Optional.empty();
+    }
+    try (var zone = held(origin)) {
+      if (request.getKeysCount() > 0) {
+        if (request.getKeysList().stream().anyMatch(key -> !key.getDeviceKey().isEmpty())) {
+          SettingsDoor.requireLevel(swarm(), FeatureLevel.SIGNING_TOGETHER);
+        }
+        return Optional.of(
+            TakenKeys.of(
+                zone.get(), request.getKeysList(), request.getOfflineKsk(), device.device()));
+      }
+      if (zone.get().isSigned()) {
+        throw Arguments.refused(
+            "the zone is signed already, by keys that are not here: bring them with swarmctl dnssec"
+                + " import "
+                + origin
+                + " KEY-FILES, or import its text without signatures once the parent has no DS"
+                + " record for it");
+      }
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      throw Arguments.invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  Lease<ZoneVersion> held(DomainName origin) {
+    return lease(origin).orElseThrow(() -> MissingZone.failure(places, origin));
+  }
+
+  private Optional<Lease<ZoneVersion>> lease(DomainName origin) {
+    return places.groupOf(origin).stream()
+        .mapToObj(groups)
+        .flatMap(Optional::stream)
+        .findFirst()
+        .flatMap(group -> group.store().lease(origin));
+  }
+
+  private void requirePolicy(String name) {
+    if (!name.isEmpty() && swarm().get(Kind.SIGNING_POLICY, name).isEmpty()) {
+      throw Arguments.refused("no policy " + name + "; see swarmctl dnssec policy");
+    }
+  }
+
+  private void requireSignable(DomainName origin) {
+    if (swarm().primarySource(origin).isPresent()) {
+      SettingsDoor.requireLevel(swarm(), FeatureLevel.SIGNING_TOGETHER);
+    }
+    boolean isOfFile = groups.apply(0).filter(group -> group.state().isOfFile(origin)).isPresent();
+    if (isOfFile) {
+      throw Arguments.refused(
+          "the zone is nowhere but in a file, which has no signatures: first swarmctl zone release "
+              + origin);
+    }
+  }
+
+  public ZoneSigning end(Actor actor, EndSigningRequest request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    actor.requireZone(origin);
+    return shown(origin, zones.end(actor.author(), origin, request.getAtOnce()));
+  }
+
+  public ZoneSigning roll(Actor actor, RollKeysRequest request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    actor.requireZone(origin);
+    if (request.getKeep()) {
+      SettingsDoor.requireLevel(swarm(), FeatureLevel.SIGNING_TOGETHER);
+      return shown(origin, zones.keep(actor.author(), origin));
+    }
+    requireKskHere(origin, request);
+    var which =
+        switch (request.getWhich()) {
+          case ALL, UNRECOGNIZED -> Which.ALL;
+          case ZONE -> Which.ZONE;
+          case ENTRY -> Which.ENTRY;
+        };
+    try {
+      return shown(origin, zones.roll(actor.author(), origin, which, request.getAtOnce()));
+    } catch (DeviceFailure e) {
+      throw refused(e);
+    }
+  }
+
+  private void requireKskHere(DomainName origin, RollKeysRequest request) {
+    if (request.getWhich() != RollKeysRequest.Which.ZONE
+        && swarm().signedZone(origin).filter(SignedZone::hasOffline).isPresent()) {
+      throw Arguments.refused(
+          "the KSK is kept outside the swarm: another comes with the next request (swarmctl dnssec"
+              + " sign-request --new-key, or request --online); --zsk replaces the other key");
+    }
+  }
+
+  public ZoneSigning confirm(Actor actor, DomainName origin) throws InterruptedException {
+    actor.requireZone(origin);
+    var signing = show(origin);
+    if (signing.getDelegationCount() == 0 && !signing.getEnding()) {
+      throw Arguments.refused(
+          "the parent is to have no DS record yet: some resolvers still have the zone without"
+              + " signatures; see swarmctl dnssec status "
+              + origin);
+    }
+    return shown(origin, zones.confirm(actor.author(), origin));
+  }
+
+  public ZoneKeyPairs export(Actor actor, DomainName origin) {
+    actor.requireZone(origin);
+    var inDevice =
+        show(origin).getKeysList().stream()
+            .filter(key -> !key.getDeviceKey().isEmpty())
+            .map(key -> "key %d (%s)".formatted(key.getTag(), key.getDeviceKey()))
+            .toList();
+    if (!inDevice.isEmpty()) {
+      throw Arguments.refused(
+          "the device gives no keys away: "
+              + String.join(", ", inDevice)
+              + "; others can use them there");
+    }
+    LOG.info("the private keys of {} are shown to {}", origin, actor.author());
+    return ZoneKeyPairs.newBuilder().addAllKeys(zones.open(origin)).build();
+  }
+
+  ZoneSigning shown(DomainName origin, boolean isSigned) {
+    if (!isSigned) {
+      throw none(origin);
+    }
+    return show(origin);
+  }
+
+  /// Where it is wanted, with what the zone's name servers have while its keys come or go.
+  public ZoneSigning status(ZoneRequest request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    var signing = show(origin);
+    var lease = request.getNameServers() ? lease(origin) : Optional.<Lease<ZoneVersion>>empty();
+    if (lease.isEmpty()) {
+      return signing;
+    }
+    try (var zone = lease.get()) {
+      return signing.toBuilder()
+          .addAllServers(nameServers.whileChanging(zone.get(), history(origin)))
+          .build();
+    }
+  }
+
+  private List<HistoryRecord> history(DomainName origin) {
+    return places.groupOf(origin).stream()
+        .mapToObj(groups)
+        .flatMap(Optional::stream)
+        .flatMap(group -> group.state().history(origin).stream())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  ZoneSigning show(DomainName origin) {
+    var lease = lease(origin);
+    var report = new SigningReport(swarm());
+    if (lease.isEmpty()) {
+      return device.with(report.of(origin, Optional.empty()).orElseThrow(() -> none(origin)));
+    }
+    try (var zone = lease.get()) {
+      return device.with(
+          report.of(origin, Optional.of(zone.get())).orElseThrow(() -> none(origin)));
+    }
+  }
+
+  private StatusRuntimeException none(DomainName origin) {
+    if (places.groupOf(origin).isEmpty()) {
+      return MissingZone.failure(places, origin);
+    }
+    return CallFailure.of(
+        Status.NOT_FOUND,
+        "the swarm does not sign " + origin + "; to change that: swarmctl zone sign " + origin);
+  }
+
+  /// All zones that are signed here; without what it takes to read them.
+  public ListSigningReply list() {
+    var reply = ListSigningReply.newBuilder();
+    var report = new SigningReport(swarm());
+    for (var setting : swarm().all(Kind.SIGNED_ZONE)) {
+      report
+          .of(DomainName.parse(setting.getKey().getName()), Optional.empty())
+          .map(device::with)
+          .ifPresent(reply::addZones);
+    }
+    return reply.build();
+  }
+
+  public Done policy(Actor actor, SigningPolicySetting request) throws InterruptedException {
+    var wanted = request.getPolicy();
+    SettingsDoor.requireLevel(
+        swarm(),
+        wanted.getDevice() || wanted.getZonemd() || wanted.getSignal()
+            ? FeatureLevel.SIGNING_TOGETHER
+            : FeatureLevel.SIGNING);
+    var name = request.getName();
+    if (name.isEmpty() || name.length() > POLICY_NAME_MAX) {
+      throw Arguments.invalid("a policy needs a name of 1 to " + POLICY_NAME_MAX + " characters");
+    }
+    var key = Settings.key(Kind.SIGNING_POLICY, name);
+    settings.change(
+        actor.author(),
+        now ->
+            Optional.of(
+                request.hasPolicy()
+                    ? SettingsChange.newBuilder()
+                        .addSet(
+                            Setting.newBuilder().setKey(key).setSigningPolicy(request.getPolicy()))
+                    : SettingsChange.newBuilder().addRemove(key)));
+    return Done.getDefaultInstance();
+  }
+
+  public ListSigningPoliciesReply policies() {
+    var reply = ListSigningPoliciesReply.newBuilder();
+    for (var setting : swarm().all(Kind.SIGNING_POLICY)) {
+      reply.addPolicies(
+          SigningPolicySetting.newBuilder()
+              .setName(setting.getKey().getName())
+              .setPolicy(setting.getSigningPolicy()));
+    }
+    return reply.build();
+  }
+}

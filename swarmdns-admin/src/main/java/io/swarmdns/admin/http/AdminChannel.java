@@ -1,0 +1,69 @@
+package io.swarmdns.admin.http;
+
+import io.grpc.BindableService;
+import io.grpc.ClientInterceptors;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.inprocess.AnonymousInProcessSocketAddress;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.swarmdns.gossip.channel.CallThreads;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.proto.ApiKey;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+
+/// The admin service of this node, asked in the name of a key. So HTTP has the rights, bounds and
+/// ways to other nodes that `swarmctl` has. Nothing outside this process can connect.
+public final class AdminChannel implements AutoCloseable {
+
+  private static final Metadata.Key<String> KEY =
+      Metadata.Key.of("swarmdns-key", Metadata.ASCII_STRING_MARSHALLER);
+
+  private final io.grpc.Server server;
+  private final ManagedChannel channel;
+
+  /// @param workers run what blocks
+  public AdminChannel(List<BindableService> services, Executor workers) throws IOException {
+    var address = new AnonymousInProcessSocketAddress();
+    var builder =
+        InProcessServerBuilder.forAddress(address)
+            .directExecutor()
+            .callExecutor(new CallThreads(workers))
+            .intercept(new Holder());
+    services.forEach(builder::addService);
+    server = builder.build().start();
+    channel = InProcessChannelBuilder.forAddress(address).directExecutor().disableRetry().build();
+  }
+
+  io.grpc.Channel as(ApiKey key) {
+    var headers = new Metadata();
+    headers.put(KEY, key.getName());
+    return ClientInterceptors.intercept(
+        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  private static final class Holder implements ServerInterceptor {
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+        ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+      var holder = new Caller.KeyHolder(Objects.requireNonNull(headers.get(KEY)));
+      return Contexts.interceptCall(
+          Context.current().withValue(Caller.KEY, holder), call, headers, next);
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+    server.shutdownNow();
+  }
+}

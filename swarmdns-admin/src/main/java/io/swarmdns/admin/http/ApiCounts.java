@@ -1,0 +1,40 @@
+package io.swarmdns.admin.http;
+
+import io.swarmdns.transport.http.WebServer;
+import io.swarmdns.cluster.status.Metric;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.cluster.status.Samples;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+
+/// Counts requests by what became of them. Thread-safe.
+public final class ApiCounts implements MetricSource {
+
+  private record Outcome(String service, int status) {}
+
+  private final Map<Outcome, LongAdder> counts = new ConcurrentHashMap<>();
+
+  /// @param service the name of its section in the configuration
+  public WebServer.Handler counting(String service, WebServer.Handler handler) {
+    IntStream.rangeClosed(2, 5)
+        .forEach(hundreds -> counts.put(new Outcome(service, hundreds), new LongAdder()));
+    return exchange -> {
+      try {
+        handler.handle(exchange);
+      } finally {
+        var count = counts.get(new Outcome(service, exchange.status() / 100));
+        if (count != null) { // else the client left first
+          count.increment();
+        }
+      }
+    };
+  }
+
+  @Override
+  public void collect(Samples samples) {
+    counts.forEach((outcome, count) ->
+        samples.add(Metric.HTTP_REQUESTS, count.sum(), outcome.service(), outcome.status() + "xx"));
+  }
+}

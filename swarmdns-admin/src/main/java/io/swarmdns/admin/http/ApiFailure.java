@@ -1,0 +1,77 @@
+package io.swarmdns.admin.http;
+
+import io.grpc.Status;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.TextProblem;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Ends a request with an HTTP status, and a sentence for whoever made it.
+public final class ApiFailure extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+
+  public ApiFailure(int status, String why) {
+    super(why, null, false, false);
+    this.status = status;
+  }
+
+  /// It can be read, and not be done.
+  public static ApiFailure invalid(String why) {
+    return new ApiFailure(422, why);
+  }
+
+  static ApiFailure of(Status failed) {
+    int status =
+        switch (failed.getCode()) {
+          case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 422;
+          case NOT_FOUND -> 404;
+          case ALREADY_EXISTS, ABORTED -> 409;
+          case PERMISSION_DENIED -> 403;
+          case UNAUTHENTICATED -> 401;
+          case UNAVAILABLE, RESOURCE_EXHAUSTED, DEADLINE_EXCEEDED, CANCELLED, UNIMPLEMENTED -> 503;
+          case OK, UNKNOWN, INTERNAL, DATA_LOSS -> 500;
+        };
+    return new ApiFailure(
+        status, Objects.requireNonNullElse(failed.getDescription(), failed.getCode().toString()));
+  }
+
+  /// With a line for each problem.
+  public static ApiFailure of(Refused refused) {
+    int status =
+        switch (refused.getKind()) {
+          case NO_SUCH_ZONE -> 404;
+          case ZONE_EXISTS -> 409;
+          case PRECONDITION, SERIAL -> 412;
+          case NOT_ALLOWED -> 403;
+          case TOO_LARGE -> 413;
+          case INTERNAL -> 500;
+          case NO_LEADER, DISK_FULL, HEAP_FULL, OVERLOADED, STALE, MOVING -> 503;
+          case MALFORMED,
+              INVALID,
+              FOLLOWS_FILE,
+              NO_SUCH_SERIAL,
+              OTHER_GROUP,
+              EXPIRED,
+              HAS_PRIMARY,
+              KIND_UNSPECIFIED,
+              UNRECOGNIZED ->
+              422;
+        };
+    return new ApiFailure(
+        status,
+        refused.getProblemsList().stream().map(ApiFailure::line).collect(Collectors.joining("\n")));
+  }
+
+  private static String line(TextProblem problem) {
+    return (problem.getLine() == 0 ? "" : "line " + problem.getLine() + ": ")
+        + problem.getMessage()
+        + (problem.getAdvice().isEmpty() ? "" : "; " + problem.getAdvice());
+  }
+
+  public int status() {
+    return status;
+  }
+}

@@ -1,0 +1,52 @@
+package io.swarmdns.admin.http;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.OwnerText;
+import io.swarmdns.zone.text.TextRefused;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Domain names in requests. In paths PowerDNS writes odd characters as `=2F`.
+public final class ApiNames {
+
+  private static final Pattern ESCAPED = Pattern.compile("=([0-9A-Fa-f]{2})");
+  private static final Pattern ODD = Pattern.compile("[^A-Za-z0-9.-]|^\\.$");
+
+  private ApiNames() {}
+
+  /// With or without its final dot.
+  public static DomainName of(String text) {
+    if (text.isEmpty() || text.equals("@") || text.chars().anyMatch(c -> c <= ' ' || c > '~')) {
+      throw ApiFailure.invalid(
+          "Name '"
+              + text
+              + "' contains unsupported characters; international names are written xn--");
+    }
+    try {
+      return OwnerText.parse(text, DomainName.ROOT);
+    } catch (TextRefused e) {
+      throw ApiFailure.invalid("Unable to parse DNS Name '" + text + "': " + e.getMessage());
+    }
+  }
+
+  /// With its final dot: one without may be meant to be relative.
+  public static DomainName canonical(String text) {
+    if (!text.endsWith(".")) {
+      throw ApiFailure.invalid("DNS Name '" + text + "' is not canonical");
+    }
+    return of(text);
+  }
+
+  public static DomainName ofId(String id) {
+    return of(
+        ESCAPED
+            .matcher(id)
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    Character.toString(Integer.parseInt(found.group(1), 16)))));
+  }
+
+  public static String id(String name) {
+    return ODD.matcher(name).replaceAll(found -> "=%02X".formatted((int) found.group().charAt(0)));
+  }
+}

@@ -1,0 +1,219 @@
+package io.swarmdns.admin.http;
+
+import io.swarmdns.authority.acl.KeyScope;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.transport.http.WebExchange;
+import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.zone.name.DomainName;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// A request whose key is known, with all that it takes to answer it. Belongs to one thread.
+public final class Call implements AutoCloseable {
+
+  /// Of a body that is read whole; PowerDNS takes 2 MB. Large ones share as much memory.
+  static final int BODY_BYTES_MAX = 4 << 20;
+
+  private static final int SMALL_BODY_BYTES = 16 << 10;
+  private static final Duration BODY_TIME_MAX = Duration.ofSeconds(30);
+
+  private final WebExchange exchange;
+  private final Route route;
+  private final ApiKey key;
+  private final KeyScope scope;
+  private final SwarmParts swarm;
+  private final AdminChannel admin;
+  private final Semaphore bodyBytes;
+  private int takenBytes;
+  private @Nullable DomainName zone;
+
+  Call(
+      WebExchange exchange,
+      Route route,
+      ApiKey key,
+      SwarmParts swarm,
+      AdminChannel admin,
+      Semaphore bodyBytes) {
+    this.exchange = exchange;
+    this.route = route;
+    this.key = key;
+    this.swarm = swarm;
+    this.admin = admin;
+    this.bodyBytes = bodyBytes;
+    scope = new KeyScope(key);
+  }
+
+  /// The same request for a route that finds the key itself, and reads no body.
+  public Call by(ApiKey shown) {
+    return new Call(exchange, route, shown, swarm, admin, bodyBytes);
+  }
+
+  public WebExchange exchange() {
+    return exchange;
+  }
+
+  public Route route() {
+    return route;
+  }
+
+  public ApiKey key() {
+    return key;
+  }
+
+  public KeyScope scope() {
+    return scope;
+  }
+
+  public SwarmParts swarm() {
+    return swarm;
+  }
+
+  public Settings settings() {
+    return swarm.state().settings();
+  }
+
+  /// The admin service, which sees the key as its caller.
+  public AdminGrpc.AdminBlockingStub admin() {
+    return AdminGrpc.newBlockingStub(admin.as(key));
+  }
+
+  /// What stands for `{name}` in the path.
+  public String part(String name) {
+    return exchange.path().get(route.path().indexOf("{" + name + "}"));
+  }
+
+  /// The zone in the path.
+  public DomainName zone() {
+    if (zone == null) {
+      zone = ApiNames.ofId(part("zone"));
+    }
+    return zone;
+  }
+
+  public ZoneRequest aboutZone() {
+    return ZoneRequest.newBuilder().setOrigin(zone().toString()).build();
+  }
+
+  /// Says the same whether there is such a zone or not.
+  public void requireZone(DomainName origin) {
+    if (!scope.sees(origin)) {
+      throw new ApiFailure(403, "this key is not for the zone " + origin);
+    }
+  }
+
+  /// For what must not be begun when a later step would be refused.
+  public void require(AdminPolicy.Level least, String what) {
+    if (key.getLevelValue() < least.getNumber()) {
+      throw new ApiFailure(
+          403, what + " takes a key of the level " + least.name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  /// A parameter of the query; empty where it is not there.
+  public String parameter(String name) {
+    return exchange.parameter(name);
+  }
+
+  public long number(String name, long otherwise) {
+    var text = parameter(name);
+    if (!text.matches("\\d{0,10}")) {
+      throw ApiFailure.invalid("'" + name + "' is no number");
+    }
+    return text.isEmpty() ? otherwise : Long.parseLong(text);
+  }
+
+  /// A parameter without a value is true.
+  public boolean flag(String name, boolean otherwise) {
+    return switch (parameter(name).toLowerCase(Locale.ROOT)) {
+      case "" -> otherwise || exchange.parameters().containsKey(name);
+      case "true", "1", "yes" -> true;
+      case "false", "0", "no" -> false;
+      default -> throw ApiFailure.invalid("'" + name + "' is neither true nor false");
+    };
+  }
+
+  /// Ends the request when it has parameters that its route does not know: one may be a mistyped
+  /// `dry_run`.
+  public void requireKnownParameters() {
+    for (var name : exchange.parameters().keySet()) {
+      if (!route.parameters().contains(name)) {
+        throw ApiFailure.invalid("no parameter '" + name + "' here, but " + route.parameters());
+      }
+    }
+  }
+
+  /// Reads the body.
+  public Fields fields() throws IOException, InterruptedException {
+    int max =
+        route.reach() == Route.Reach.NOTHING || !scope.hasWholeZones()
+            ? SMALL_BODY_BYTES
+            : BODY_BYTES_MAX;
+    requireWithin(exchange.length(), max);
+    long end = System.nanoTime() + BODY_TIME_MAX.toNanos();
+    var bytes = new ByteArrayOutputStream();
+    for (byte[] piece = exchange.read(); piece.length > 0; piece = exchange.read()) {
+      bytes.write(piece);
+      requireWithin(bytes.size(), max);
+      if (System.nanoTime() - end > 0) {
+        throw new ApiFailure(408, "the body takes longer than " + BODY_TIME_MAX.toSeconds() + " s");
+      }
+      if (bytes.size() > SMALL_BODY_BYTES && takenBytes == 0) {
+        take(exchange.length() < 0 ? max : (int) exchange.length());
+      }
+    }
+    try {
+      return Fields.parse(
+          StandardCharsets.UTF_8
+              .newDecoder()
+              .decode(ByteBuffer.wrap(bytes.toByteArray()))
+              .toString());
+    } catch (CharacterCodingException _) {
+      throw ApiFailure.invalid("the body is not in UTF-8");
+    }
+  }
+
+  public static void requireWithin(long bytes, long max) {
+    if (bytes > max) {
+      throw new ApiFailure(413, "this request may have " + max + " bytes at most");
+    }
+  }
+
+  private void take(int bytes) throws InterruptedException {
+    if (!bodyBytes.tryAcquire(bytes, BODY_TIME_MAX.toSeconds() / 2, TimeUnit.SECONDS)) {
+      throw new ApiFailure(503, "other large requests are under way: try again");
+    }
+    takenBytes = bytes;
+  }
+
+  /// Responds with the route's status, and JSON.
+  public void reply(Object value) throws IOException {
+    exchange.send(route.status(), Json.TYPE, Json.text(value));
+  }
+
+  /// The same without a body.
+  public void done() throws IOException {
+    exchange.send(route.status(), WebExchange.TEXT, "");
+  }
+
+  /// The same for JSON of any length.
+  public WebExchange.Body stream() {
+    return exchange.stream(route.status(), Json.TYPE);
+  }
+
+  @Override
+  public void close() {
+    bodyBytes.release(takenBytes);
+  }
+}

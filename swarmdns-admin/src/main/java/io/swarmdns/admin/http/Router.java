@@ -1,0 +1,133 @@
+package io.swarmdns.admin.http;
+
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.transport.http.WebExchange;
+import io.swarmdns.transport.http.WebServer;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Brings each request to its route, if its key reaches that far, and turns failures into
+/// responses.
+public final class Router implements WebServer.Handler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Router.class);
+
+  /// PowerDNS answers these with their bare names, unless JSON is asked for.
+  private static final Set<Integer> BARE = Set.of(400, 401, 404, 405, 409);
+
+  private final List<Route> routes;
+  private final KeyGate gate;
+  private final SwarmParts swarm;
+  private final AdminChannel admin;
+  private final Semaphore bodyBytes = new Semaphore(Call.BODY_BYTES_MAX);
+
+  public Router(List<Route> routes, KeyGate gate, SwarmParts swarm, AdminChannel admin) {
+    this.routes = List.copyOf(routes);
+    this.gate = gate;
+    this.swarm = swarm;
+    this.admin = admin;
+  }
+
+  @Override
+  public void handle(WebExchange exchange) throws IOException {
+    // Calls of the admin service end with the request, however that ends.
+    var context = Context.ROOT.withCancellation();
+    var outer = context.attach();
+    try {
+      answer(exchange);
+    } catch (ApiFailure e) {
+      refuse(exchange, e);
+    } catch (StatusRuntimeException e) {
+      refuse(exchange, ApiFailure.of(e.getStatus()));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    } catch (RuntimeException e) {
+      LOG.error("a request by HTTP failed", e);
+      refuse(exchange, new ApiFailure(500, "this node failed; its log says why"));
+    } finally {
+      context.detachAndCancel(outer, null);
+    }
+  }
+
+  private void answer(WebExchange exchange) throws IOException, InterruptedException {
+    var route = route(exchange);
+    var key =
+        route.reach() == Route.Reach.NOTHING
+            ? ApiKey.getDefaultInstance()
+            : gate.admit(secret(exchange), exchange.client());
+    try (var call = new Call(exchange, route, key, swarm, admin, bodyBytes)) {
+      boolean reaches =
+          switch (route.reach()) {
+            case NOTHING, RECORDS -> true;
+            case ZONES -> call.scope().hasWholeZones();
+            case EVERYTHING -> call.scope().hasEverything();
+          };
+      if (!reaches) {
+        throw new ApiFailure(
+            403,
+            "this is not for a key that is limited to some "
+                + (call.scope().hasWholeZones() ? "zones" : "records"));
+      }
+      if (route.path().contains("{zone}")) {
+        call.requireZone(call.zone());
+      }
+      route.action().answer(call);
+    }
+  }
+
+  private Route route(WebExchange exchange) {
+    var path = exchange.path();
+    var method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
+    var others = new TreeSet<String>();
+    for (var route : routes) {
+      if (route.fits(path)) {
+        if (route.method().equals(method)) {
+          return route;
+        }
+        others.add(route.method());
+      }
+    }
+    if (others.isEmpty()) {
+      throw new ApiFailure(404, "there is no such path; see /api/docs");
+    }
+    exchange.set("Allow", String.join(", ", others));
+    throw new ApiFailure(405, "this path takes " + String.join(", ", others));
+  }
+
+  /// Never from a cookie, which a browser would send for other pages, too.
+  private static String secret(WebExchange exchange) {
+    var secret = exchange.header("X-API-Key");
+    return secret.isEmpty()
+        ? exchange.header("Authorization").replaceFirst("(?i)^Bearer +", "")
+        : secret;
+  }
+
+  private static void refuse(WebExchange exchange, ApiFailure failure) throws IOException {
+    if (exchange.status() != 0) {
+      throw new IOException("the response has begun", failure);
+    }
+    if (failure.status() == 401) {
+      exchange.set("WWW-Authenticate", "X-API-Key realm=\"SwarmDNS\"");
+    } else if (failure.status() == 429 || failure.status() == 503) {
+      exchange.set("Retry-After", "1");
+    }
+    if (BARE.contains(failure.status()) && !exchange.header("Accept").contains(Json.TYPE)) {
+      exchange.sendReason(failure.status());
+    } else {
+      exchange.send(
+          failure.status(),
+          Json.TYPE,
+          Json.text(Json.object("error", String.valueOf(failure.getMessage()))));
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.swarmdns.admin.http.own;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ClientCalls;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+
+/// Calls of the admin service as they are, in protobuf's JSON. Parameters and parts of the path are
+/// fields of the request.
+public final class AdminRoutes {
+
+  private AdminRoutes() {}
+
+  public static List<Route> routes() {
+    return List.of(
+        of(
+            "GET zones/{zone}/history?page_size&before_serial&owner&type",
+            Reach.ZONES,
+            "Who changed a zone",
+            AdminGrpc.getGetHistoryMethod()),
+        of(
+            "GET zones/{zone}/signing",
+            Reach.ZONES,
+            "What happens next to its keys, and the DS",
+            AdminGrpc.getGetSigningMethod()),
+        of(
+            "POST zones/{zone}/signing/published",
+            Reach.ZONES,
+            "Says that the parent has the DS",
+            AdminGrpc.getConfirmDelegationMethod()),
+        of(
+            "GET zones/{zone}/secondaries",
+            Reach.ZONES,
+            "Asks its secondaries for their serials",
+            AdminGrpc.getGetZoneAtSecondariesMethod()),
+        of(
+            "GET deleted-zones?contains",
+            Reach.EVERYTHING,
+            "Zones that can be undeleted",
+            AdminGrpc.getListDeletedZonesMethod()),
+        of(
+            "GET swarm",
+            Reach.EVERYTHING,
+            "Nodes, the leader, warnings, and this node's trails",
+            AdminGrpc.getGetStatusMethod()),
+        of(
+            "GET audit?from_millis&until_millis&author&origin&limit",
+            Reach.EVERYTHING,
+            "Who changed what",
+            AdminGrpc.getGetAuditMethod()),
+        of(
+            "GET secondaries",
+            Reach.EVERYTHING,
+            "Secondaries, and how far behind they are",
+            AdminGrpc.getListSecondariesMethod()),
+        of(
+            "GET backups",
+            Reach.EVERYTHING,
+            "What is saved, and where",
+            AdminGrpc.getGetBackupsMethod()),
+        of(
+            "POST backups 202",
+            Reach.EVERYTHING,
+            "Has everything saved now",
+            AdminGrpc.getBackUpNowMethod()),
+        of(
+            "GET grants",
+            Reach.EVERYTHING,
+            "What others may do by DNS",
+            AdminGrpc.getListGrantsMethod()),
+        of("POST grants 201", Reach.EVERYTHING, "Adds a grant", AdminGrpc.getAddGrantMethod()),
+        of(
+            "DELETE grants/{numbers}",
+            Reach.EVERYTHING,
+            "Revokes one",
+            AdminGrpc.getRemoveGrantsMethod()),
+        of("GET api-keys", Reach.EVERYTHING, "Keys for this API", AdminGrpc.getListApiKeysMethod()),
+        of(
+            "POST api-keys 201",
+            Reach.EVERYTHING,
+            "Makes one, and shows its secret",
+            AdminGrpc.getCreateApiKeyMethod()),
+        of(
+            "DELETE api-keys/{name}",
+            Reach.EVERYTHING,
+            "Revokes one",
+            AdminGrpc.getRevokeApiKeyMethod()));
+  }
+
+  private static <Q extends Message, R extends Message> Route of(
+      String line, Reach reach, String summary, MethodDescriptor<Q, R> method) {
+    Q empty = method.parseRequest(InputStream.nullInputStream());
+    return Route.of(
+            line,
+            reach,
+            summary,
+            call -> {
+              var request = empty.newBuilderForType();
+              read(arguments(call), request);
+              Q typed = method.parseRequest(request.build().toByteString().newInput());
+              call.reply(
+                  ClientCalls.blockingUnaryCall(
+                      call.admin().getChannel(), method, CallOptions.DEFAULT, typed));
+            })
+        .taking(empty.getDescriptorForType())
+        .giving(method.parseResponse(InputStream.nullInputStream()).getDescriptorForType());
+  }
+
+  /// The path comes last: the key's scope was checked against that.
+  private static JsonObject arguments(Call call) throws IOException, InterruptedException {
+    call.requireKnownParameters();
+    var all = call.exchange().length() == 0 ? new JsonObject() : call.fields().object();
+    call.exchange()
+        .parameters()
+        .forEach((name, values) -> all.addProperty(name, values.getFirst()));
+    for (var part : call.route().path()) {
+      switch (part) {
+        case "{zone}" -> all.addProperty("origin", call.zone().toString());
+        case "{name}" -> all.addProperty("name", call.part("name"));
+        case "{numbers}" ->
+            all.add(
+                "numbers", JsonParser.parseString(Json.text(call.part("numbers").split(",", -1))));
+        default -> {}
+      }
+    }
+    return all;
+  }
+
+  /// Fields that the message has not are refused: one may be a mistyped precondition.
+  static void read(JsonObject json, Message.Builder into) {
+    try {
+      JsonFormat.parser().merge(json.toString(), into);
+    } catch (InvalidProtocolBufferException e) {
+      throw ApiFailure.invalid(String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.swarmdns.admin.http.own;
+
+import io.swarmdns.proto.ListZonesReply;
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZonePiece;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonList;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.ZonePages;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// As much of zones as a person looks at. These answer without a leader, too, with what the node
+/// has.
+public final class BrowseRoutes {
+
+  private static final int ZONES = 100;
+  private static final int RRSETS_MAX = 10_000;
+
+  private BrowseRoutes() {}
+
+  public static List<Route> routes() {
+    return List.of(
+        Route.of(
+                "GET overview?contains&only&after",
+                Reach.ZONES,
+                "100 zones: all, or only changed, unsigned, secondary or troubled ones",
+                BrowseRoutes::zones)
+            .giving(ListZonesReply.getDescriptor()),
+        Route.of(
+                "GET zones/{zone}/records?contains&owner&limit",
+                Reach.ZONES,
+                "The first of a zone's RRsets that contain a text",
+                BrowseRoutes::records)
+            .giving(ZonePiece.getDescriptor()));
+  }
+
+  private static void zones(Call call) throws IOException {
+    long yesterday = call.swarm().clock().millis() - Duration.ofDays(1).toMillis();
+    Predicate<ZoneInfo> wanted =
+        switch (call.parameter("only")) {
+          case "" -> _ -> true;
+          case "changed" -> zone -> zone.getChangedMillis() > yesterday;
+          case "unsigned" -> zone -> !zone.getIsSigned();
+          case "secondary" -> zone -> zone.getPrimariesCount() > 0;
+          case "troubled" ->
+              zone -> zone.getUnreachable() || zone.getAwaited() || !zone.getFailure().isEmpty();
+          default -> throw ApiFailure.invalid("'only' is changed, unsigned, secondary or troubled");
+        };
+    var found = new ArrayList<ZoneInfo>();
+    new ZonePages(call)
+        .forEach(
+            ListZonesRequest.newBuilder().setContains(call.parameter("contains")),
+            zone -> {
+              if (wanted.test(zone)) {
+                found.add(zone);
+              }
+              return found.size() <= ZONES;
+            });
+    call.reply(
+        ListZonesReply.newBuilder()
+            .addAllZones(found.stream().limit(ZONES).toList())
+            .setMore(found.size() > ZONES)
+            .build());
+  }
+
+  private static void records(Call call) throws IOException {
+    var request =
+        ReadZoneRequest.newBuilder()
+            .setOrigin(call.zone().toString())
+            .setContains(call.parameter("contains"))
+            .setOwner(call.parameter("owner"))
+            .setLimit(Math.clamp(call.number("limit", RRSETS_MAX), 0, RRSETS_MAX));
+    var pieces = call.admin().readZone(request.build());
+    var first = pieces.next();
+    var body = call.stream();
+    body.write("{\"zone\": " + Json.text(first.getZone()) + ", \"rrsets\": ");
+    var rrsets = new JsonList(body);
+    for (var piece = first; piece != null; piece = pieces.hasNext() ? pieces.next() : null) {
+      for (var rrset : piece.getRrsetsList()) {
+        rrsets.add(rrset);
+      }
+    }
+    rrsets.end("}");
+  }
+}

@@ -1,0 +1,160 @@
+package io.swarmdns.admin.http.own;
+
+import io.swarmdns.authority.state.Resigning;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.DiffRequest;
+import io.swarmdns.proto.HistoryEntry;
+import io.swarmdns.proto.HistoryRequest;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Edits;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Changes as `swarmctl` makes them, each of which can be looked at first.
+public final class ChangeRoutes {
+
+  private static final long TEXT_BYTES_MAX = 512L << 20;
+
+  private ChangeRoutes() {}
+
+  public static List<Route> routes() {
+    return List.of(
+        Route.of(
+                "POST changesets?dry_run",
+                Reach.ZONES,
+                "Changes several zones, all or none, under preconditions",
+                ChangeRoutes::changeset)
+            .taking(Changeset.getDescriptor()),
+        Route.of(
+            "POST zones/{zone}/undo?serial&dry_run",
+            Reach.ZONES,
+            "Takes back the change that led to a serial, or the last",
+            ChangeRoutes::undo),
+        Route.of(
+            "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment",
+            Reach.ZONES,
+            "Makes a zone what the zone file in the body says",
+            ChangeRoutes::importZone),
+        Route.of(
+            "GET zones/{zone}/diff?from_serial&to_serial",
+            Reach.ZONES,
+            "What differs between two serials",
+            ChangeRoutes::diff));
+  }
+
+  private static void changeset(Call call) throws IOException, InterruptedException {
+    var changeset = Changeset.newBuilder();
+    AdminRoutes.read(call.fields().object(), changeset);
+    if (changeset.getZonesList().stream().anyMatch(zone -> zone.hasRemove() && !zone.getRemove())) {
+      throw ApiFailure.invalid("'remove' is true, or not there");
+    }
+    changeset.getZonesList().forEach(zone -> call.requireZone(ApiNames.of(zone.getOrigin())));
+    changeset
+        .getPreconditionsList()
+        .forEach(condition -> call.requireZone(ApiNames.of(condition.getOrigin())));
+    answer(call, changeset);
+  }
+
+  private static void undo(Call call) throws IOException {
+    long serial = call.number("serial", -1);
+    int undone = serial < 0 ? newest(call) : (int) serial;
+    answer(
+        call,
+        Changeset.newBuilder()
+            .setComment("undoes " + Integer.toUnsignedString(undone))
+            .addZones(ZoneEdit.newBuilder().setOrigin(call.zone().toString()).setUndo(undone)));
+  }
+
+  /// The serial of the last change that was not the signer's.
+  private static int newest(Call call) {
+    var origin = call.zone().toString();
+    var zone =
+        call.admin()
+            .readZone(
+                ReadZoneRequest.newBuilder().setOrigin(origin).setLimit(0).setCurrent(true).build())
+            .next()
+            .getZone();
+    return call
+        .admin()
+        .getHistory(HistoryRequest.newBuilder().setOrigin(origin).setPageSize(1_000).build())
+        .getEntriesList()
+        .stream()
+        .filter(entry -> !entry.getAuthor().equals(Resigning.AUTHOR))
+        .map(HistoryEntry::getSerial)
+        .findFirst()
+        .orElse(zone.getSerial());
+  }
+
+  private static void answer(Call call, Changeset.Builder changeset) throws IOException {
+    call.requireKnownParameters();
+    var edits = new Edits(call);
+    call.reply(
+        call.flag("dry_run", false) ? plans(edits.plan(changeset)) : edits.commit(changeset));
+  }
+
+  private static void importZone(Call call) throws IOException, InterruptedException {
+    call.requireKnownParameters();
+    Call.requireWithin(call.exchange().length(), TEXT_BYTES_MAX);
+    var header =
+        ImportHeader.newBuilder()
+            .setOrigin(call.zone().toString())
+            .setFileName("text")
+            .setComment(call.parameter("comment"))
+            .setMustBeNew(call.flag("must_be_new", false));
+    if (!call.parameter("expected_serial").isEmpty()) {
+      header.setExpectedSerial((int) call.number("expected_serial", 0));
+    }
+    var bytes = new AtomicLong();
+    Edits.Text text =
+        () -> {
+          byte[] piece = call.exchange().read();
+          Call.requireWithin(bytes.addAndGet(piece.length), TEXT_BYTES_MAX);
+          return piece;
+        };
+    var edits = new Edits(call);
+    call.reply(
+        call.flag("dry_run", false)
+            ? plans(edits.planImport(header, text))
+            : edits.importZone(header, text));
+  }
+
+  private static void diff(Call call) throws IOException {
+    call.requireKnownParameters();
+    var request =
+        DiffRequest.newBuilder()
+            .setOrigin(call.zone().toString())
+            .setFromSerial((int) call.number("from_serial", 0))
+            .setToSerial((int) call.number("to_serial", 0));
+    call.reply(plans(call.admin().getDiff(request.build())));
+  }
+
+  /// One for each zone.
+  private static List<Object> plans(Iterator<PlanPiece> pieces) {
+    var plans = new ArrayList<Object>();
+    var lines = new ArrayList<String>();
+    while (pieces.hasNext()) {
+      var piece = pieces.next();
+      if (piece.hasRefused()) {
+        throw ApiFailure.of(piece.getRefused());
+      }
+      if (piece.hasSummary()) {
+        lines = new ArrayList<>();
+        plans.add(Json.object("lines", lines, "summary", piece.getSummary()));
+      }
+      lines.addAll(piece.getLines().lines().toList());
+    }
+    return plans;
+  }
+}

@@ -1,0 +1,186 @@
+package io.swarmdns.admin.http.own;
+
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.Operations;
+import io.swarmdns.proto.RRsetText;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZonePiece;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Edits;
+import io.swarmdns.admin.http.KeyGate;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.transport.http.WebExchange;
+import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.AddressText;
+import io.swarmdns.zone.text.Prefix;
+import io.swarmdns.zone.text.RecordTypes;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/// `/nic/update`, by which routers set their addresses. The password is a key; the user is
+/// anything.
+public record DynDns(KeyGate gate) {
+
+  private static final RateLimitedLogger LOG =
+      new RateLimitedLogger(LoggerFactory.getLogger(DynDns.class));
+
+  private static final int HOSTS_MAX = 20;
+  private static final int TTL_SECONDS = 60;
+  private static final Pattern HOST =
+      Pattern.compile("(\\*\\.)?[\\w-]{1,63}(\\.[\\w-]{1,63}){1,126}\\.?");
+
+  public List<Route> routes() {
+    return Stream.of("GET /nic/update", "POST /nic/update", "GET /v3/update")
+        .map(line -> Route.of(line, Reach.NOTHING, "Sets the addresses of hosts", this::answer))
+        .toList();
+  }
+
+  private void answer(Call call) throws IOException {
+    var exchange = call.exchange();
+    try {
+      // A browser remembers the password, and sends it along for an image in anybody's page.
+      boolean isOfPage = !List.of("", "none").contains(exchange.header("Sec-Fetch-Site"));
+      exchange.send(
+          200,
+          WebExchange.TEXT,
+          isOfPage
+              ? "badagent"
+              : update(call.by(gate.admit(password(exchange), exchange.client()))));
+    } catch (ApiFailure e) {
+      exchange.set("WWW-Authenticate", "Basic realm=\"SwarmDNS\"");
+      exchange.send(e.status(), WebExchange.TEXT, e.status() == 401 ? "badauth" : "911");
+    }
+  }
+
+  private static String password(WebExchange exchange) {
+    try {
+      var both =
+          new String(
+              Base64.getDecoder()
+                  .decode(exchange.header("Authorization").replaceFirst("(?i)^Basic +", "")),
+              StandardCharsets.UTF_8);
+      return both.substring(both.lastIndexOf(':') + 1).strip();
+    } catch (IllegalArgumentException _) {
+      return "";
+    }
+  }
+
+  private static String update(Call call) {
+    var hosts = values(call, "hostname");
+    if (hosts.isEmpty() || hosts.size() > HOSTS_MAX) {
+      return hosts.isEmpty() ? "notfqdn" : "numhost";
+    }
+    if (call.parameter("offline").equalsIgnoreCase("yes")) {
+      return "!donator"; // the protocol's word for an option that is not there
+    }
+    try {
+      var said = values(call, "myip", "myipv6").stream().map(Prefix::address).distinct().toList();
+      var addresses = said.isEmpty() ? List.of(call.exchange().client()) : said;
+      return hosts.stream()
+          .map(host -> update(call, host, addresses))
+          .collect(Collectors.joining("\n"));
+    } catch (IllegalArgumentException _) {
+      return "badagent";
+    }
+  }
+
+  private static List<String> values(Call call, String... parameters) {
+    return Stream.of(parameters)
+        .flatMap(name -> call.exchange().parameters().getOrDefault(name, List.of()).stream())
+        .flatMap(Pattern.compile("[,\\s]")::splitAsStream)
+        .filter(value -> !value.isEmpty())
+        .toList();
+  }
+
+  private static String update(Call call, String host, List<InetAddress> addresses) {
+    if (host.length() >= DomainName.LENGTH_MAX - 1 || !HOST.matcher(host).matches()) {
+      return "notfqdn";
+    }
+    var owner = ApiNames.of(host);
+    var byType =
+        addresses.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each instanceof Inet4Address ? RrType.A : RrType.AAAA));
+    try {
+      call.swarm().everywhere().catchUp(); // routers that hear of no such host never ask again
+      var zone =
+          new ZonePlaces(call::settings, call.swarm().store())
+              .zoneOf(owner)
+              .filter(call.scope()::sees);
+      if (zone.isEmpty()
+          || call.key().getLevel() == AdminPolicy.Level.READER
+          || !byType.keySet().stream().allMatch(type -> call.scope().has(owner, type))) {
+        return "nohost";
+      }
+      var there =
+          call.admin()
+              .readZone(
+                  ReadZoneRequest.newBuilder()
+                      .setOrigin(zone.get().toString())
+                      .setOwner(owner.toString())
+                      .build())
+              .next();
+      var operations = Operations.newBuilder();
+      byType.forEach((type, some) ->
+          operations
+              .addOperationsBuilder()
+              .setSet(rrset(owner, RecordTypes.name(type), some, there)));
+      var made =
+          new Edits(call)
+              .commit(
+                  Changeset.newBuilder()
+                      .addZones(
+                          ZoneEdit.newBuilder()
+                              .setOrigin(zone.get().toString())
+                              .setOperations(operations)));
+      return (made.committed().getZonesCount() == 0 ? "nochg " : "good ")
+          + String.join(",", texts(addresses));
+    } catch (ApiFailure | StatusRuntimeException e) {
+      LOG.warn(
+          "{} is not updated for the key {}: {}",
+          owner,
+          call.key().getName(),
+          String.valueOf(e.getMessage()));
+      return e instanceof ApiFailure refused && refused.status() == 422 ? "dnserr" : "911";
+    }
+  }
+
+  /// With the TTL that somebody has given it, or a short one.
+  private static RRsetText.Builder rrset(
+      DomainName owner, String type, List<InetAddress> addresses, ZonePiece there) {
+    int ttl =
+        there.getRrsetsList().stream()
+            .filter(each -> each.getType().equals(type) && each.getRecordsCount() > 0)
+            .map(NotedRRset::getTtlSeconds)
+            .findFirst()
+            .orElse(TTL_SECONDS);
+    return RRsetText.newBuilder()
+        .setOwner(owner.toString())
+        .setType(type)
+        .setTtlSeconds(ttl)
+        .addAllRecords(texts(addresses));
+  }
+
+  private static List<String> texts(List<InetAddress> addresses) {
+    return addresses.stream().map(AddressText::of).toList();
+  }
+}

@@ -1,0 +1,158 @@
+package io.swarmdns.admin.http.own;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.state.Applied;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.SwarmStatus;
+import io.swarmdns.proto.ZoneSerial;
+import io.swarmdns.admin.rpc.ApiKeys;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.transport.http.WebExchange;
+import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.zone.name.DomainName;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// What happens, as server-sent events: `zone` when one that this node holds has changed, and
+/// `swarm` each second with what every node says of itself. Nodes are asked only while somebody
+/// listens.
+public final class Events {
+
+  private static final int LISTENERS_MAX = 100;
+
+  /// A listener who is so far behind is cut off, and so knows that it has missed something.
+  private static final int WAITING_MAX = 10_000;
+
+  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final SwarmParts swarm;
+  private final ApiKeys keys;
+  private final Set<BlockingQueue<ZoneSerial>> listeners = ConcurrentHashMap.newKeySet();
+  private final Set<GroupState> heard = Collections.newSetFromMap(new WeakHashMap<>());
+  private List<SwarmStatus> others = List.of();
+  private long askedNanos = System.nanoTime() - PERIOD_NANOS;
+
+  public Events(SwarmParts swarm, ApiKeys keys) {
+    this.swarm = swarm;
+    this.keys = keys;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.of("GET events", Reach.ZONES, "Server-sent events: zone, and swarm", this::send));
+  }
+
+  private void send(Call call) throws IOException, InterruptedException {
+    if (listeners.size() >= LISTENERS_MAX) {
+      throw new ApiFailure(503, LISTENERS_MAX + " listen to this node already: ask another");
+    }
+    var waiting = new LinkedBlockingQueue<ZoneSerial>(WAITING_MAX);
+    listeners.add(waiting);
+    try {
+      call.exchange().set("X-Accel-Buffering", "no");
+      var body = call.exchange().stream(200, "text/event-stream");
+      while (listeners.contains(waiting)
+          && isValid(call)
+          && call.exchange().method().equals("GET")) {
+        hearGroups();
+        body.write(
+            call.scope().hasEverything()
+                ? event(
+                    "swarm",
+                    Json.object(
+                        "others",
+                        others(),
+                        "status",
+                        call.admin().getStatus(StatusRequest.getDefaultInstance())))
+                : ":\n\n");
+        body.flush();
+        sendZones(call, waiting, body);
+      }
+      body.end();
+    } finally {
+      listeners.remove(waiting);
+    }
+  }
+
+  private boolean isValid(Call call) {
+    return !keys.hasEnded(call.key())
+        && call.settings()
+            .get(SettingKey.Kind.API_KEY, call.key().getName())
+            .filter(now -> now.getApiKey().getSecretHash().equals(call.key().getSecretHash()))
+            .isPresent();
+  }
+
+  /// For one period.
+  private static void sendZones(Call call, BlockingQueue<ZoneSerial> waiting, WebExchange.Body body)
+      throws IOException, InterruptedException {
+    for (long end = System.nanoTime() + PERIOD_NANOS; end - System.nanoTime() > 0; ) {
+      var zone = waiting.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (zone != null && call.scope().sees(DomainName.parse(zone.getOrigin()))) {
+        body.write(event("zone", zone));
+        if (waiting.isEmpty()) {
+          body.flush();
+        }
+      }
+    }
+  }
+
+  private static String event(String name, Object data) {
+    return "event: " + name + "\ndata: " + Json.text(data) + "\n\n";
+  }
+
+  private synchronized void hearGroups() {
+    Stream.concat(Stream.of(0), swarm.state().settings().groups().keySet().stream())
+        .flatMap(number -> swarm.groups().apply(number).stream())
+        .map(GroupParts::state)
+        .filter(heard::add)
+        .forEach(state ->
+            state.subscribe(
+                (_, results) -> results.values().forEach(result -> tell(state, result))));
+  }
+
+  /// The copies that a move makes and clears are no news.
+  private void tell(GroupState state, Applied result) {
+    if (!listeners.isEmpty() && result instanceof Applied.Done done) {
+      done.zones().stream()
+          .filter(zone -> !state.settings().isMovesAlone(DomainName.parse(zone.getOrigin())))
+          .forEach(zone -> listeners.removeIf(waiting -> !waiting.offer(zone)));
+    }
+  }
+
+  private synchronized List<SwarmStatus> others() throws InterruptedException {
+    if (System.nanoTime() - askedNanos >= PERIOD_NANOS) {
+      askedNanos = System.nanoTime();
+      var questions =
+          swarm.peers().control(0).stream()
+              .<Callable<SwarmStatus>>map(node ->
+                  () ->
+                      AdminGrpc.newBlockingStub(node)
+                          .withDeadlineAfter(PERIOD_NANOS, TimeUnit.NANOSECONDS)
+                          .getStatus(StatusRequest.getDefaultInstance()))
+              .toList();
+      others =
+          swarm.workers().invokeAll(questions).stream()
+              .filter(answer -> answer.state() == Future.State.SUCCESS)
+              .map(answer -> answer.resultNow().toBuilder().clearNodes().clearWarnings().build())
+              .toList();
+    }
+    return others;
+  }
+}

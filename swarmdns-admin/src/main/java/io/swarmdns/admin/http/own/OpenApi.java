@@ -1,0 +1,135 @@
+package io.swarmdns.admin.http.own;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Describes the API by its routes and their messages (OpenAPI 3.1). One for each request.
+public final class OpenApi {
+
+  private final Map<String, Object> schemas = new TreeMap<>();
+
+  private OpenApi() {}
+
+  public static Route route(List<Route> described, String version) {
+    return Route.of(
+        "GET /api/docs",
+        Reach.NOTHING,
+        "This description",
+        call -> call.reply(new OpenApi().document(described, version)));
+  }
+
+  private Object document(List<Route> routes, String version) {
+    var paths = new TreeMap<String, Map<String, Object>>();
+    routes.forEach(route ->
+        paths
+            .computeIfAbsent("/" + String.join("/", route.path()), _ -> new TreeMap<>())
+            .put(route.method().toLowerCase(Locale.ROOT), operation(route)));
+    var key = Json.object("type", "apiKey", "in", "header", "name", "X-API-Key");
+    return Json.object(
+        "openapi",
+        "3.1.0",
+        "info",
+        Json.object(
+            "title",
+            "SwarmDNS",
+            "version",
+            version,
+            "description",
+            "Bodies without a schema are those of PowerDNS' API, or in the manual."),
+        "paths",
+        paths,
+        "components",
+        Json.object("schemas", schemas, "securitySchemes", Json.object("key", key)));
+  }
+
+  private Object operation(Route route) {
+    var parameters =
+        Stream.concat(
+            route.path().stream()
+                .filter(part -> part.startsWith("{"))
+                .map(part -> parameter(part.substring(1, part.length() - 1), "path")),
+            route.parameters().stream().map(name -> parameter(name, "query")));
+    var success = Json.object("description", "Done");
+    route.reply().ifPresent(message -> success.put("content", content(reference(message))));
+    var failure =
+        Json.object(
+            "description",
+            "Why not",
+            "content",
+            content(Json.object("properties", Json.object("error", type("string")))));
+    var operation =
+        Json.object(
+            "summary", route.summary(),
+            "parameters", parameters.toList(),
+            "security",
+                route.reach() == Reach.NOTHING ? List.of() : List.of(Json.object("key", List.of())),
+            "responses",
+                Json.object(Integer.toString(route.status()), success, "default", failure));
+    if (List.of("POST", "PUT", "PATCH").contains(route.method())) {
+      operation.put(
+          "requestBody",
+          Json.object(
+              "content",
+              route
+                  .request()
+                  .map(message -> content(reference(message)))
+                  .orElse(Json.object("*/*", Json.object()))));
+    }
+    return operation;
+  }
+
+  private static Object parameter(String name, String place) {
+    return Json.object(
+        "name", name, "in", place, "required", place.equals("path"), "schema", type("string"));
+  }
+
+  private static Object content(Object schema) {
+    return Json.object(Json.TYPE, Json.object("schema", schema));
+  }
+
+  private Object reference(Descriptor message) {
+    var properties = Json.object();
+    if (schemas.putIfAbsent(
+            message.getFullName(), Json.object("type", "object", "properties", properties))
+        == null) {
+      message
+          .getFields()
+          .forEach(field ->
+              properties.put(
+                  field.getName(),
+                  field.isRepeated()
+                      ? Json.object("type", "array", "items", schema(field))
+                      : schema(field)));
+    }
+    return Json.object("$ref", "#/components/schemas/" + message.getFullName());
+  }
+
+  private Object schema(FieldDescriptor field) {
+    return switch (field.getJavaType()) {
+      case INT -> type("integer");
+      case LONG -> Json.object("type", "string", "format", "int64");
+      case FLOAT, DOUBLE -> type("number");
+      case BOOLEAN -> type("boolean");
+      case STRING -> type("string");
+      case BYTE_STRING -> Json.object("type", "string", "contentEncoding", "base64");
+      case ENUM ->
+          Json.object(
+              "enum",
+              field.getEnumType().getValues().stream().map(EnumValueDescriptor::getName).toList());
+      case MESSAGE -> reference(field.getMessageType());
+    };
+  }
+
+  private static Object type(String name) {
+    return Json.object("type", name);
+  }
+}

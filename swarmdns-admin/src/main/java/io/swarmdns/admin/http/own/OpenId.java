@@ -1,0 +1,192 @@
+package io.swarmdns.admin.http.own;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// OpenID Connect's flow with a code and PKCE. The browser keeps state, nonce and verifier, so it
+/// may come back to any node. Blocks. Thread-safe.
+public final class OpenId implements AutoCloseable {
+
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+  private static final int ANSWER_BYTES_MAX = 1 << 20;
+
+  private final Client options;
+  private final HttpClient http = HttpClient.newBuilder().connectTimeout(ANSWER_MAX).build();
+
+  /// This cluster's registration at the provider, and who gets which role.
+  public record Client(
+      String issuer,
+      String clientId,
+      Optional<Path> clientSecretFile,
+      String scopes,
+      List<String> owners,
+      List<String> editors,
+      List<String> readers) {}
+
+  /// Whom the provider vouches for.
+  record Person(String name, Level level) {}
+
+  public OpenId(Client options) {
+    this.options = options;
+  }
+
+  /// What the browser needs to go to the provider.
+  Object beginning() throws InterruptedException {
+    return Json.object(
+        "client_id",
+        options.clientId(),
+        "scope",
+        options.scopes(),
+        "url",
+        provider().text("authorization_endpoint"));
+  }
+
+  /// @param answer the code that the browser has got, and what it has asked for it with
+  Person redeem(Fields answer) throws InterruptedException {
+    var provider = provider();
+    var form =
+        "grant_type=authorization_code&client_id="
+            + encoded(options.clientId())
+            + Stream.of("code", "code_verifier", "redirect_uri")
+                .map(name -> "&" + name + "=" + encoded(answer.text(name)))
+                .collect(Collectors.joining());
+    var request =
+        to(provider.text("token_endpoint"))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(form));
+    options.clientSecretFile().ifPresent(file -> request.header("Authorization", basic(file)));
+    var token = Fields.parse(ask(request)).text("id_token");
+    try {
+      var checks = new DefaultJWTProcessor<SecurityContext>();
+      checks.setJWSKeySelector(
+          new JWSVerificationKeySelector<>(
+              JWSAlgorithm.Family.SIGNATURE,
+              new ImmutableJWKSet<>(JWKSet.parse(ask(to(provider.text("jwks_uri")))))));
+      var expected =
+          new JWTClaimsSet.Builder()
+              .issuer(options.issuer())
+              .claim("nonce", answer.text("nonce"))
+              .build();
+      checks.setJWTClaimsSetVerifier(
+          new DefaultJWTClaimsVerifier<>(
+              options.clientId(), expected, new HashSet<>(List.of("sub", "exp"))));
+      return person(checks.process(token, null));
+    } catch (ParseException | BadJOSEException | JOSEException e) {
+      throw new ApiFailure(403, "the provider's token is not taken: " + e.getMessage());
+    }
+  }
+
+  private Person person(JWTClaimsSet claims) throws ParseException {
+    var names = new ArrayList<String>();
+    if (claims.getClaim("email") instanceof String address
+        && address.matches("[^:]+@[^:]+")
+        && String.valueOf(claims.getClaim("email_verified")).equals("true")) {
+      names.add(address);
+    }
+    names.add("subject:" + claims.getSubject());
+    if (claims.getClaim("groups") != null) {
+      claims.getStringListClaim("groups").forEach(group -> names.add("group:" + group));
+    }
+    for (var level :
+        List.of(
+            Map.entry(Level.OWNER, options.owners()),
+            Map.entry(Level.EDITOR, options.editors()),
+            Map.entry(Level.READER, options.readers()))) {
+      if (level.getValue().stream()
+          .anyMatch(listed -> names.stream().anyMatch(name -> isSame(listed, name)))) {
+        return new Person(names.getFirst(), level.getKey());
+      }
+    }
+    throw new ApiFailure(403, "none of " + names + " is among openid.owners, editors and readers");
+  }
+
+  /// Addresses are in any case of ASCII's letters.
+  private static boolean isSame(String listed, String name) {
+    return Pattern.compile(
+            listed, Pattern.LITERAL | (listed.contains(":") ? 0 : Pattern.CASE_INSENSITIVE))
+        .matcher(name)
+        .matches();
+  }
+
+  private Fields provider() throws InterruptedException {
+    return Fields.parse(
+        ask(to(options.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
+  }
+
+  private String basic(Path secret) {
+    try {
+      var both =
+          encoded(options.clientId())
+              + ":"
+              + encoded(Files.readString(secret).replace("\ufeff", "").strip());
+      return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException("openid.client-secret-file cannot be read", e);
+    }
+  }
+
+  private static HttpRequest.Builder to(String url) {
+    return HttpRequest.newBuilder(URI.create(url)).timeout(ANSWER_MAX);
+  }
+
+  private String ask(HttpRequest.Builder request) throws InterruptedException {
+    try {
+      var response =
+          http.send(
+              request.build(),
+              HttpResponse.BodyHandlers.limiting(
+                  HttpResponse.BodyHandlers.ofString(), ANSWER_BYTES_MAX));
+      if (response.statusCode() != 200) {
+        throw new ApiFailure(
+            502,
+            "%s answers %d: %.200s"
+                .formatted(response.uri(), response.statusCode(), response.body()));
+      }
+      return response.body();
+    } catch (IOException e) {
+      throw new ApiFailure(502, options.issuer() + " cannot be asked: " + e);
+    }
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}

@@ -1,0 +1,212 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.EndSigningRequest;
+import io.swarmdns.proto.SignZoneRequest;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.proto.SigningPolicySetting;
+import io.swarmdns.proto.ZoneKeyInfo;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.zone.sign.BindPrivateKey;
+import io.swarmdns.zone.sign.SigningAlgorithm;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// A zone's keys, whose ids are their tags. The swarm takes them through their lives by itself: a
+/// client can begin and end that, and not switch single ones.
+final class CryptokeyRoutes {
+
+  private static final String BY_ITSELF =
+      "the swarm replaces keys by itself, in a safe order: see swarmctl dnssec roll";
+
+  private CryptokeyRoutes() {}
+
+  static List<Route> routes() {
+    return List.of(
+        Route.of(
+            "GET zones/{zone}/cryptokeys",
+            Reach.ZONES,
+            "A zone's keys, with their DS",
+            call -> call.reply(keys(call).stream().map(CryptokeyRoutes::json).toList())),
+        Route.of(
+            "POST zones/{zone}/cryptokeys 201",
+            Reach.ZONES,
+            "Signs a zone that is not signed",
+            CryptokeyRoutes::create),
+        Route.of(
+            "GET zones/{zone}/cryptokeys/{id}",
+            Reach.ZONES,
+            "A key; for owners with its private half",
+            call -> show(call, key(call))),
+        Route.of(
+            "PUT zones/{zone}/cryptokeys/{id} 204",
+            Reach.ZONES,
+            "Succeeds where the key is as it is wanted",
+            CryptokeyRoutes::change),
+        Route.of(
+            "DELETE zones/{zone}/cryptokeys/{id} 204",
+            Reach.ZONES,
+            "Ends signing, where this is the only key",
+            CryptokeyRoutes::delete));
+  }
+
+  /// Signs a zone by a policy that says this, which is made where it needs another.
+  static void sign(Call call, ZoneJson zone, SigningPolicy wanted) {
+    var request = SignZoneRequest.newBuilder().setOrigin(zone.zone().getOrigin());
+    if (!wanted.equals(zone.policy())) {
+      request.setPolicy(
+          "api-" + UUID.nameUUIDFromBytes(wanted.toByteArray()).toString().substring(0, 8));
+      call.admin()
+          .setSigningPolicy(
+              SigningPolicySetting.newBuilder()
+                  .setName(request.getPolicy())
+                  .setPolicy(wanted)
+                  .build());
+    }
+    call.admin().signZone(request.build());
+  }
+
+  private static List<ZoneKeyInfo> keys(Call call) {
+    var _ = ZoneReading.info(call);
+    return call.settings().signedZone(call.zone()).filter(zone -> !zone.getEnding()).isEmpty()
+        ? List.of()
+        : call.admin().getSigning(call.aboutZone()).getKeysList();
+  }
+
+  private static ZoneKeyInfo key(Call call) {
+    return keys(call).stream()
+        .filter(key -> call.part("id").equals(Integer.toString(key.getTag())))
+        .findFirst()
+        .orElseThrow(() -> new ApiFailure(404, "the zone has no such key"));
+  }
+
+  private static void create(Call call) throws IOException, InterruptedException {
+    var fields = call.fields();
+    if (fields.has("privatekey") || fields.has("content")) {
+      throw ApiFailure.invalid(
+          "keys are brought by swarmctl dnssec import, which checks them against the parent's DS");
+    }
+    if (!fields.flag("active", false) || !keys(call).isEmpty()) {
+      throw ApiFailure.invalid(
+          "only the first key of a zone is made here, and active; " + BY_ITSELF);
+    }
+    var zone = new ZoneJson(call.settings(), ZoneReading.info(call));
+    var policy = zone.policy().toBuilder();
+    if (fields.has("algorithm")) {
+      policy.setAlgorithm(
+          algorithm(fields.object().get("algorithm").toString().replace("\"", "")).number());
+    }
+    sign(call, zone, policy.build());
+    show(
+        call,
+        keys(call).stream().max(Comparator.comparing(CryptokeyRoutes::isEntry)).orElseThrow());
+  }
+
+  private static SigningAlgorithm algorithm(String text) {
+    var name = text.toUpperCase(Locale.ROOT).replaceFirst("^ECDSA(\\d+)$", "ECDSAP$1SHA$1");
+    return Stream.of(SigningAlgorithm.values())
+        .filter(each -> each.name().equals(name) || name.equals(Integer.toString(each.number())))
+        .findFirst()
+        .orElseThrow(() -> ApiFailure.invalid("Unknown algorithm: " + text));
+  }
+
+  private static void show(Call call, ZoneKeyInfo key) throws IOException {
+    var shown = json(key);
+    if (call.key().getLevel() == AdminPolicy.Level.OWNER
+        && key.getDeviceKey().isEmpty()
+        && !key.getOffline()) {
+      for (var pair : call.admin().exportZoneKeys(call.aboutZone()).getKeysList()) {
+        if (Arrays.equals(pair.getPublicKey().toByteArray(), publicKey(key))) {
+          shown.put(
+              "privatekey",
+              BindPrivateKey.of(algorithm(key.getAlgorithm()), pair.getPrivateKey().toByteArray()));
+        }
+      }
+    }
+    call.reply(shown);
+  }
+
+  private static void change(Call call) throws IOException, InterruptedException {
+    var fields = call.fields();
+    var key = key(call);
+    if (fields.flag("active", isActive(key)) != isActive(key)
+        || fields.flag("published", isPublished(key)) != isPublished(key)) {
+      throw ApiFailure.invalid(BY_ITSELF);
+    }
+    call.done();
+  }
+
+  private static void delete(Call call) throws IOException {
+    if (!List.of(key(call)).equals(keys(call))) {
+      throw ApiFailure.invalid(BY_ITSELF + "; to end signing, set the zone's dnssec to false");
+    }
+    call.admin()
+        .endSigning(EndSigningRequest.newBuilder().setOrigin(call.zone().toString()).build());
+    call.done();
+  }
+
+  private static Map<String, Object> json(ZoneKeyInfo key) {
+    boolean signsZone = key.getZone() != SigningKey.Stage.STAGE_UNSPECIFIED;
+    return Json.object(
+        "active",
+        isActive(key),
+        "algorithm",
+        key.getAlgorithm(),
+        "bits",
+        bits(key),
+        "dnskey",
+        key.getDnskey(),
+        "ds",
+        isEntry(key) ? List.of(key.getDs().toLowerCase(Locale.ROOT)) : List.of(),
+        "flags",
+        Integer.parseInt(key.getDnskey().split(" ", 2)[0]),
+        "id",
+        key.getTag(),
+        "keytype",
+        !isEntry(key) ? "zsk" : signsZone ? "csk" : "ksk",
+        "published",
+        isPublished(key),
+        "type",
+        "Cryptokey");
+  }
+
+  private static boolean isEntry(ZoneKeyInfo key) {
+    return key.getEntry() != SigningKey.Stage.STAGE_UNSPECIFIED;
+  }
+
+  private static boolean isActive(ZoneKeyInfo key) {
+    return isEntry(key)
+        || key.getZone() != SigningKey.Stage.COMING && key.getZone() != SigningKey.Stage.REPLACED;
+  }
+
+  private static boolean isPublished(ZoneKeyInfo key) {
+    return key.getZone() != SigningKey.Stage.EARLY && key.getZone() != SigningKey.Stage.LATE;
+  }
+
+  private static int bits(ZoneKeyInfo key) {
+    byte[] shown = publicKey(key);
+    return Byte.SIZE
+        * switch (algorithm(key.getAlgorithm())) {
+          case RSASHA256, RSASHA512 ->
+              shown.length - 1 - shown[0]; // without the exponent (RFC 3110)
+          case ECDSAP256SHA256, ECDSAP384SHA384 -> shown.length / 2;
+          case ED25519, ED448 -> shown.length;
+        };
+  }
+
+  private static byte[] publicKey(ZoneKeyInfo key) {
+    return Base64.getMimeDecoder().decode(key.getDnskey().split(" ", 4)[3]);
+  }
+}

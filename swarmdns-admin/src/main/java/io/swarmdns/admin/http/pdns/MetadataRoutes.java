@@ -1,0 +1,133 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.proto.MetadataChange;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// A zone's metadata. A kind that would be kept and do nothing, though somebody counts on it, is
+/// refused with what does its work here.
+final class MetadataRoutes {
+
+  /// The first two count. What the others ask for is always so.
+  private static final Set<String> KEPT =
+      Set.of(
+          MetadataOfZone.TRANSFER_NETWORKS,
+          MetadataOfZone.TRANSFER_KEYS,
+          ZoneJson.SOA_EDIT,
+          ZoneJson.API_RECTIFY,
+          "SOA-EDIT-DNSUPDATE",
+          "NOTIFY-DNSUPDATE",
+          "IXFR",
+          "SLAVE-RENOTIFY",
+          "PUBLISH-CDS",
+          "PUBLISH-CDNSKEY");
+
+  private static final Map<String, String> INSTEAD =
+      Map.of(
+          "ALSO-NOTIFY", "swarmctl secondary add",
+          "ALLOW-DNSUPDATE-FROM", "swarmctl grant update",
+          "TSIG-ALLOW-DNSUPDATE", "swarmctl grant update",
+          "FORWARD-DNSUPDATE", "swarmctl grant update",
+          "AXFR-MASTER-TSIG", "the zone's slave_tsig_key_ids",
+          "AXFR-SOURCE", "transfers.source-addresses in the configuration",
+          "NSEC3PARAM", "the zone's nsec3param",
+          "PRESIGNED", "swarmctl zone import");
+
+  private MetadataRoutes() {}
+
+  static List<Route> routes() {
+    return List.of(
+        Route.of(
+            "GET zones/{zone}/metadata", Reach.ZONES, "A zone's metadata", MetadataRoutes::list),
+        Route.of(
+            "POST zones/{zone}/metadata 201",
+            Reach.ZONES,
+            "Adds values of a kind",
+            MetadataRoutes::add),
+        Route.of(
+            "GET zones/{zone}/metadata/{kind}",
+            Reach.ZONES,
+            "The values of a kind",
+            call -> show(call, call.part("kind"))),
+        Route.of(
+            "PUT zones/{zone}/metadata/{kind}",
+            Reach.ZONES,
+            "Replaces them",
+            MetadataRoutes::replace),
+        Route.of(
+            "DELETE zones/{zone}/metadata/{kind} 204",
+            Reach.ZONES,
+            "Deletes them",
+            MetadataRoutes::delete));
+  }
+
+  private static MetadataOfZone current(Call call) {
+    var origin = ZoneReading.info(call).getOrigin();
+    return MetadataOfZone.of(call.settings(), origin);
+  }
+
+  private static void list(Call call) throws IOException {
+    var all = current(call).all();
+    all.keySet().removeAll(Set.of(MetadataOfZone.ACCOUNT, ZoneJson.KIND));
+    all.putIfAbsent(ZoneJson.SOA_EDIT_API, List.of("DEFAULT"));
+    call.reply(all.entrySet().stream().map(each -> json(each.getKey(), each.getValue())).toList());
+  }
+
+  private static void show(Call call, String kind) throws IOException {
+    call.reply(json(kind, current(call).values(INSTEAD.containsKey(kind) ? kind : kept(kind))));
+  }
+
+  private static void add(Call call) throws IOException, InterruptedException {
+    var fields = call.fields();
+    call.admin()
+        .changeMetadata(change(call, fields.text("kind"), values(fields)).setAdd(true).build());
+    show(call, fields.text("kind"));
+  }
+
+  private static void replace(Call call) throws IOException, InterruptedException {
+    call.admin().changeMetadata(change(call, call.part("kind"), values(call.fields())).build());
+    show(call, call.part("kind"));
+  }
+
+  private static void delete(Call call) throws IOException {
+    call.admin().changeMetadata(change(call, call.part("kind"), List.of()).build());
+    call.done();
+  }
+
+  private static List<String> values(Fields fields) {
+    if (!fields.has("metadata")) {
+      throw ApiFailure.invalid("metadata is not specified or not an array");
+    }
+    return fields.texts("metadata");
+  }
+
+  private static MetadataChange.Builder change(Call call, String kind, List<String> values) {
+    return MetadataChange.newBuilder()
+        .setOrigin(ZoneReading.info(call).getOrigin())
+        .addEntries(MetadataOfZone.entry(kept(kind), values));
+  }
+
+  private static String kept(String kind) {
+    if (KEPT.contains(kind) || kind.startsWith("X-")) {
+      return kind;
+    }
+    throw ApiFailure.invalid(
+        "Unsupported metadata kind '"
+            + kind
+            + "'"
+            + (INSTEAD.containsKey(kind) ? "; see " + INSTEAD.get(kind) : ""));
+  }
+
+  private static Object json(String kind, List<String> values) {
+    return Json.object("kind", kind, "metadata", values, "type", "Metadata");
+  }
+}

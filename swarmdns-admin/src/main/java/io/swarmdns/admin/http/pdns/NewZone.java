@@ -1,0 +1,164 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.RRsetPatch;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Edits;
+import io.swarmdns.admin.http.Fields;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.text.RdataText;
+import io.swarmdns.zone.text.ZoneTextWriter;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+
+/// Makes a zone. That takes several steps, and one that is refused takes the zone away again.
+record NewZone(Call call, DomainName origin, Fields fields) {
+
+  static final int TTL_SECONDS = 3600;
+
+  private static final int PATCHES_AT_ONCE = 200;
+
+  static void answer(Call call) throws IOException, InterruptedException {
+    var fields = call.fields();
+    var origin = ApiNames.canonical(fields.text("name"));
+    call.requireZone(origin);
+    call.require(AdminPolicy.Level.EDITOR, "making zones");
+    var reading = new ZoneReading(call, origin);
+    if (reading.find().isPresent()) {
+      throw new ApiFailure(409, "Domain '" + origin + "' already exists");
+    }
+    new NewZone(call, origin, fields).make();
+    reading.answer();
+  }
+
+  private void make() throws IOException, InterruptedException {
+    var properties = new ZoneProperties(call, origin, fields);
+    var nothing = ZoneInfo.newBuilder().setOrigin(origin.toString()).build();
+    boolean isSecondary = ZoneProperties.isSecondary(ZoneProperties.kind(fields.text("kind")));
+    properties.check(nothing);
+    var rrsets = fields.objects("rrsets").stream().map(each -> SentRRset.of(each, origin)).toList();
+    if (!isSecondary) {
+      var text = new ByteArrayInputStream(text(rrsets).getBytes(StandardCharsets.UTF_8));
+      new Edits(call)
+          .importZone(
+              ImportHeader.newBuilder()
+                  .setOrigin(origin.toString())
+                  .setMustBeNew(true)
+                  .setFileName("zone"),
+              () -> text.readNBytes(1 << 16));
+    } else if (rrsets.isEmpty() && fields.text("zone", "").isEmpty()) {
+      properties.followAsNew();
+    } else {
+      throw ApiFailure.invalid("a zone that comes from a primary takes neither rrsets nor zone");
+    }
+    var made = new ZoneReading(call, origin).info();
+    try {
+      addNotes(rrsets);
+      properties.beginMetadata();
+      properties.changeSigning(made);
+    } catch (ApiFailure | StatusRuntimeException e) {
+      ZoneRoutes.remove(call, made);
+      throw e;
+    }
+  }
+
+  private String text(List<SentRRset> rrsets) throws IOException {
+    var servers =
+        fields.texts("nameservers").stream()
+            .map(name -> ApiNames.canonical(name).toString())
+            .toList();
+    var text = new StringBuilder(fields.text("zone", ""));
+    if (!text.isEmpty() && !rrsets.isEmpty()) {
+      throw ApiFailure.invalid("You cannot give rrsets AND zone data as text");
+    }
+    if (!servers.isEmpty() && hasAtApex(rrsets, RrType.NS)) {
+      throw ApiFailure.invalid("Nameservers list MUST NOT be mixed with zone-level NS in rrsets");
+    }
+    var usual = call.settings().zoneDefaults().getNameServersList();
+    if (servers.isEmpty() && text.isEmpty() && !hasAtApex(rrsets, RrType.NS)) {
+      servers = usual;
+      if (servers.isEmpty()) {
+        throw ApiFailure.invalid(
+            "a zone needs name servers: name them, or once for all with swarmctl zone defaults --ns");
+      }
+    }
+    if (text.isEmpty() && !hasAtApex(rrsets, RrType.SOA)) {
+      text.append(soa(servers.isEmpty() ? firstServer(rrsets) : servers.getFirst()));
+    }
+    text.append('\n');
+    servers.forEach(server -> text.append("%s %d NS %s\n".formatted(origin, TTL_SECONDS, server)));
+    var writer = new ZoneTextWriter(text);
+    for (var sent : rrsets) {
+      var rrset = patch(sent).getRrset();
+      for (var content : rrset.getRecordsList()) {
+        writer.record(sent.owner(), sent.type(), rrset.getTtlSeconds(), sent.data(content));
+      }
+    }
+    writer.flush();
+    return text.toString();
+  }
+
+  private String soa(String server) {
+    var contact = call.settings().zoneDefaults().getContact();
+    int serial =
+        SerialArithmetic.ofDay(LocalDate.ofInstant(call.swarm().clock().instant(), ZoneOffset.UTC))
+            + 1;
+    return "@ %d SOA %s %s %d 10800 3600 604800 3600"
+        .formatted(TTL_SECONDS, server, contact.isEmpty() ? "hostmaster" : contact, serial);
+  }
+
+  private String firstServer(List<SentRRset> rrsets) {
+    var sent = atApex(rrsets, RrType.NS).orElseThrow();
+    return RdataText.of(RrType.NS, sent.data(patch(sent).getRrset().getRecords(0)));
+  }
+
+  private boolean hasAtApex(List<SentRRset> rrsets, int type) {
+    return atApex(rrsets, type).isPresent();
+  }
+
+  private Optional<SentRRset> atApex(List<SentRRset> rrsets, int type) {
+    return rrsets.stream()
+        .filter(sent ->
+            sent.type() == type
+                && sent.owner().equals(origin)
+                && patch(sent).getRrset().getRecordsCount() > 0)
+        .findFirst();
+  }
+
+  private RRsetPatch patch(SentRRset sent) {
+    return sent.patch("REPLACE", call.swarm().clock().instant());
+  }
+
+  /// Comments, disabled records and spellings, which no text has.
+  private void addNotes(List<SentRRset> rrsets) {
+    rrsets.stream()
+        .filter(this::hasNotes)
+        .map(sent ->
+            patch(sent).toBuilder()
+                .setRecords(
+                    sent.type() == RrType.SOA ? RRsetPatch.Records.KEEP : RRsetPatch.Records.EXTEND)
+                .build())
+        .gather(Gatherers.windowFixed(PATCHES_AT_ONCE))
+        .forEach(some -> new Edits(call).commit(Edits.of(origin, some)));
+  }
+
+  private boolean hasNotes(SentRRset sent) {
+    var rrset = patch(sent).getRrset();
+    return rrset.getCommentsCount() + rrset.getDisabledCount() > 0
+        || rrset.getRecordsList().stream()
+            .anyMatch(text -> !text.equals(RdataText.of(sent.type(), sent.data(text))));
+  }
+}

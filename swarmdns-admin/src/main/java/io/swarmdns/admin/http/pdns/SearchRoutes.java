@@ -1,0 +1,96 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.proto.SearchReply;
+import io.swarmdns.proto.SearchRequest;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Looks through all zones that a key sees.
+final class SearchRoutes {
+
+  private static final int MAX = 10_000;
+
+  private SearchRoutes() {}
+
+  static List<Route> routes() {
+    return List.of(
+        Route.of(
+            "GET search-data?q&max&object_type",
+            Reach.ZONES,
+            "Finds names, data and comments, with * and ?",
+            SearchRoutes::search));
+  }
+
+  private static void search(Call call) throws IOException {
+    if (call.parameter("q").isEmpty()) {
+      throw ApiFailure.invalid("Query q can't be blank");
+    }
+    var place =
+        switch (call.parameter("object_type")) {
+          case "", "all" -> SearchRequest.Place.ANYWHERE;
+          case "zone" -> SearchRequest.Place.ZONE;
+          case "record" -> SearchRequest.Place.RECORD;
+          case "comment" -> SearchRequest.Place.COMMENT;
+          default ->
+              throw ApiFailure.invalid(
+                  "object_type must be one of the following options: all, zone, record, comment");
+        };
+    long max = call.number("max", 100);
+    call.swarm().everywhere().catchUp();
+    var reply =
+        call.admin()
+            .search(
+                SearchRequest.newBuilder()
+                    .setPattern(call.parameter("q"))
+                    .setPlace(place)
+                    .setLimit(Math.clamp(max, 1, MAX))
+                    .addAllZones(call.key().getZonesList())
+                    .build());
+    if (max > MAX && reply.getHitsCount() == MAX) {
+      throw ApiFailure.invalid("more than " + MAX + " rrsets are found: ask for fewer");
+    }
+    call.reply(
+        reply.getHitsList().stream().flatMap(hit -> items(hit).stream()).limit(max).toList());
+  }
+
+  private static List<Map<String, Object>> items(SearchReply.Hit hit) {
+    var id = ApiNames.id(hit.getOrigin());
+    if (!hit.hasRrset()) {
+      return List.of(Json.object("name", hit.getOrigin(), "object_type", "zone", "zone_id", id));
+    }
+    var rrset = hit.getRrset();
+    var items = new ArrayList<Map<String, Object>>();
+    rrset
+        .getRecordsList()
+        .forEach(text -> items.add(Json.object("content", text, "disabled", false)));
+    rrset
+        .getDisabledList()
+        .forEach(text -> items.add(Json.object("content", text, "disabled", true)));
+    items.forEach(
+        item -> item.putAll(Json.object("object_type", "record", "ttl", rrset.getTtlSeconds())));
+    rrset
+        .getCommentsList()
+        .forEach(
+            each -> items.add(Json.object("content", each.getContent(), "object_type", "comment")));
+    items.forEach(item ->
+        item.putAll(
+            Json.object(
+                "name",
+                rrset.getOwner(),
+                "type",
+                rrset.getType(),
+                "zone",
+                hit.getOrigin(),
+                "zone_id",
+                id)));
+    return items;
+  }
+}

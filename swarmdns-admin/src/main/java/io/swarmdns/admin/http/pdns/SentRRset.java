@@ -1,0 +1,126 @@
+package io.swarmdns.admin.http.pdns;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.RRsetPatch;
+import io.swarmdns.proto.RRsetPatch.Records;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Fields;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.RdataText;
+import io.swarmdns.zone.text.RecordTexts;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.zone.text.TextRefused;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+
+/// An rrset as a client has sent it.
+record SentRRset(Fields fields, DomainName owner, int type) {
+
+  /// Names that come out otherwise under this origin lack their final dot.
+  private static final DomainName ELSEWHERE = DomainName.parse("x.");
+
+  static SentRRset of(Fields fields, DomainName origin) {
+    var owner = ApiNames.canonical(fields.text("name"));
+    var type = RecordTypes.parse(fields.text("type"));
+    if (type.isEmpty() || RecordTypes.isMeta(type.getAsInt())) {
+      throw ApiFailure.invalid(
+          "RRset " + owner + " IN " + fields.text("type") + ": unknown type given");
+    }
+    var sent = new SentRRset(fields, owner, type.getAsInt());
+    if (!owner.isAtOrBelow(origin)) {
+      throw ApiFailure.invalid(sent + ": Name is out of zone");
+    }
+    return sent;
+  }
+
+  /// @param change PowerDNS' `changetype`
+  RRsetPatch patch(String change, Instant now) {
+    var patch = RRsetPatch.newBuilder();
+    var rrset = patch.getRrsetBuilder().setOwner(owner.toString()).setType(RecordTypes.name(type));
+    if (change.equals("DELETE")) {
+      return patch.setRecords(Records.REPLACE).setReplaceComments(true).build();
+    }
+    if (!List.of("REPLACE", "EXTEND", "PRUNE").contains(change)) {
+      throw ApiFailure.invalid("Changetype not understood");
+    }
+    if (!fields.has("records") && !fields.has("comments")) {
+      throw ApiFailure.invalid("No change for " + this);
+    }
+    if (fields.has("records")) {
+      addRecords(rrset, change);
+      patch.setRecords(Records.valueOf(change));
+    }
+    for (var comment : fields.objects("comments")) {
+      rrset
+          .addCommentsBuilder()
+          .setContent(comment.text("content"))
+          .setAccount(comment.text("account", ""))
+          .setModifiedSeconds(
+              comment.has("modified_at")
+                  ? comment.number("modified_at", Long.MAX_VALUE)
+                  : now.getEpochSecond());
+    }
+    boolean isEmptied =
+        patch.getRecords() == Records.REPLACE && fields.objects("records").isEmpty();
+    return patch
+        .setReplaceComments(change.equals("REPLACE") && fields.has("comments") || isEmptied)
+        .build();
+  }
+
+  private void addRecords(NotedRRset.Builder rrset, String change) {
+    if (change.equals("REPLACE") || fields.has("ttl")) {
+      rrset.setTtlSeconds((int) fields.number("ttl", Integer.MAX_VALUE));
+    }
+    var seen = new HashSet<ByteString>();
+    for (var record : fields.objects("records")) {
+      var content = record.text("content");
+      if (!seen.add(ByteString.copyFrom(data(content)))) {
+        throw ApiFailure.invalid(
+            "Duplicate record in " + this + " with content \"" + content + "\"");
+      }
+      if (record.flag("disabled", false)) {
+        rrset.addDisabled(content);
+      } else {
+        rrset.addRecords(content);
+      }
+    }
+  }
+
+  /// A record's data. What a zone file would read otherwise than it is meant is refused.
+  byte[] data(String content) {
+    try {
+      if (RecordTexts.hasStrings(type) && !content.startsWith("\"") && !content.startsWith("\\#")) {
+        throw refused(content, "Data field in DNS should start with quote (\")");
+      }
+      if (RecordTexts.hasComment(content)) {
+        throw refused(content, "what follows a semicolon outside of quotes would be lost");
+      }
+      byte[] data = RecordTexts.parse(type, content, DomainName.ROOT);
+      if (!Arrays.equals(data, RecordTexts.parse(type, content, ELSEWHERE))) {
+        throw refused(
+            content, "Not in expected format (parsed as '" + RdataText.of(type, data) + "')");
+      }
+      return data;
+    } catch (TextRefused e) {
+      throw refused(
+          content,
+          "Parsing record content: "
+              + e.getMessage()
+              + (e.advice().isEmpty() ? "" : "; " + e.advice()));
+    }
+  }
+
+  private ApiFailure refused(String content, String why) {
+    return ApiFailure.invalid(
+        "Record " + owner + "/" + RecordTypes.name(type) + " '" + content + "': " + why);
+  }
+
+  @Override
+  public String toString() {
+    return "RRset " + owner + " IN " + RecordTypes.name(type);
+  }
+}

@@ -1,0 +1,168 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The server itself, and with it all of PowerDNS' API.
+///
+/// @param version ours
+/// @param metrics in Prometheus' format
+public record ServerRoutes(String version, Supplier<String> metrics) {
+
+  /// Clients choose their ways by it: the first that has EXTEND and PRUNE.
+  private static final String POWERDNS_VERSION = "4.9.12";
+
+  /// PowerDNS' names of some of our metrics.
+  private static final Map<String, String> EVENTS =
+      Map.of(
+          "udp-queries",
+          "udp_received",
+          "udp-answers",
+          "udp_answered",
+          "tcp-queries",
+          "tcp_received",
+          "tcp-answers",
+          "tcp_answered");
+
+  public List<Route> all() {
+    var own =
+        List.of(
+            Route.of(
+                "GET /api",
+                Reach.RECORDS,
+                "The versions of the API",
+                call -> call.reply(List.of(Json.object("url", "/api/v1", "version", 1)))),
+            Route.of(
+                "GET /api/v1",
+                Reach.RECORDS,
+                "Where servers are",
+                call ->
+                    call.reply(
+                        List.of(
+                            Json.object(
+                                "api_features",
+                                List.of(),
+                                "server_url",
+                                "/api/v1/servers{/server}")))),
+            Route.of(
+                "GET /api/v1/servers",
+                Reach.RECORDS,
+                "The one server",
+                call -> call.reply(List.of(server()))),
+            Route.of(
+                "GET " + Route.SERVER, Reach.RECORDS, "The server", call -> call.reply(server())),
+            Route.of("GET config", Reach.RECORDS, "What PowerDNS' settings would be", this::config),
+            Route.of(
+                "GET statistics?statistic",
+                Reach.EVERYTHING,
+                "This node's metrics",
+                this::statistics),
+            Route.of(
+                "PUT cache/flush?domain",
+                Reach.RECORDS,
+                "Does nothing: there is no cache",
+                ServerRoutes::flush));
+    return Stream.of(
+            ZoneRoutes.routes(),
+            own,
+            MetadataRoutes.routes(),
+            CryptokeyRoutes.routes(),
+            TsigKeyRoutes.routes(),
+            AutoPrimaryRoutes.routes(),
+            SearchRoutes.routes())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static Object server() {
+    return Json.object(
+        "autoprimaries_url",
+        Route.SERVER + "/autoprimaries{/autoprimary}",
+        "config_url",
+        Route.SERVER + "/config{/config_setting}",
+        "daemon_type",
+        "authoritative",
+        "id",
+        "localhost",
+        "type",
+        "Server",
+        "url",
+        Route.SERVER,
+        "version",
+        POWERDNS_VERSION,
+        "zones_url",
+        Route.SERVER + "/zones{/zone}");
+  }
+
+  private void config(Call call) throws IOException {
+    var settings =
+        Json.object(
+            "api",
+            "yes",
+            "autosecondary",
+            "yes",
+            "default-ttl",
+            Integer.toString(NewZone.TTL_SECONDS),
+            "primary",
+            "yes",
+            "secondary",
+            "yes",
+            "server-id",
+            call.swarm().name(),
+            "version-string",
+            "SwarmDNS " + version);
+    call.reply(items("ConfigSetting", settings));
+  }
+
+  private void statistics(Call call) throws IOException {
+    var all =
+        Json.object(
+            "uptime", Long.toString(ManagementFactory.getRuntimeMXBean().getUptime() / 1_000));
+    metrics
+        .get()
+        .lines()
+        .filter(line -> line.startsWith("swarmdns_") && !line.contains("_bucket{"))
+        .forEach(line -> {
+          int space = line.lastIndexOf(' ');
+          all.put(line.substring(0, space), plain(line.substring(space + 1)));
+        });
+    EVENTS.forEach((name, event) ->
+        Optional.ofNullable(all.get("swarmdns_frontend_events_total{event=\"" + event + "\"}"))
+            .ifPresent(count -> all.put(name, count)));
+    var wanted = call.parameter("statistic");
+    if (!wanted.isEmpty() && !all.containsKey(wanted)) {
+      throw ApiFailure.invalid("Unknown statistic name");
+    }
+    call.reply(
+        items("StatisticItem", wanted.isEmpty() ? all : all.subMap(wanted, true, wanted, true)));
+  }
+
+  /// Without an exponent, or a fraction of zeros.
+  private static String plain(String number) {
+    return Character.isDigit(number.charAt(0))
+        ? new java.math.BigDecimal(number).stripTrailingZeros().toPlainString()
+        : number;
+  }
+
+  private static List<?> items(String type, Map<String, Object> values) {
+    return values.entrySet().stream()
+        .map(each -> Json.object("name", each.getKey(), "type", type, "value", each.getValue()))
+        .toList();
+  }
+
+  private static void flush(Call call) throws IOException {
+    var _ = ApiNames.canonical(call.parameter("domain"));
+    call.reply(Json.object("count", 0, "result", "Flushed cache."));
+  }
+}

@@ -1,0 +1,158 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A zone as PowerDNS describes it.
+record ZoneJson(Settings settings, ZoneInfo zone) {
+
+  /// Kinds of metadata that are fields of a zone. They are kept for clients that read them back.
+  static final String KIND = "kind";
+
+  static final String SOA_EDIT = "SOA-EDIT";
+  static final String SOA_EDIT_API = "SOA-EDIT-API";
+  static final String API_RECTIFY = "API-RECTIFY";
+
+  /// As lists have it.
+  NavigableMap<String, Object> brief() {
+    var id = ApiNames.id(zone.getOrigin());
+    long serial = Integer.toUnsignedLong(zone.getSerial());
+    return Json.object(
+        "account",
+        metadata().value(MetadataOfZone.ACCOUNT, ""),
+        "catalog",
+        source().getMember().getCatalog(),
+        "dnssec",
+        isSigned(),
+        "edited_serial",
+        serial,
+        "id",
+        id,
+        "kind",
+        kind(),
+        "last_check",
+        zone.getConfirmedMillis() / 1_000,
+        "masters",
+        zone.getPrimariesList().stream().map(ZoneJson::address).toList(),
+        "name",
+        zone.getOrigin(),
+        "notified_serial",
+        serial,
+        "serial",
+        serial,
+        "url",
+        Route.SERVER + "/zones/" + id);
+  }
+
+  /// All but its rrsets.
+  NavigableMap<String, Object> whole() {
+    var metadata = metadata();
+    var all = brief();
+    all.putAll(
+        Json.object(
+            "api_rectify", metadata.value(API_RECTIFY, "").equals("1"),
+            "master_tsig_key_ids",
+                metadata.values(MetadataOfZone.TRANSFER_KEYS).stream().map(ApiNames::id).toList(),
+            "nsec3narrow", false,
+            "nsec3param", nsec3Parameters(),
+            "slave_tsig_key_ids",
+                source().getKey().isEmpty() ? List.of() : List.of(ApiNames.id(source().getKey())),
+            "soa_edit", metadata.value(SOA_EDIT, ""),
+            "soa_edit_api", metadata.value(SOA_EDIT_API, "DEFAULT")));
+    return all;
+  }
+
+  String kind() {
+    if (zone.getPrimariesCount() > 0) {
+      return setting(Kind.FOLLOWED_CATALOG).isPresent() ? "Consumer" : "Slave";
+    }
+    return setting(Kind.OFFERED_CATALOG).isPresent()
+        ? "Producer"
+        : metadata().value(KIND, "Native");
+  }
+
+  /// As it is wanted, which it is a moment later; or days later, when signing ends.
+  boolean isSigned() {
+    return setting(Kind.SIGNED_ZONE)
+        .map(signed -> !signed.getSignedZone().getEnding())
+        .orElse(zone.getIsSigned());
+  }
+
+  /// That it has, or would get.
+  SigningPolicy policy() {
+    return setting(Kind.SIGNED_ZONE)
+        .map(signed -> settings.signingPolicy(signed.getSignedZone()))
+        .orElseGet(() -> settings.signingPolicy(""));
+  }
+
+  String nsec3Parameters() {
+    return switch (isSigned() ? policy().getDenial() : SigningPolicy.Denial.NSEC) {
+      case NSEC3 -> "1 0 0 -";
+      case NSEC3_OPT_OUT -> "1 1 0 -";
+      case NSEC, UNRECOGNIZED -> "";
+    };
+  }
+
+  /// One without addresses where it comes from nowhere.
+  PrimarySource source() {
+    return setting(Kind.PRIMARY_SOURCE)
+        .map(Setting::getPrimarySource)
+        .orElse(PrimarySource.getDefaultInstance());
+  }
+
+  private MetadataOfZone metadata() {
+    return MetadataOfZone.of(settings, zone.getOrigin());
+  }
+
+  private Optional<Setting> setting(Kind kind) {
+    return settings.get(kind, zone.getOrigin());
+  }
+
+  /// Without the usual port.
+  static String address(String withPort) {
+    return withPort.replaceFirst("^\\[?(.*?)]?:53$", "$1");
+  }
+
+  static Object rrset(NotedRRset rrset) {
+    var records =
+        Stream.concat(
+            rrset.getRecordsList().stream()
+                .map(text -> Json.object("content", text, "disabled", false)),
+            rrset.getDisabledList().stream()
+                .map(text -> Json.object("content", text, "disabled", true)));
+    var comments =
+        rrset.getCommentsList().stream()
+            .map(each ->
+                Json.object(
+                    "account",
+                    each.getAccount(),
+                    "content",
+                    each.getContent(),
+                    "modified_at",
+                    each.getModifiedSeconds()));
+    return Json.object(
+        "comments",
+        comments.toList(),
+        "name",
+        rrset.getOwner(),
+        "records",
+        records.toList(),
+        "ttl",
+        rrset.getTtlSeconds(),
+        "type",
+        rrset.getType());
+  }
+}

@@ -1,0 +1,78 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.JsonList;
+import io.swarmdns.admin.http.ZonePages;
+import io.swarmdns.zone.name.DomainName;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The list of zones: whole, or no valid JSON at all. PowerDNS-Admin deletes what it lacks.
+final class ZoneList {
+
+  private final Call call;
+  private final JsonList list;
+  private final boolean withSigning;
+  private final Set<String> listed = new HashSet<>();
+  private long left;
+
+  ZoneList(Call call) throws IOException {
+    this.call = call;
+    list = new JsonList(call.stream());
+    withSigning = call.flag("dnssec", true);
+    left = call.number("limit", Long.MAX_VALUE);
+  }
+
+  void answer() throws IOException {
+    if (call.parameter("zone").isEmpty()) {
+      addAll();
+    } else {
+      add(ApiNames.canonical(call.parameter("zone")));
+    }
+    list.end("");
+  }
+
+  private void addAll() throws IOException {
+    call.swarm().everywhere().catchUp();
+    var placed = call.settings().placedZones().keySet();
+    new ZonePages(call).forEach(ListZonesRequest.newBuilder().setCurrent(true), this::add);
+    if (call.parameter("after").isEmpty() && call.parameter("limit").isEmpty()) {
+      // A zone that has moved meanwhile may have been in neither group when that was asked.
+      for (var zones : List.of(placed, call.settings().placedZones().keySet())) {
+        for (var origin : zones) {
+          add(origin);
+        }
+      }
+    }
+  }
+
+  private void add(DomainName origin) throws IOException {
+    if (!listed.contains(origin.toString()) && call.scope().sees(origin)) {
+      var zone = new ZoneReading(call, origin).find();
+      if (zone.isPresent()) {
+        add(zone.get());
+      }
+    }
+  }
+
+  private boolean add(ZoneInfo zone) throws IOException {
+    if (left-- <= 0) {
+      return false;
+    }
+    if (!call.settings().placedZones().isEmpty()) {
+      listed.add(zone.getOrigin());
+    }
+    var fields = new ZoneJson(call.settings(), zone).brief();
+    if (!withSigning) {
+      fields.remove("dnssec");
+      fields.remove("edited_serial");
+    }
+    list.add(fields);
+    return true;
+  }
+}

@@ -1,0 +1,91 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.proto.Committed;
+import io.swarmdns.proto.RRsetPatch;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Edits;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.text.RdataText;
+import io.swarmdns.zone.text.RecordTexts;
+import io.swarmdns.zone.text.TextRefused;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+
+/// Changes rrsets of a zone, in one edit.
+record ZonePatch(Call call) {
+
+  private static final int ATTEMPTS_MAX = 10;
+
+  void answer() throws IOException, InterruptedException {
+    var fields = call.fields();
+    if (!fields.has("rrsets")) {
+      throw ApiFailure.invalid("No rrsets given in update request");
+    }
+    var patches = new ArrayList<RRsetPatch>();
+    var seen = new HashSet<String>();
+    for (var each : fields.objects("rrsets")) {
+      var change = each.text("changetype").toUpperCase(Locale.ROOT);
+      var sent = SentRRset.of(each, call.zone());
+      requireOurs(sent);
+      if (List.of("REPLACE", "DELETE").contains(change) && !seen.add(sent + " " + change)) {
+        throw ApiFailure.invalid("Duplicate " + sent + " with changetype: " + change);
+      }
+      patches.add(sent.patch(change, call.swarm().clock().instant()));
+    }
+    commit(patches)
+        .getZonesList()
+        .forEach(zone ->
+            call.exchange().set("X-PDNS-New-Serial", Integer.toUnsignedString(zone.getSerial())));
+    call.done();
+  }
+
+  private void requireOurs(SentRRset sent) {
+    if (!call.scope().has(sent.owner(), sent.type())) {
+      throw new ApiFailure(403, "this key is not for the " + sent);
+    }
+    if (SigningPlan.isOurs(sent.type(), sent.owner().equals(call.zone()))
+        && call.settings().signedZone(call.zone()).isPresent()) {
+      throw ApiFailure.invalid(
+          sent + ": the zone's signer makes these; for keys of others see swarmctl dnssec foreign");
+    }
+  }
+
+  /// Clients send the SOA back with the serial that they have read, and PowerDNS raises it.
+  private Committed commit(List<RRsetPatch> patches) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return new Edits(call)
+            .commit(Edits.of(call.zone(), patches.stream().map(this::withNextSerial).toList()))
+            .committed();
+      } catch (ApiFailure e) {
+        if (e.status() != 412 || attempt == ATTEMPTS_MAX) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private RRsetPatch withNextSerial(RRsetPatch patch) {
+    if (!patch.getRrset().getType().equals("SOA") || patch.getRrset().getRecordsCount() != 1) {
+      return patch;
+    }
+    try {
+      byte[] soa = RecordTexts.parse(RrType.SOA, patch.getRrset().getRecords(0), DomainName.ROOT);
+      int next = SerialArithmetic.next(ZoneReading.info(call).getSerial());
+      Soa.putSerial(soa, soa.length, SerialArithmetic.higher(Soa.serial(soa, soa.length), next));
+      return patch.toBuilder()
+          .setRrset(patch.getRrset().toBuilder().setRecords(0, RdataText.of(RrType.SOA, soa)))
+          .build();
+    } catch (TextRefused e) {
+      throw new AssertionError("it was read before", e);
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.EndSigningRequest;
+import io.swarmdns.proto.FollowCatalogRequest;
+import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.MetadataChange;
+import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SigningPolicy.Denial;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZoneMetadata;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Fields;
+import io.swarmdns.zone.name.DomainName;
+import java.util.List;
+import java.util.Locale;
+
+/// What a client wants of a zone beside its records. What it sends back as it has read it changes
+/// nothing, and takes no right.
+record ZoneProperties(Call call, DomainName origin, Fields fields) {
+
+  /// As PowerDNS writes it.
+  static String kind(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "native" -> "Native";
+      case "master", "primary" -> "Master";
+      case "slave", "secondary" -> "Slave";
+      case "consumer" -> "Consumer";
+      case "producer" -> "Producer";
+      default -> throw ApiFailure.invalid("Zone kind '" + text + "' is not known");
+    };
+  }
+
+  static boolean isSecondary(String kind) {
+    return kind.equals("Slave") || kind.equals("Consumer");
+  }
+
+  private String kind(ZoneJson now) {
+    return fields.text("kind", "").isEmpty() ? now.kind() : kind(fields.text("kind"));
+  }
+
+  /// Refuses what has no counterpart here, before anything is changed.
+  void check(ZoneInfo zone) {
+    var now = new ZoneJson(call.settings(), zone);
+    var catalog = fields.text("catalog", "");
+    if (kind(now).equals("Producer") != now.kind().equals("Producer")
+        || !catalog.isEmpty() && !catalog.equals(now.source().getMember().getCatalog())) {
+      throw ApiFailure.invalid(
+          "catalogs list zones by their names here: see swarmctl catalog create");
+    }
+    if (fields.flag("nsec3narrow", false)) {
+      throw ApiFailure.invalid("there is no nsec3narrow: zones are signed in advance");
+    }
+    if (fields.texts("slave_tsig_key_ids").size() > 1) {
+      throw ApiFailure.invalid("primaries are asked with one key");
+    }
+    if (changesSigning(now)) {
+      call.require(AdminPolicy.Level.OWNER, "signing");
+    }
+  }
+
+  void followAsNew() {
+    follow(
+        kind(fields.text("kind")), source(PrimarySource.getDefaultInstance()).setMustBeNew(true));
+  }
+
+  void changeSource(ZoneInfo zone) {
+    var now = new ZoneJson(call.settings(), zone);
+    var kind = kind(now);
+    if (!isSecondary(kind) && zone.getAwaited()) {
+      throw ApiFailure.invalid("the zone has not come from its primary yet, and would be gone");
+    }
+    if (now.kind().equals("Consumer") && !kind.equals("Consumer")) {
+      call.admin().forgetCatalog(call.aboutZone());
+    }
+    if (isSecondary(kind)) {
+      var before = now.source();
+      var wanted = source(before);
+      boolean isSame =
+          kind.equals(now.kind())
+              && wanted.getKey().equals(before.getKey())
+              && shown(wanted.getAddressesList()).equals(shown(before.getAddressesList()));
+      if (!isSame) {
+        follow(kind, wanted);
+      }
+    } else if (isSecondary(now.kind())) {
+      call.admin().releaseZone(call.aboutZone());
+    }
+  }
+
+  private static List<String> shown(List<String> addresses) {
+    return addresses.stream().map(ZoneJson::address).toList();
+  }
+
+  private FollowPrimariesRequest.Builder source(PrimarySource before) {
+    var source =
+        FollowPrimariesRequest.newBuilder()
+            .setOrigin(origin.toString())
+            .addAllAddresses(
+                fields.has("masters") ? fields.texts("masters") : before.getAddressesList())
+            .setKey(
+                fields.has("slave_tsig_key_ids")
+                    ? String.join("", keys("slave_tsig_key_ids"))
+                    : before.getKey())
+            .setZonemd(before.getZonemd());
+    return before.hasTrust() ? source.setTrust(before.getTrust()) : source;
+  }
+
+  private void follow(String kind, FollowPrimariesRequest.Builder source) {
+    if (kind.equals("Consumer")) {
+      call.admin().followCatalog(FollowCatalogRequest.newBuilder().setSource(source).build());
+    } else {
+      call.admin().followPrimaries(source.build());
+    }
+  }
+
+  private List<String> keys(String field) {
+    var names = fields.texts(field).stream().map(id -> ApiNames.ofId(id).toString()).toList();
+    for (var name : names) {
+      if (call.settings().get(SettingKey.Kind.TSIG_KEY, name).isEmpty()) {
+        throw ApiFailure.invalid("A TSIG key with the name '" + name + "' does not exist");
+      }
+    }
+    return names;
+  }
+
+  /// For a new zone, which has nothing of an earlier one of its name.
+  void beginMetadata() {
+    call.admin().changeMetadata(metadata().setWhole(true).build());
+  }
+
+  void changeMetadata() {
+    call.admin().changeMetadata(metadata().build());
+  }
+
+  private MetadataChange.Builder metadata() {
+    var change = MetadataChange.newBuilder().setOrigin(origin.toString());
+    if (!fields.text("kind", "").isEmpty()) {
+      change.addEntries(
+          entry(ZoneJson.KIND, kind(fields.text("kind")).equals("Master") ? "Master" : "", ""));
+    }
+    if (fields.has("account")) {
+      change.addEntries(entry(MetadataOfZone.ACCOUNT, fields.text("account"), ""));
+    }
+    if (fields.has("soa_edit")) {
+      change.addEntries(entry(ZoneJson.SOA_EDIT, fields.text("soa_edit"), ""));
+    }
+    if (fields.has("soa_edit_api")) {
+      change.addEntries(entry(ZoneJson.SOA_EDIT_API, fields.text("soa_edit_api"), "DEFAULT"));
+    }
+    if (fields.has("api_rectify")) {
+      change.addEntries(
+          entry(ZoneJson.API_RECTIFY, fields.flag("api_rectify", false) ? "1" : "", ""));
+    }
+    if (fields.has("master_tsig_key_ids")) {
+      change.addEntries(
+          MetadataOfZone.entry(MetadataOfZone.TRANSFER_KEYS, keys("master_tsig_key_ids")));
+    }
+    return change;
+  }
+
+  /// What is usual is not kept.
+  private static ZoneMetadata.Entry entry(String kind, String value, String usual) {
+    return MetadataOfZone.entry(kind, value.equals(usual) ? List.of() : List.of(value));
+  }
+
+  private boolean changesSigning(ZoneJson now) {
+    boolean isWanted = fields.flag("dnssec", now.isSigned());
+    var denial = denial(now);
+    return isWanted != now.isSigned() || isWanted && denial != now.policy().getDenial();
+  }
+
+  private Denial denial(ZoneJson now) {
+    if (!fields.has("nsec3param")) {
+      return now.policy().getDenial();
+    }
+    return switch (fields.text("nsec3param").strip().replaceAll("\\s+", " ")) {
+      case "" -> Denial.NSEC;
+      case "1 0 0 -" -> Denial.NSEC3;
+      case "1 1 0 -" -> Denial.NSEC3_OPT_OUT;
+      default ->
+          throw ApiFailure.invalid(
+              "NSEC3 has neither salt nor iterations here (RFC 9276): '1 0 0 -', or '1 1 0 -'");
+    };
+  }
+
+  void changeSigning(ZoneInfo zone) {
+    var now = new ZoneJson(call.settings(), zone);
+    if (!changesSigning(now)) {
+      return;
+    }
+    if (fields.flag("dnssec", true)) {
+      CryptokeyRoutes.sign(call, now, now.policy().toBuilder().setDenial(denial(now)).build());
+    } else if (call.settings().signedZone(origin).isPresent()) {
+      call.admin().endSigning(EndSigningRequest.newBuilder().setOrigin(origin.toString()).build());
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.proto.ReadZoneRequest;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZonePiece;
+import io.swarmdns.admin.http.ApiNames;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.JsonList;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.RecordTypes;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.Optional;
+
+/// Reads a zone with every edit that was acknowledged before, at whichever node: clients write back
+/// what they have read.
+record ZoneReading(Call call, DomainName origin) {
+
+  /// Of the zone in the path. The settings are as current afterwards.
+  static ZoneInfo info(Call call) {
+    return new ZoneReading(call, call.zone()).info();
+  }
+
+  ZoneInfo info() {
+    return read(ReadZoneRequest.newBuilder().setLimit(0)).next().getZone();
+  }
+
+  /// Empty where there is no such zone.
+  Optional<ZoneInfo> find() {
+    try {
+      return Optional.of(info());
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private Iterator<ZonePiece> read(ReadZoneRequest.Builder request) {
+    call.swarm().everywhere().catchUp();
+    boolean isElsewhere = call.settings().placedZone(origin).getGroup() != 0;
+    return call.admin()
+        .readZone(request.setOrigin(origin.toString()).setCurrent(isElsewhere).build());
+  }
+
+  void answer() throws IOException {
+    if (!call.flag("rrsets", true)) {
+      var zone = info();
+      call.reply(new ZoneJson(call.settings(), zone).whole());
+      return;
+    }
+    var name = call.parameter("rrset_name");
+    var pieces =
+        read(
+            ReadZoneRequest.newBuilder()
+                .setOwner(name.isEmpty() ? "" : ApiNames.of(name).toString())
+                .setType(call.parameter("rrset_type")));
+    var first = pieces.next();
+    var fields = new ZoneJson(call.settings(), first.getZone()).whole();
+    var before = Json.text(fields.headMap("rrsets"));
+    var body = call.stream();
+    body.write(before.substring(0, before.length() - 1) + ", \"rrsets\": ");
+    var rrsets = new JsonList(body);
+    add(first, rrsets);
+    while (pieces.hasNext()) {
+      add(pieces.next(), rrsets);
+    }
+    rrsets.end(", " + Json.text(fields.tailMap("rrsets")).substring(1));
+  }
+
+  private void add(ZonePiece piece, JsonList to) throws IOException {
+    boolean withDisabled = call.flag("include_disabled", true);
+    for (var rrset : piece.getRrsetsList()) {
+      if (call.scope().hasWholeZones()
+          || call.scope()
+              .has(
+                  DomainName.parse(rrset.getOwner()),
+                  RecordTypes.parse(rrset.getType()).orElse(RrType.ANY))) {
+        to.add(ZoneJson.rrset(withDisabled ? rrset : rrset.toBuilder().clearDisabled().build()));
+      }
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package io.swarmdns.admin.http.pdns;
+
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.Edits;
+import io.swarmdns.admin.http.Json;
+import io.swarmdns.admin.http.Route;
+import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.transport.http.WebExchange;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Zones, and what can be done to one.
+final class ZoneRoutes {
+
+  private ZoneRoutes() {}
+
+  static List<Route> routes() {
+    return List.of(
+        Route.of(
+            "PATCH zones/{zone} 204",
+            Reach.RECORDS,
+            "Changes rrsets, all or none",
+            call -> new ZonePatch(call).answer()),
+        Route.of(
+            "GET zones?zone&dnssec&after&limit",
+            Reach.RECORDS,
+            "Every zone that the key sees",
+            call -> new ZoneList(call).answer()),
+        Route.of("POST zones?rrsets 201", Reach.ZONES, "Makes a zone", NewZone::answer),
+        Route.of(
+            "GET zones/{zone}?rrsets&rrset_name&rrset_type&include_disabled",
+            Reach.RECORDS,
+            "A zone with its rrsets",
+            call -> new ZoneReading(call, call.zone()).answer()),
+        Route.of(
+            "PUT zones/{zone} 204",
+            Reach.ZONES,
+            "Changes kind, masters, account or signing",
+            ZoneRoutes::change),
+        Route.of("DELETE zones/{zone} 204", Reach.ZONES, "Deletes a zone", ZoneRoutes::delete),
+        Route.of("GET zones/{zone}/export", Reach.ZONES, "As a zone file", ZoneRoutes::export),
+        Route.of(
+            "PUT zones/{zone}/notify",
+            Reach.RECORDS,
+            "Tells its secondaries once more",
+            ZoneRoutes::notifyAgain),
+        Route.of(
+            "PUT zones/{zone}/axfr-retrieve",
+            Reach.ZONES,
+            "Has its primary send it",
+            ZoneRoutes::retrieve),
+        Route.of(
+            "PUT zones/{zone}/rectify",
+            Reach.RECORDS,
+            "Does nothing: every change leaves it right",
+            ZoneRoutes::rectify));
+  }
+
+  private static void change(Call call) throws IOException, InterruptedException {
+    var fields = call.fields();
+    var zone = ZoneReading.info(call);
+    var properties = new ZoneProperties(call, call.zone(), fields);
+    properties.check(zone);
+    properties.changeSource(zone);
+    properties.changeMetadata();
+    properties.changeSigning(zone);
+    call.done();
+  }
+
+  private static void delete(Call call) throws IOException {
+    remove(call, ZoneReading.info(call));
+    call.done();
+  }
+
+  /// Deletes a zone, wherever it comes from by DNS.
+  static void remove(Call call, ZoneInfo zone) {
+    var about = ZoneRequest.newBuilder().setOrigin(zone.getOrigin()).build();
+    if (call.settings().get(SettingKey.Kind.FOLLOWED_CATALOG, zone.getOrigin()).isPresent()) {
+      call.admin().forgetCatalog(about);
+    }
+    if (zone.getPrimariesCount() > 0) {
+      call.admin().releaseZone(about);
+    }
+    new Edits(call)
+        .commit(
+            Changeset.newBuilder()
+                .addZones(ZoneEdit.newBuilder().setOrigin(zone.getOrigin()).setRemove(true)));
+  }
+
+  private static void export(Call call) throws IOException {
+    var request = ExportRequest.newBuilder().setOrigin(ZoneReading.info(call).getOrigin()).build();
+    boolean isJson = call.exchange().header("Accept").contains(Json.TYPE);
+    var body = isJson ? call.stream() : call.exchange().stream(200, WebExchange.TEXT);
+    body.write(isJson ? "{\"zone\": \"" : "");
+    for (var pieces = call.admin().exportZone(request); pieces.hasNext(); ) {
+      // Scripts cut PowerDNS' lines at their tabs.
+      var text =
+          pieces
+              .next()
+              .getText()
+              .lines()
+              .filter(line -> !line.startsWith("$ORIGIN "))
+              .map(line -> String.join("\t", line.split(" +", 5)) + "\n")
+              .collect(Collectors.joining());
+      var shown = isJson ? Json.text(text) : text;
+      body.write(isJson ? shown.substring(1, shown.length() - 1) : shown);
+    }
+    body.write(isJson ? "\"}" : "");
+    body.end();
+  }
+
+  /// A key for some records changes nothing by it: secondaries are told of each change anyway, and
+  /// its client need not wait for one that is silent.
+  private static void notifyAgain(Call call) throws IOException {
+    call.require(AdminPolicy.Level.EDITOR, "NOTIFY");
+    if (!ZoneReading.info(call).getAwaited() && call.scope().hasWholeZones()) {
+      call.admin().notifyZone(call.aboutZone());
+    }
+    call.reply(Json.object("result", "Notification queued"));
+  }
+
+  private static void retrieve(Call call) throws IOException {
+    var zone = ZoneReading.info(call);
+    if (zone.getPrimariesCount() == 0) {
+      throw ApiFailure.invalid(
+          "Domain '" + call.zone() + "' is not a slave domain (or has no master defined)");
+    }
+    call.admin().refreshZone(call.aboutZone().toBuilder().setWhole(true).build());
+    call.reply(
+        Json.object(
+            "result",
+            "Added retrieval request for '"
+                + call.zone()
+                + "' from master "
+                + ZoneJson.address(zone.getPrimaries(0))));
+  }
+
+  private static void rectify(Call call) throws IOException {
+    var _ = ZoneReading.info(call);
+    call.reply(Json.object("result", "Rectified"));
+  }
+}

@@ -1,0 +1,180 @@
+package io.swarmdns.admin.node;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.NodeTable;
+import io.grpc.Status;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.RecoverGroupReply;
+import io.swarmdns.proto.RecoverGroupRequest;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingsChange;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Handles `swarmctl group recover`: replaces the log of a placement group that has lost its
+/// quorum.
+
+public record GroupRecoveryCall(Supplier<Settings> state, SettingsDoor settings, NodeTable nodes) {
+  /// Keeps each change well below the size limit of a log entry.
+  private static final int NAMES_PER_CHANGE_MAX = 1_000;
+
+  /// Holders report the loss of a leader after this time at the latest.
+  private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  public RecoverGroupReply recover(Actor actor, RecoverGroupRequest request) throws InterruptedException {
+    int group = request.getGroup();
+    if (group == 0) {
+      throw Arguments.invalid(
+          "group 0 holds the cluster's settings; recover it with swarmdnsd recover on a stopped node");
+    }
+    if (!state.get().group(group).getFounded()) {
+      throw CallFailure.of(
+          Status.NOT_FOUND,
+          "there is no placement group "
+              + Integer.toUnsignedString(group)
+              + "; see swarmctl group list");
+    }
+    var quorum = awaitReports(group);
+    if (quorum.hasLeader()) {
+      throw Arguments.refused(
+          "placement group " + group + " has a leader, so it needs no recovery");
+    }
+    boolean hasCopy = !request.getNode().isEmpty();
+    var node = hasCopy ? request.getNode() : anyPrimary();
+    var reply = hasCopy ? fromNode(quorum, node) : withoutCopy(quorum);
+    if (!request.getDryRun()) {
+      int founding = quorum.placed().getFounding();
+      settings.change(
+          actor.author(),
+          now -> {
+            if (now.group(group).getFounding() != founding) {
+              throw Arguments.refused(
+                  "placement group " + group + " was recovered in the meantime");
+            }
+            return Optional.of(GroupPlacement.recover(now, group, node, hasCopy ? founding : 0));
+          });
+      releaseNames(actor, reply.getZonesList());
+    }
+    return reply.build();
+  }
+
+  /// The command may come right after the failure, before the holders have noticed it.
+  private GroupQuorum awaitReports(int group) throws InterruptedException {
+    long deadline = System.nanoTime() + REPORT_DELAY.toNanos();
+    while (true) {
+      var quorum = GroupQuorum.of(state.get(), group, nodes::holder);
+      if (!quorum.hasLeader() || System.nanoTime() - deadline > 0) {
+        return quorum;
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private static RecoverGroupReply.Builder fromNode(GroupQuorum quorum, String node) {
+    var sources = quorum.sources();
+    var source =
+        sources.stream()
+            .filter(holder -> holder.name().equals(node))
+            .findFirst()
+            .orElseThrow(() ->
+                Arguments.refused(
+                    Arguments.shown(node)
+                        + " is not a running primary node of this version with a usable copy of placement group "
+                        + quorum.group()
+                        + "; use: "
+                        + quorum.recoveryCommand(node)));
+    var own = quorum.report(source).orElseThrow();
+    var reply =
+        RecoverGroupReply.newBuilder()
+            .addConsequences(
+                own.getLastTimeMillis() == 0
+                    ? "The copy at " + node + " contains no changes."
+                    : "The last change in the copy at "
+                        + node
+                        + " is from "
+                        + Instant.ofEpochMilli(own.getLastTimeMillis())
+                            .truncatedTo(ChronoUnit.SECONDS)
+                        + ". Later changes that did not reach "
+                        + node
+                        + " are lost.");
+    var newest = sources.getFirst();
+    if (quorum.report(newest).orElseThrow().getLastIndex() > own.getLastIndex()) {
+      reply.addConsequences(
+          newest.name() + " has newer changes, which --from " + newest.name() + " would keep.");
+    }
+    var fenced =
+        quorum.holders().stream()
+            .map(GroupQuorum.Holder::name)
+            .filter(name -> !name.equals(node))
+            .toList();
+    if (!fenced.isEmpty()) {
+      reply.addConsequences(
+          "The copies at "
+              + String.join(", ", fenced)
+              + " are fenced. Changes that a cut-off voter still accepts are lost too.");
+    }
+    return reply;
+  }
+
+  private RecoverGroupReply.Builder withoutCopy(GroupQuorum quorum) {
+    if (!quorum.sources().isEmpty()) {
+      throw Arguments.refused(
+          "a running node still has a copy of placement group "
+              + quorum.group()
+              + "; use: "
+              + quorum.recoveryCommand(""));
+    }
+    var zones =
+        state.get().placedZones().entrySet().stream()
+            .filter(zone -> zone.getValue().getGroup() == quorum.group())
+            .map(zone -> zone.getKey().toString())
+            .sorted()
+            .toList();
+    return RecoverGroupReply.newBuilder()
+        .addAllZones(zones)
+        .addConsequences(
+            "No running node has a copy of placement group "
+                + quorum.group()
+                + ". Its zones lose their history and all changes after the last backup. Copies on nodes that return are fenced.");
+  }
+
+  private String anyPrimary() {
+    var now = state.get();
+    return nodes.alive(now, Role.PRIMARY).stream()
+        .map(NodeSighting::metadata)
+        .filter(node -> node.getFeatureLevel() >= FeatureLevel.RECOVERY)
+        .map(NodeMetadata::getName)
+        .findFirst()
+        .orElseThrow(
+            () -> Arguments.refused("no running primary node is of this version; upgrade one"));
+  }
+
+  /// The zones no longer exist, and can be created again only if their names are free.
+  private void releaseNames(Actor actor, List<String> zones) throws InterruptedException {
+    for (int from = 0; from < zones.size(); from += NAMES_PER_CHANGE_MAX) {
+      var keys =
+          zones.stream()
+              .skip(from)
+              .limit(NAMES_PER_CHANGE_MAX)
+              .map(zone -> Settings.key(SettingKey.Kind.PLACED_ZONE, zone))
+              .toList();
+      settings.change(
+          actor.author(), _ -> Optional.of(SettingsChange.newBuilder().addAllRemove(keys)));
+    }
+  }
+}

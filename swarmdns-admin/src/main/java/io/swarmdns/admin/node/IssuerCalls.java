@@ -1,0 +1,159 @@
+package io.swarmdns.admin.node;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.NodeTable;
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.identity.Certificates;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.proto.Issuer;
+import io.swarmdns.proto.IssuerStatus;
+import io.swarmdns.proto.ReplaceIssuerRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The swarm's issuing certificate: shown, and replaced by one that the root key has signed.
+public record IssuerCalls(AdminParts parts, NodeTable nodes) {
+
+  /// When the certificate expires that issues now, and with it all that it has issued.
+  static Instant end(AdminParts parts) {
+    return current(parts).getNotAfter().toInstant();
+  }
+
+  private static X509Certificate current(AdminParts parts) {
+    return parts
+        .state()
+        .settings()
+        .issuer()
+        .map(IssuerCalls::certificate)
+        .orElseGet(parts.issuing()::above);
+  }
+
+  public IssuerStatus show() {
+    var settings = parts.state().settings();
+    var certificate = current(parts);
+    return IssuerStatus.newBuilder()
+        .setRoot(Certificates.encoded(parts.root()))
+        .setName(name(certificate))
+        .setBeginMillis(certificate.getNotBefore().toInstant().toEpochMilli())
+        .setEndMillis(certificate.getNotAfter().toInstant().toEpochMilli())
+        .addAllFormerAt(formerAt(settings))
+        .addAllUnknown(unknown(settings).toList())
+        .build();
+  }
+
+  /// The nodes whose certificate is not of the issuer of now, as far as they have said.
+  private List<String> formerAt(Settings settings) {
+    return settings.issuer().isEmpty()
+        ? List.of()
+        : settings.nodes().keySet().stream()
+            .filter(node ->
+                nodes
+                    .of(node)
+                    .filter(seen ->
+                        seen.metadata().getIssuer().equals(settings.issuer().get().getName()))
+                    .isEmpty())
+            .toList();
+  }
+
+  /// Whom a new issuer would shut out: their keys are not known.
+  private static Stream<String> unknown(Settings settings) {
+    return Stream.concat(
+        settings.all(Kind.NODE).stream()
+            .filter(setting -> setting.getNode().getKey().isEmpty())
+            .map(setting -> "node " + setting.getKey().getName()),
+        settings.all(Kind.ADMIN).stream()
+            .filter(setting -> setting.getAdmin().getKey().isEmpty())
+            .map(setting -> "administrator " + setting.getKey().getName()));
+  }
+
+  public IssuerStatus replace(Actor actor, ReplaceIssuerRequest request) throws InterruptedException {
+    var settings = parts.state().settings();
+    var authority = parts.authority().get();
+    SettingsDoor.requireLevel(settings, FeatureLevel.ISSUER_REPLACED);
+    if (authority.isEmpty()) {
+      throw Arguments.refused(
+          "this node, " + parts.node() + ", does not issue certificates: ask a primary");
+    }
+    var shutOut = unknown(settings).toList();
+    if (!shutOut.isEmpty() && !request.getForce()) {
+      throw Arguments.refused(
+          "not known are the keys of "
+              + String.join(", ", shutOut)
+              + ": they would be refused from then on. Nodes tell theirs once they run, and of"
+              + " administrators they are learned with any command that they give; with --force they"
+              + " have to be made anew");
+    }
+    var issuing = issuing(request, authority.get().issuing());
+    var name = name(issuing.certificate());
+    if (name.equals(name(current(parts)))) {
+      throw Arguments.invalid("the new issuing certificate must have another name");
+    }
+    try {
+      parts.issuing().take(issuing);
+    } catch (GeneralSecurityException e) {
+      throw Arguments.invalid("the root key of this swarm has not signed that: " + e.getMessage());
+    } catch (IOException e) {
+      throw CallFailure.of(Status.INTERNAL, "the key cannot be kept here: " + e.getMessage());
+    }
+    parts
+        .settings()
+        .change(actor.author(), now -> Optional.of(replaced(now, issuing.certificate(), name)));
+    return show();
+  }
+
+  private SettingsChange.Builder replaced(Settings now, X509Certificate certificate, String name) {
+    var key = Settings.key(Kind.ISSUER, Settings.ONLY);
+    var change =
+        SettingsChange.newBuilder()
+            .addSet(
+                Setting.newBuilder()
+                    .setKey(key)
+                    .setIssuer(
+                        Issuer.newBuilder()
+                            .setCertificate(Certificates.encoded(certificate))
+                            .setName(name)
+                            .setSinceMillis(parts.clock().millis())));
+    now.get(Kind.ISSUER, Settings.ONLY)
+        .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
+    return change;
+  }
+
+  private static Identity.Issuing issuing(ReplaceIssuerRequest request, Identity.Issuing former) {
+    try {
+      return Identity.Issuing.of(
+          request.getCertificate(),
+          request.getIssuerKey(),
+          ByteString.copyFrom(former.signer().getEncoded()));
+    } catch (GeneralSecurityException e) {
+      throw Arguments.invalid("a certificate and its key: " + e.getMessage());
+    }
+  }
+
+  private static X509Certificate certificate(Issuer issuer) {
+    try {
+      return Certificates.read(issuer.getCertificate());
+    } catch (CertificateException e) {
+      throw new IllegalStateException("a certificate that was checked cannot be read", e);
+    }
+  }
+
+  private static String name(X509Certificate certificate) {
+    return certificate.getSubjectX500Principal().getName();
+  }
+}

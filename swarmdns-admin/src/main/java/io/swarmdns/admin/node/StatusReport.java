@@ -1,0 +1,165 @@
+package io.swarmdns.admin.node;
+
+import io.swarmdns.admin.dnssec.DeviceReport;
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.NodeTable;
+import io.swarmdns.admin.zone.GroupDesk;
+import io.swarmdns.admin.zone.GroupDesks;
+import io.swarmdns.authority.catalog.CatalogTexts;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.dnssec.SigningReport;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.SwarmId;
+import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.gossip.relay.PeerTrail;
+import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.NodeStatus;
+import io.swarmdns.proto.SwarmStatus;
+import io.swarmdns.proto.Trail;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// How the swarm is, as this node sees it: who is enrolled, who is alive, who votes, how far each
+/// is, and what needs attention. Thread-safe.
+///
+/// @param startedMillis since when this node listens to the others
+public record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long startedMillis) {
+
+  SwarmStatus now() {
+    var log = parts.log().status();
+    var settings = parts.state().settings();
+    var held = desks.all();
+    var quorums = GroupQuorum.all(settings, nodes::holder);
+    var status =
+        SwarmStatus.newBuilder()
+            .setSwarm(SwarmId.of(parts.root()))
+            .setAskedNode(parts.node())
+            .setQueries(parts.facts().queries().getAsLong())
+            .setLeader(log.leader().map(PeerIds::node).orElse(""))
+            .setTerm(log.term())
+            .setTimeMillis(parts.clock().millis())
+            .addAllGroupsWithoutLeader(
+                Stream.concat(
+                        held.stream()
+                            .map(GroupDesk::group)
+                            .filter(group -> group.log().leader().isEmpty())
+                            .map(GroupParts::number),
+                        quorums.stream().filter(GroupQuorum::isLeaderless).map(GroupQuorum::group))
+                    .distinct()
+                    .sorted()
+                    .toList())
+            .setCommittedIndex(lastEdit(log))
+            .setZones(zones(settings))
+            .setRecords(held.stream().mapToLong(desk -> desk.index().records()).sum())
+            .setWantedVoters(settings.wantedVoters())
+            .setLeaderSilentSeconds(parts.store().silentSeconds())
+            .setExpiredZones(
+                held.stream().mapToLong(desk -> desk.group().store().expired().size()).sum());
+    settings.nodes().forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log)));
+    parts.trails().get().forEach(trail -> status.addTrails(trail(trail)));
+    return status
+        .addAllWarnings(
+            Warnings.of(
+                new Warnings.Facts(
+                    status.build(),
+                    log.health(),
+                    parts.state().upgradeNeeded(),
+                    IssuerCalls.end(parts),
+                    parts.clocks().get(),
+                    settings,
+                    nodes.isAlone(parts.node()),
+                    Stream.of(
+                            quorums.stream().flatMap(quorum -> quorum.warning().stream()).toList(),
+                            DeviceReport.of(parts).warnings(),
+                            problems(settings))
+                        .flatMap(List::stream)
+                        .toList(),
+                    parts.clock().instant())))
+        .build();
+  }
+
+  private List<String> problems(Settings settings) {
+    var signing = new SigningReport(settings).problems(parts.clock().instant());
+    return Stream.concat(CatalogTexts.problems(settings).stream(), signing.stream()).toList();
+  }
+
+  /// Of all groups. One that is being moved from group 0 or to it may count twice.
+  private long zones(Settings settings) {
+    return parts.store().current().size()
+        + settings.placedZones().values().stream().filter(zone -> zone.getGroup() != 0).count();
+  }
+
+  /// The last entry that edits, as far as this node and the leader have said. The log's own
+  /// committed index counts the engine's entries, too, which no node ever reports: nobody would be
+  /// level with it.
+  private long lastEdit(LogStatus log) {
+    long atLeader =
+        log.leader().map(PeerIds::node).map(leader -> parts.board().index(leader)).orElse(-1L);
+    return Math.max(0, Math.max(atLeader, parts.state().position().index()));
+  }
+
+  private static Trail trail(PeerTrail trail) {
+    return Trail.newBuilder()
+        .setNode(trail.name())
+        .setConnected(trail.connected())
+        .setExpectedMicros(trail.expectedMicros())
+        .setNetworkMicros(trail.networkMicros())
+        .setServiceMicros(trail.serviceMicros())
+        .setQueue(trail.queue())
+        .setOutstanding(trail.outstanding())
+        .setFailureRate(trail.failureRate())
+        .setEjected(trail.ejected())
+        .setDraining(trail.draining())
+        .setAnswers(trail.answers())
+        .setFailures(trail.failures())
+        .addAllGroups(trail.groups())
+        .build();
+  }
+
+  private NodeStatus node(String name, EnrolledNode enrolled, LogStatus log) {
+    var heard = nodes.of(name);
+    long lastHeard =
+        heard
+            .map(NodeSighting::lastHeardMillis)
+            .orElse(Math.max(startedMillis, enrolled.getEnrolledMillis()));
+    return NodeStatus.newBuilder()
+        .setMetadata(
+            heard.map(NodeSighting::metadata).orElse(NodeMetadata.getDefaultInstance()).toBuilder()
+                .setName(name))
+        .setNeverHeard(heard.isEmpty())
+        .setRole(enrolled.getRole())
+        .setDraining(enrolled.getDraining())
+        .setLiveness(
+            heard.map(NodeSighting::alive).orElse(false)
+                ? NodeStatus.Liveness.ALIVE_NODE
+                : NodeStatus.Liveness.SILENT)
+        .setLastHeardMillisAgo(Math.max(0, parts.clock().millis() - lastHeard))
+        .setVote(vote(name, heard.map(NodeSighting::metadata), log))
+        .setAppliedIndex(Math.max(0, parts.board().index(name)))
+        .setDigestDiffers(parts.board().hasDiverged(name))
+        .build();
+  }
+
+  /// A node that has begun anew may be in the log twice for a while: who it was has nobody's vote
+  /// to give any more.
+  private static NodeStatus.Vote vote(String name, Optional<NodeMetadata> heard, LogStatus log) {
+    if (log.leader().map(PeerIds::node).equals(Optional.of(name))) {
+      return NodeStatus.Vote.LEADER;
+    }
+    var peerId = heard.map(NodeMetadata::getLogPeerId).filter(id -> !id.isEmpty());
+    return log.members().stream()
+        .filter(member ->
+            peerId
+                .map(member.peerId()::equals)
+                .orElseGet(() -> PeerIds.node(member.peerId()).equals(name)))
+        .map(member -> member.vote().counts() ? NodeStatus.Vote.VOTER : NodeStatus.Vote.LISTENER)
+        .max(Comparator.naturalOrder())
+        .orElse(NodeStatus.Vote.NOT_IN_LOG);
+  }
+}

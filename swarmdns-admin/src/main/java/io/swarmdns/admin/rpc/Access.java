@@ -1,0 +1,114 @@
+package io.swarmdns.admin.rpc;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Who may do what: from the caller of the current call to what the replicated settings let them
+/// do. Whoever opened the node's Unix socket may do everything. Thread-safe.
+public record Access(Supplier<Settings> settings) {
+
+  /// The caller of the current call, who has this level at least.
+  ///
+  /// @throws StatusRuntimeException PERMISSION_DENIED or UNAUTHENTICATED, saying why
+  public Actor require(Level least) {
+    return actor().require(least);
+  }
+
+  /// Nodes may ask how the swarm is, and so may everybody who may read.
+  ///
+  /// @throws StatusRuntimeException as [#require]
+  public void requireStatus() {
+    if (Caller.currentNode().isEmpty()) {
+      require(Level.READER);
+    }
+  }
+
+  private Actor actor() {
+    return switch (Caller.current()) {
+      case Caller.LocalOwner _ -> new Actor(NodeRights.LOCAL, Level.OWNER, Scope.ALL, through());
+      case Caller.Certified(CertifiedSubject subject) ->
+          switch (subject.kind()) {
+            case ADMIN -> admin(subject);
+            case NODE ->
+                throw denied(
+                    "a node's certificate is for what nodes do; use an administrator's, or the"
+                        + " socket on the node itself");
+          };
+      case Caller.KeyHolder(var name) -> holder(name);
+      case Caller.Anonymous _ ->
+          throw CallFailure.of(Status.UNAUTHENTICATED, "an administrator's certificate is needed");
+    };
+  }
+
+  /// Which zones and records a key sees is checked where its secret is, see
+  /// [io.swarmdns.authority.acl.KeyScope].
+  private Actor holder(String name) {
+    var key =
+        settings
+            .get()
+            .get(Kind.API_KEY, name)
+            .orElseThrow(() -> denied("the key " + name + " is not known (any more)"))
+            .getApiKey();
+    return new Actor(ApiKeys.author(key), key.getLevel(), scope(key.getZonesList()), through());
+  }
+
+  Actor admin(CertifiedSubject subject) {
+    var policy =
+        settings
+            .get()
+            .admin(subject.name())
+            .filter(found ->
+                HexFormat.of()
+                    .formatHex(found.getEnrolment().toByteArray())
+                    .equals(subject.enrolment()))
+            .orElseThrow(() ->
+                denied(
+                    "no administrator "
+                        + subject.name()
+                        + " of this certificate is known (any more): ask an owner for a new"
+                        + " one"));
+    return switch (policy.getLevel()) {
+      case READER, EDITOR, OWNER ->
+          new Actor(
+              author(subject.name(), policy),
+              policy.getLevel(),
+              scope(policy.getZonesList()),
+              through());
+      case LEVEL_UNSPECIFIED, UNRECOGNIZED ->
+          throw denied("this node does not know the level of " + subject.name() + ": upgrade it");
+    };
+  }
+
+  private static String through() {
+    return ForwardedCalls.through().orElse("");
+  }
+
+  /// An administrator who is made under the name of one that was revoked is somebody else, also in
+  /// histories: `alice#2`.
+  private static String author(String name, AdminPolicy policy) {
+    int predecessors = policy.getPredecessors();
+    return predecessors == 0 ? name : name + "#" + (predecessors + 1);
+  }
+
+  /// @param zones checked when they were written down
+  private static Scope scope(List<String> zones) {
+    return new Scope(zones.isEmpty(), zones.stream().map(DomainName::parse).toList());
+  }
+
+  private static StatusRuntimeException denied(String why) {
+    return CallFailure.of(Status.PERMISSION_DENIED, why);
+  }
+}

@@ -1,0 +1,58 @@
+package io.swarmdns.admin.rpc;
+
+import io.grpc.Status;
+import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.Wait;
+import io.swarmdns.zone.name.DomainName;
+import java.util.Locale;
+
+/// Who asks, and what that lets them do.
+///
+/// @param author as it stands in histories
+/// @param level READER, EDITOR or OWNER
+/// @param scope the zones that an editor may edit
+/// @param through the node that was asked, and has handed this on; empty: this one was asked
+public record Actor(String author, Level level, Scope scope, String through) {
+  /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED when the level is below
+  public Actor require(Level least) {
+    if (level.getNumber() < least.getNumber()) {
+      throw CallFailure.of(
+          Status.PERMISSION_DENIED,
+          author
+              + " is "
+              + word(level)
+              + " here; this is for "
+              + word(least)
+              + (least == Level.EDITOR ? "s and owners" : "s"));
+    }
+    return this;
+  }
+
+  private static String word(Level level) {
+    return level.name().toLowerCase(Locale.ROOT);
+  }
+
+  /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED when the zone is not the actor's
+  public void requireZone(DomainName origin) {
+    if (!scope.allows(origin)) {
+      throw CallFailure.of(Status.PERMISSION_DENIED, author + " may not edit " + origin);
+    }
+  }
+
+  /// The actor's changeset as the leader takes it.
+  public SubmitRequest.Builder submission(Changeset changeset, Wait wait) {
+    var request =
+        SubmitRequest.newBuilder()
+            .setChangeset(changeset)
+            .setAuthor(author)
+            .setNode(through)
+            .setAllZonesAllowed(scope.all())
+            .setLive(wait == Wait.LIVE);
+    scope.zones().forEach(zone -> request.addZonesAllowed(zone.toString()));
+    return request;
+  }
+}

@@ -1,0 +1,252 @@
+package io.swarmdns.admin.rpc;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.acl.KeyScope;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SettingsView;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.ListApiKeysReply;
+import io.swarmdns.proto.NewApiKey;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.DomainName;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Keys for HTTP: those of programs, and the links and sessions of browsers. All are settings, so
+/// they count at every node. A secret has 166 random bits: a plain hash hides it. Blocks.
+public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource clock) {
+
+  /// Routers take passwords of 32 characters, some of them only letters and digits.
+  public static final Pattern SECRET = Pattern.compile("swk[A-Za-z0-9]{28}");
+
+  private static final String LETTERS =
+      "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+  private static final int KEYS_MAX = 100_000;
+  private static final int SESSIONS_OF_ONE_MAX = 20;
+  private static final Duration LINK_LIFE = Duration.ofMinutes(10);
+  private static final Duration SESSION_LIFE = Duration.ofHours(12);
+
+  private static final SettingsView<Map<ByteString, ApiKey>> BY_HASH =
+      new SettingsView<>(
+          Kind.API_KEY,
+          all ->
+              all.stream()
+                  .map(Setting::getApiKey)
+                  .collect(Collectors.toMap(ApiKey::getSecretHash, key -> key)));
+
+  /// As it stands in histories.
+  public static String author(ApiKey key) {
+    return key.getPurpose() == ApiKey.Purpose.PROGRAM
+        ? "API key " + key.getName()
+        : key.getCreatedBy();
+  }
+
+  /// The key of a secret, also one that [#hasEnded].
+  public Optional<ApiKey> find(String secret) {
+    return Optional.ofNullable(settings.state().settings().view(BY_HASH).get(hash(secret)));
+  }
+
+  public boolean hasEnded(ApiKey key) {
+    return key.getExpiresMillis() != 0 && key.getExpiresMillis() <= clock.millis()
+        || settings.state().settings().isRevoked(key.getEnrolment());
+  }
+
+  public NewApiKey create(Actor actor, ApiKey wanted) throws InterruptedException {
+    var scope = GrantCheck.of(KeyScope.asGrant(wanted));
+    var key =
+        ApiKey.newBuilder()
+            .setName(Arguments.name(wanted.getName()))
+            .setLevel(
+                switch (wanted.getLevel()) {
+                  case READER, EDITOR, OWNER -> wanted.getLevel();
+                  case LEVEL_UNSPECIFIED, UNRECOGNIZED ->
+                      throw Arguments.invalid("which level? READER, EDITOR or OWNER");
+                })
+            .addAllZones(scope.getZonesList())
+            .addAllNames(scope.getNamesList())
+            .addAllTrees(scope.getTreesList())
+            .addAllTypes(scope.getTypesList())
+            .setExpiresMillis(wanted.getExpiresMillis())
+            .setCreatedBy(actor.author());
+    if (key.getLevel() == Level.OWNER && !new KeyScope(key.build()).hasEverything()) {
+      throw Arguments.invalid(
+          "an owner may do everything: zones, names and types are for editors and readers");
+    }
+    if (hasEnded(key.build())) {
+      throw Arguments.invalid("the key would have ended already");
+    }
+    return add(key, Optional.empty());
+  }
+
+  /// Makes the secret of a link, for the caller of the current call.
+  public NewApiKey link(Actor actor) throws InterruptedException {
+    return add(forBrowser(personal(actor), ApiKey.Purpose.LINK, LINK_LIFE), Optional.empty());
+  }
+
+  /// Uses a link up.
+  public NewApiKey signIn(ApiKey link) throws InterruptedException {
+    return add(
+        forBrowser(link.toBuilder(), ApiKey.Purpose.SESSION, SESSION_LIFE), Optional.of(link));
+  }
+
+  /// @param administrator who has shown their certificate
+  public NewApiKey signIn(CertifiedSubject administrator) throws InterruptedException {
+    var actor = new Access(settings.state()::settings).admin(administrator);
+    return add(
+        forBrowser(
+            personal(actor).setEnrolment(administrator.enrolment()),
+            ApiKey.Purpose.SESSION,
+            SESSION_LIFE),
+        Optional.empty());
+  }
+
+  /// @param person for whom somebody else vouches
+  public NewApiKey signIn(String person, Level level) throws InterruptedException {
+    var key = ApiKey.newBuilder().setCreatedBy(person).setLevel(level);
+    return add(forBrowser(key, ApiKey.Purpose.SESSION, SESSION_LIFE), Optional.empty());
+  }
+
+  private static ApiKey.Builder personal(Actor actor) {
+    return ApiKey.newBuilder()
+        .setCreatedBy(actor.author())
+        .setLevel(actor.level())
+        .addAllZones(actor.scope().zones().stream().map(DomainName::toString).toList())
+        .setEnrolment(
+            Caller.current() instanceof Caller.Certified(var subject) ? subject.enrolment() : "");
+  }
+
+  private ApiKey.Builder forBrowser(ApiKey.Builder key, ApiKey.Purpose purpose, Duration life) {
+    return key.setName((purpose + "-" + letters(10)).toLowerCase(Locale.ROOT))
+        .setPurpose(purpose)
+        .setExpiresMillis(clock.millis() + life.toMillis());
+  }
+
+  /// @param link that goes at the same moment
+  private NewApiKey add(ApiKey.Builder wanted, Optional<ApiKey> link) throws InterruptedException {
+    var secret = "swk" + letters(28);
+    var key = wanted.setSecretHash(hash(secret)).setCreatedMillis(clock.millis()).build();
+    settings.change(
+        key.getCreatedBy(),
+        now -> {
+          SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
+          if (now.get(Kind.API_KEY, key.getName()).isPresent()) {
+            throw CallFailure.of(
+                Status.ALREADY_EXISTS,
+                "there is a key " + key.getName() + ": revoke it, or take another name");
+          }
+          var there = now.view(BY_HASH).values();
+          if (there.size() >= KEYS_MAX) {
+            throw Arguments.refused("there are " + KEYS_MAX + " keys: revoke some");
+          }
+          var change =
+              SettingsChange.newBuilder().addSet(setting(key)).addAbsent(setting(key).getKey());
+          link.map(ApiKeys::setting)
+              .ifPresent(used -> change.addExpected(used).addRemove(used.getKey()));
+          oldSessions(there, key.getCreatedBy())
+              .forEach(old -> change.addRemove(setting(old).getKey()));
+          return Optional.of(change);
+        });
+    return NewApiKey.newBuilder()
+        .setKey(key.toBuilder().clearSecretHash())
+        .setSecret(secret)
+        .build();
+  }
+
+  /// Those that have ended, and the oldest of somebody who has too many.
+  private Stream<ApiKey> oldSessions(Collection<ApiKey> all, String person) {
+    var sessions = all.stream().filter(key -> key.getPurpose() != ApiKey.Purpose.PROGRAM).toList();
+    return Stream.concat(
+        sessions.stream().filter(this::hasEnded),
+        sessions.stream()
+            .filter(key -> key.getCreatedBy().equals(person))
+            .sorted(Comparator.comparingLong(ApiKey::getCreatedMillis).reversed())
+            .skip(SESSIONS_OF_ONE_MAX));
+  }
+
+  public ListApiKeysReply list() {
+    var reply = ListApiKeysReply.newBuilder();
+    settings.state().settings().all(Kind.API_KEY).stream()
+        .map(Setting::getApiKey)
+        .filter(key -> key.getPurpose() == ApiKey.Purpose.PROGRAM || !hasEnded(key))
+        .forEach(key -> reply.addKeys(key.toBuilder().clearSecretHash()));
+    return reply.build();
+  }
+
+  public Done revoke(String author, String name) throws InterruptedException {
+    settings.change(
+        author,
+        now -> {
+          var key =
+              now.get(Kind.API_KEY, name)
+                  .orElseThrow(() ->
+                      CallFailure.of(
+                          Status.NOT_FOUND,
+                          "no key " + Arguments.shown(name) + "; see swarmctl api-key list"));
+          return Optional.of(SettingsChange.newBuilder().addRemove(key.getKey()));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  /// Writes down that keys are in use, where this node can.
+  public void used(Collection<String> names) throws InterruptedException {
+    settings.attempt(
+        NodeRights.LOCAL,
+        now -> {
+          var change = SettingsChange.newBuilder();
+          names.stream()
+              .flatMap(name -> now.get(Kind.API_KEY, name).stream())
+              .forEach(seen ->
+                  change
+                      .addExpected(seen)
+                      .addSet(
+                          setting(
+                              seen.getApiKey().toBuilder().setUsedMillis(clock.millis()).build())));
+          return Optional.of(change).filter(made -> made.getSetCount() > 0);
+        });
+  }
+
+  private static Setting setting(ApiKey key) {
+    return Setting.newBuilder()
+        .setKey(Settings.key(Kind.API_KEY, key.getName()))
+        .setApiKey(key)
+        .build();
+  }
+
+  private String letters(int count) {
+    var text = new StringBuilder();
+    random.ints(count, 0, LETTERS.length()).forEach(i -> text.append(LETTERS.charAt(i)));
+    return text.toString();
+  }
+
+  private static ByteString hash(String secret) {
+    try {
+      return ByteString.copyFrom(
+          MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every Java has SHA-256", e);
+    }
+  }
+}

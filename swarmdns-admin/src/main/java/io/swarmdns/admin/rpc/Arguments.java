@@ -1,0 +1,103 @@
+package io.swarmdns.admin.rpc;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.identity.NodeName;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.OwnerText;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.zone.text.TextRefused;
+
+/// What clients hand in, as values; what cannot be one ends the call with INVALID_ARGUMENT.
+public final class Arguments {
+  private static final int SHOWN_MAX = 80;
+
+  private Arguments() {}
+
+  /// What ends a call that is sound, and cannot be done as things are.
+  public static StatusRuntimeException refused(String why) {
+    return CallFailure.of(Status.FAILED_PRECONDITION, why);
+  }
+
+  public static StatusRuntimeException invalid(String why) {
+    return CallFailure.of(Status.INVALID_ARGUMENT, why);
+  }
+
+  /// A zone's name; a final dot is not needed.
+  public static DomainName origin(String text) {
+    if (text.isEmpty()) {
+      throw invalid("which zone? its name is empty");
+    }
+    try {
+      return OwnerText.parse(text, DomainName.ROOT);
+    } catch (TextRefused e) {
+      throw invalid("'" + shown(text) + "' is no zone's name: " + e.getMessage());
+    }
+  }
+
+  /// The name of records, absolute or relative to their zone.
+  public static DomainName owner(String text, DomainName origin) {
+    try {
+      return OwnerText.parse(text, origin);
+    } catch (TextRefused e) {
+      throw invalid("'" + shown(text) + "' is no name: " + e.getMessage());
+    }
+  }
+
+  /// A type of records.
+  public static int type(String text) {
+    return RecordTypes.parse(text)
+        .orElseThrow(() -> invalid("'" + shown(text) + "' is no type of records"));
+  }
+
+  /// A node's or administrator's name.
+  public static String name(String text) {
+    try {
+      return NodeName.check(text);
+    } catch (IllegalArgumentException e) {
+      throw invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// The size of a page.
+  ///
+  /// @param asked as it came, unsigned; 0: the usual
+  public static int pageSize(int asked, int usual, int max) {
+    if (asked < 0 || asked > max) {
+      throw invalid("a page of " + Integer.toUnsignedString(asked) + " entries; at most " + max);
+    }
+    return asked == 0 ? usual : asked;
+  }
+
+  /// Text of a client for a message: short, printable.
+  public static String shown(String text) {
+    var start = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "..." : text;
+    return start.replaceAll("[^\\x20-\\x7e]", "?");
+  }
+
+  /// The zone of an import whose header is sound.
+  public static DomainName origin(ImportHeader header) {
+    if (header.getRequestId().size() != EditRequest.REQUEST_ID_BYTES) {
+      throw invalid("a request id of " + header.getRequestId().size() + " bytes; it has 16");
+    }
+    if (header.getComment().length() > ChangesetParser.COMMENT_LENGTH_MAX) {
+      throw invalid("a comment longer than " + ChangesetParser.COMMENT_LENGTH_MAX + " characters");
+    }
+    return origin(header.getOrigin());
+  }
+
+  /// The setting of the TSIG key with this name.
+  public static Setting tsigKey(Settings now, String text) {
+    var name = owner(text, DomainName.ROOT);
+    return now.get(SettingKey.Kind.TSIG_KEY, name.toString())
+        .orElseThrow(
+            () -> CallFailure.of(Status.NOT_FOUND, "no key " + name + "; see swarmctl key list"));
+  }
+}

@@ -1,0 +1,126 @@
+package io.swarmdns.admin.rpc;
+
+import io.swarmdns.gossip.channel.Outlet;
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.submit.FeatureLevelTooLow;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the work of calls away from event loops, so many at once at most, and turns what it throws
+/// into statuses: what a client did wrong is told, what this node did wrong goes to the log.
+public final class Calls {
+  /// Calls that are worked on at once.
+  public static final int CONCURRENT_MAX = 64;
+
+  /// Calls that may wait for their turn, where each ends by itself.
+  public static final int WAITING_MAX = 1_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Calls.class);
+
+  private final Executor workers;
+  private final Semaphore places;
+  private final Semaphore turns;
+
+  public Calls(Executor workers, int concurrentMax, int waitingMax) {
+    this.workers = workers;
+    places = new Semaphore(concurrentMax + waitingMax);
+    turns = new Semaphore(concurrentMax, true);
+  }
+
+  /// Work that sends its answers itself.
+  @FunctionalInterface
+  public interface Work {
+    void run() throws Exception;
+  }
+
+  /// Answers with what the work returns.
+  public <T> void answer(Outlet<T> outlet, Callable<T> work) {
+    var _ = run(outlet, () -> outlet.end(work.call()));
+  }
+
+  /// Like [#answer(Outlet, Callable)], but repeats work that needs a higher feature level once the
+  /// cluster has that level.
+  public <T> void answer(Outlet<T> outlet, FeatureLevelWait levels, Callable<T> work) {
+    answer(
+        outlet,
+        () -> {
+          while (true) {
+            try {
+              return work.call();
+            } catch (FeatureLevelTooLow e) {
+              if (!awaitWithoutTurn(levels, e.required())) {
+                throw e;
+              }
+            }
+          }
+        });
+  }
+
+  /// Waiting calls must not delay others, such as `status`.
+  private boolean awaitWithoutTurn(FeatureLevelWait levels, int level) throws InterruptedException {
+    turns.release();
+    try {
+      return levels.await(level);
+    } finally {
+      turns.acquireUninterruptibly();
+    }
+  }
+
+  /// Does work in the context of the current call; failures end the outlet.
+  ///
+  /// @return false when there is too much to do already: the outlet is ended then
+  public boolean run(Outlet<?> outlet, Work work) {
+    if (!places.tryAcquire()) {
+      outlet.fail(tooBusy());
+      return false;
+    }
+    try {
+      workers.execute(
+          Context.current()
+              .wrap(() -> {
+                turns.acquireUninterruptibly();
+                try {
+                  work.run();
+                } catch (Exception e) {
+                  outlet.fail(status(e));
+                } finally {
+                  turns.release();
+                  places.release();
+                }
+              }));
+      return true;
+    } catch (RejectedExecutionException e) {
+      places.release();
+      outlet.fail(tooBusy());
+      return false;
+    }
+  }
+
+  public static Status tooBusy() {
+    return Status.RESOURCE_EXHAUSTED.withDescription(
+        "this node works on as many requests as it may; ask again, or another node");
+  }
+
+  /// What a client is told of a failure.
+  public static Status status(Exception failure) {
+    return switch (failure) {
+      case StatusRuntimeException known -> known.getStatus();
+      case StatusException known -> known.getStatus();
+      case InterruptedException _ -> {
+        Thread.currentThread().interrupt();
+        yield Status.UNAVAILABLE.withDescription("this node is stopping");
+      }
+      default -> {
+        LOG.error("a request failed", failure);
+        yield Status.INTERNAL.withDescription("this node failed; its log says why");
+      }
+    };
+  }
+}

@@ -1,0 +1,201 @@
+package io.swarmdns.admin.xfr;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.CatalogInfo;
+import io.swarmdns.proto.CatalogTemplateSetting;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.FollowCatalogRequest;
+import io.swarmdns.proto.FollowedCatalog;
+import io.swarmdns.proto.ListCatalogsReply;
+import io.swarmdns.proto.OfferCatalogRequest;
+import io.swarmdns.proto.OfferedCatalog;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.DomainName;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Catalog zones. Any node can say which there are, because that is a setting of the swarm; whoever
+/// leads the catalog's zone does the work, and writes down how it stands.
+public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCalls primaries) {
+  /// Characters of a template's name: of a string in a TXT record.
+  private static final int NAME_MAX = 255;
+
+  /// Has the members of a catalog come from its primaries.
+  public Done follow(Actor actor, FollowCatalogRequest request) throws InterruptedException {
+    var source = request.getSource();
+    var origin = Arguments.origin(source.getOrigin());
+    actor.requireZone(origin);
+    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
+    requireNone(Kind.OFFERED_CATALOG, origin, "this swarm offers the catalog itself");
+    boolean hasPrimaries = settings.state().settings().primarySource(origin).isPresent();
+    if (source.getAddressesCount() > 0) {
+      var _ = primaries.follow(actor, source.toBuilder().setMustBeNew(!hasPrimaries).build());
+    } else if (!hasPrimaries) {
+      throw Arguments.refused("say where the catalog comes from: --from ADDRESS");
+    }
+    var key = Settings.key(Kind.FOLLOWED_CATALOG, origin.toString());
+    var followed =
+        Setting.newBuilder().setKey(key).setFollowedCatalog(FollowedCatalog.getDefaultInstance());
+    settings.change(
+        actor.author(),
+        now ->
+            now.get(Kind.FOLLOWED_CATALOG, origin.toString()).isPresent()
+                ? Optional.empty()
+                : Optional.of(SettingsChange.newBuilder().addAbsent(key).addSet(followed)));
+    return Done.getDefaultInstance();
+  }
+
+  private void requireNone(Kind kind, DomainName origin, String why) {
+    if (settings.state().settings().get(kind, origin.toString()).isPresent()) {
+      throw Arguments.refused(why + "; first swarmctl catalog release " + origin);
+    }
+  }
+
+  /// Offers this swarm's zones as a catalog.
+  public Done offer(Actor actor, OfferCatalogRequest request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    actor.requireZone(origin);
+    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
+    requireNone(Kind.FOLLOWED_CATALOG, origin, "this swarm follows the catalog");
+    var offered = OfferedCatalog.newBuilder();
+    request.getZonesList().forEach(zone -> offered.addZones(Arguments.origin(zone).toString()));
+    var key = Settings.key(Kind.OFFERED_CATALOG, origin.toString());
+    settings.change(
+        actor.author(),
+        now -> {
+          if (now.get(Kind.OFFERED_CATALOG, origin.toString()).isEmpty()
+              && (places.groupOf(origin).isPresent() || now.primarySource(origin).isPresent())) {
+            throw Arguments.refused(
+                "the zone exists: give the catalog a name of its own, or delete the zone");
+          }
+          return Optional.of(
+              SettingsChange.newBuilder()
+                  .addSet(Setting.newBuilder().setKey(key).setOfferedCatalog(offered)));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  /// Makes a catalog's zone an ordinary one, and its members, too.
+  public Done forget(Actor actor, DomainName origin) throws InterruptedException {
+    actor.requireZone(origin);
+    settings.change(
+        actor.author(),
+        now -> {
+          var change = SettingsChange.newBuilder();
+          Stream.of(Kind.FOLLOWED_CATALOG, Kind.OFFERED_CATALOG, Kind.CATALOG_STANDING)
+              .flatMap(kind -> now.get(kind, origin.toString()).stream())
+              .forEach(setting -> change.addRemove(setting.getKey()));
+          if (change.getRemoveCount() == 0) {
+            throw none(origin);
+          }
+          return Optional.of(change);
+        });
+    return Done.getDefaultInstance();
+  }
+
+  private static StatusRuntimeException none(DomainName origin) {
+    return CallFailure.of(
+        Status.NOT_FOUND, "no catalog " + origin + " here; see swarmctl catalog list");
+  }
+
+  /// Lets a catalog delete as many members as wait for that.
+  public Done allowRemovals(Actor actor, DomainName origin) throws InterruptedException {
+    actor.requireZone(origin);
+    settings.change(
+        actor.author(),
+        now -> {
+          var followed =
+              now.get(Kind.FOLLOWED_CATALOG, origin.toString())
+                  .orElseThrow(() -> Arguments.refused("this swarm follows no catalog " + origin));
+          int waiting =
+              now.get(Kind.CATALOG_STANDING, origin.toString())
+                  .map(setting -> setting.getCatalogStanding().getRemovalsWaiting())
+                  .orElse(0);
+          if (waiting == 0) {
+            throw Arguments.refused("the catalog has nothing to delete that waits for anybody");
+          }
+          var next = followed.toBuilder();
+          next.getFollowedCatalogBuilder().setRemovalsAllowed(waiting);
+          return Optional.of(SettingsChange.newBuilder().addExpected(followed).addSet(next));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  /// Says where members of a group come from, or forgets it.
+  public Done template(Actor actor, CatalogTemplateSetting request) throws InterruptedException {
+    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
+    var name = request.getName();
+    if (name.isEmpty() || name.length() > NAME_MAX) {
+      throw Arguments.invalid("a template has the name of a group in the catalog");
+    }
+    var key = Settings.key(Kind.CATALOG_TEMPLATE, name);
+    var change = request.hasTemplate() ? set(key, request) : null;
+    settings.change(
+        actor.author(),
+        now -> {
+          if (change != null) {
+            return Optional.of(change);
+          }
+          if (now.get(Kind.CATALOG_TEMPLATE, name).isEmpty()) {
+            throw CallFailure.of(Status.NOT_FOUND, "no template " + Arguments.shown(name));
+          }
+          return Optional.of(SettingsChange.newBuilder().addRemove(key));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  private SettingsChange.Builder set(SettingKey key, CatalogTemplateSetting request) {
+    var template = request.getTemplate().toBuilder();
+    if (template.getAddressesCount() > 0) {
+      var addresses = PrimaryCalls.addresses(template.getAddressesList(), template.hasTrust());
+      template.clearAddresses().addAllAddresses(addresses);
+      template.setKey(primaries.key(template.getKey()));
+      if (template.hasTrust()) {
+        template.setTrust(PrimaryCalls.trust(template.getTrust()));
+      }
+    }
+    return SettingsChange.newBuilder()
+        .addSet(Setting.newBuilder().setKey(key).setCatalogTemplate(template));
+  }
+
+  public ListCatalogsReply list() {
+    var now = settings.state().settings();
+    var reply = ListCatalogsReply.newBuilder();
+    Stream.of(Kind.FOLLOWED_CATALOG, Kind.OFFERED_CATALOG)
+        .flatMap(kind -> now.all(kind).stream())
+        .forEach(setting -> reply.addCatalogs(info(now, setting)));
+    now.all(Kind.CATALOG_TEMPLATE)
+        .forEach(setting ->
+            reply.addTemplates(
+                CatalogTemplateSetting.newBuilder()
+                    .setName(setting.getKey().getName())
+                    .setTemplate(setting.getCatalogTemplate())));
+    return reply.build();
+  }
+
+  private static CatalogInfo info(Settings now, Setting setting) {
+    var name = setting.getKey().getName();
+    var info = CatalogInfo.newBuilder().setOrigin(name);
+    if (setting.hasFollowedCatalog()) {
+      info.setFollowed(setting.getFollowedCatalog());
+    } else {
+      info.setOffered(setting.getOfferedCatalog());
+    }
+    now.get(Kind.CATALOG_STANDING, name)
+        .ifPresent(standing -> info.setStanding(standing.getCatalogStanding()));
+    now.primarySource(DomainName.parse(name)).ifPresent(info::setSource);
+    now.primaryContact(DomainName.parse(name)).ifPresent(info::setContact);
+    return info.build();
+  }
+}

@@ -1,0 +1,226 @@
+package io.swarmdns.admin.xfr;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.zone.MissingZone;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.AutoPrimaryChange;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.PrimaryStatus;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.zone.memory.Lease;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Zones that come from primaries. Any node can say so, because that is a setting of the swarm;
+/// whoever leads the zone's placement group does it, and writes down what came of it.
+public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
+  /// Servers that a zone may come from.
+  private static final int ADDRESSES_MAX = 8;
+
+  private static final int PIN_BYTES = 32;
+
+  /// Gives a zone to primaries.
+  public PrimaryStatus follow(Actor actor, FollowPrimariesRequest request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    actor.requireZone(origin);
+    var source =
+        PrimarySource.newBuilder()
+            .addAllAddresses(addresses(request.getAddressesList(), request.hasTrust()))
+            .setKey(key(request.getKey()))
+            .setZonemd(request.getZonemd())
+            .setGroup(group(origin, request));
+    if (request.hasTrust()) {
+      source.setTrust(trust(request.getTrust()));
+    }
+    settings.change(actor.author(), now -> given(now, origin, source, request.getMustBeNew()));
+    return status(origin);
+  }
+
+  /// Lets a server make zones by NOTIFY, or no longer.
+  public Done changeAutoPrimary(Actor actor, AutoPrimaryChange request) throws InterruptedException {
+    var primary =
+        request.getPrimary().toBuilder()
+            .setAddress(addresses(List.of(request.getPrimary().getAddress()), false).getFirst())
+            .setNameServer(
+                Arguments.owner(request.getPrimary().getNameServer(), DomainName.ROOT).toString());
+    var key = Settings.key(Kind.AUTO_PRIMARY, primary.getAddress() + " " + primary.getNameServer());
+    settings.change(
+        actor.author(),
+        now -> {
+          SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
+          var change = SettingsChange.newBuilder();
+          return Optional.of(
+              request.getRemove()
+                  ? change.addRemove(key)
+                  : change.addSet(Setting.newBuilder().setKey(key).setAutoPrimary(primary)));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  static PrimarySource.Trust trust(PrimarySource.Trust wanted) {
+    if (wanted.getName().isEmpty() == wanted.getPin().isEmpty()) {
+      throw Arguments.invalid("by TLS either a name or a pin is needed");
+    }
+    if (!wanted.getPin().isEmpty() && wanted.getPin().size() != PIN_BYTES) {
+      throw Arguments.invalid("a pin is the SHA-256 of a public key, " + PIN_BYTES + " bytes");
+    }
+    return wanted;
+  }
+
+  /// @param isByTls decides the port of those that are given without one
+  static List<String> addresses(List<String> texts, boolean isByTls) {
+    int port = isByTls ? ServerAddress.TLS_PORT : ServerAddress.USUAL_PORT;
+    if (texts.isEmpty() || texts.size() > ADDRESSES_MAX) {
+      throw Arguments.invalid("a zone comes from 1 to " + ADDRESSES_MAX + " primaries");
+    }
+    var addresses = new ArrayList<String>();
+    for (var text : texts) {
+      try {
+        addresses.add(ServerAddress.parse(text, port).toString());
+      } catch (IllegalArgumentException e) {
+        throw Arguments.invalid("'" + Arguments.shown(text) + "': " + e.getMessage());
+      }
+    }
+    return addresses;
+  }
+
+  String key(String text) {
+    if (text.isEmpty()) {
+      return "";
+    }
+    var name = Arguments.origin(text);
+    if (SharedKey.of(settings.state().settings(), name).isEmpty()) {
+      throw CallFailure.of(Status.NOT_FOUND, "no key " + name + " here; see swarmctl key list");
+    }
+    return name.toString();
+  }
+
+  private int group(DomainName origin, FollowPrimariesRequest request) {
+    return places.groupForNew(
+        origin.toString(),
+        request.hasGroup() ? OptionalInt.of(request.getGroup()) : OptionalInt.empty());
+  }
+
+  private Optional<SettingsChange.Builder> given(
+      Settings now, DomainName origin, PrimarySource.Builder source, boolean mustBeNew) {
+    SettingsDoor.requireLevel(now, FeatureLevel.TRANSFERS);
+    if (settings.state().isOfferedCatalog(origin)) {
+      throw Arguments.refused(
+          "this swarm makes the zone itself: first swarmctl catalog release " + origin);
+    }
+    boolean exists = places.groupOf(origin).isPresent();
+    var before = now.primarySource(origin);
+    if (mustBeNew && exists) {
+      throw Arguments.refused(
+          "the zone exists; to give it to a primary: swarmctl zone follow " + origin + " --from …");
+    }
+    if (!mustBeNew && !exists && before.isEmpty()) {
+      throw MissingZone.failure(places, origin);
+    }
+    settings
+        .state()
+        .followedAt(origin)
+        .ifPresent(node -> {
+          throw Arguments.refused(
+              origin
+                  + " follows a file at node "
+                  + node
+                  + ": first swarmctl zone release "
+                  + origin);
+        });
+    long asked = before.map(PrimarySource::getAsked).orElse(0L) + 1;
+    return Optional.of(
+        change(now, origin, source.setAsked(asked).setGiven(asked).build())
+            .addAbsent(Settings.key(Kind.FOLLOWED_ZONE, origin.toString())));
+  }
+
+  private static SettingsChange.Builder change(
+      Settings now, DomainName origin, PrimarySource source) {
+    var key = Settings.key(Kind.PRIMARY_SOURCE, origin.toString());
+    var change =
+        SettingsChange.newBuilder()
+            .addSet(Setting.newBuilder().setKey(key).setPrimarySource(source));
+    now.get(Kind.PRIMARY_SOURCE, origin.toString())
+        .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
+    return change;
+  }
+
+  /// Has the primaries asked now, for all of the zone or for what is newer.
+  public PrimaryStatus refresh(Actor actor, ZoneRequest request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    actor.requireZone(origin);
+    settings.change(
+        actor.author(),
+        now -> {
+          var source = now.primarySource(origin).orElseThrow(() -> none(origin));
+          long asked = source.getAsked() + 1;
+          var next = source.toBuilder().setAsked(asked);
+          return Optional.of(
+              change(
+                  now, origin, request.getWhole() ? next.setGiven(asked).build() : next.build()));
+        });
+    return status(origin);
+  }
+
+  private StatusRuntimeException none(DomainName origin) {
+    return places.groupOf(origin).isEmpty()
+        ? MissingZone.failure(places, origin)
+        : Arguments.refused(
+            origin
+                + " comes from no primary; if it should: swarmctl zone follow "
+                + origin
+                + " --from ADDRESS");
+  }
+
+  private PrimaryStatus status(DomainName origin) {
+    var now = settings.state().settings();
+    var status =
+        PrimaryStatus.newBuilder()
+            .setOrigin(origin.toString())
+            .setSource(now.primarySource(origin).orElseThrow(() -> none(origin)));
+    now.primaryContact(origin).ifPresent(status::setContact);
+    return status.build();
+  }
+
+  /// How a zone stands with its primaries.
+  ///
+  /// @param store of the placement group that the zone is in
+  public PrimaryStatus status(DomainName origin, ZoneStore store) {
+    var status = status(origin).toBuilder();
+    store.lease(origin).ifPresent(held -> tell(held, status));
+    return status.build();
+  }
+
+  private static void tell(Lease<ZoneVersion> held, PrimaryStatus.Builder status) {
+    try (held) {
+      status.setSerial(held.get().serial()).setRecords(held.get().recordCount());
+    }
+  }
+
+  /// What makes a zone the swarm's own again; nothing where it comes from no primary.
+  static void release(Settings now, DomainName origin, SettingsChange.Builder change) {
+    now.get(Kind.PRIMARY_SOURCE, origin.toString())
+        .ifPresent(source -> change.addExpected(source).addRemove(source.getKey()));
+    now.get(Kind.PRIMARY_CONTACT, origin.toString())
+        .ifPresent(contact -> change.addRemove(contact.getKey()));
+  }
+}

@@ -1,0 +1,108 @@
+package io.swarmdns.admin.xfr;
+
+import io.swarmdns.admin.rpc.AdminParts;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.notify.SecondaryState;
+import io.swarmdns.proto.AdminGrpc.AdminBlockingStub;
+import io.swarmdns.proto.ListSecondariesReply;
+import io.swarmdns.proto.ListSecondariesRequest;
+import io.swarmdns.proto.Secondary;
+import io.swarmdns.proto.SecondarySetting;
+import io.swarmdns.proto.SecondaryStatus;
+import io.swarmdns.proto.SecondaryStatus.Contact;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.admin.rpc.ForwardedCalls;
+import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.zone.name.DomainName;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/// Shows how the secondaries stand. Each node knows that for the placement groups that it leads:
+/// what all of them say is put together.
+public record SecondaryListing(AdminParts parts, GroupHolders holders) {
+  private static final int EXAMPLES_MAX = 5;
+
+  /// Another node asks for what this one knows, people for all. Blocks.
+  public ListSecondariesReply list() {
+    var all = new LinkedHashMap<String, SecondaryStatus>();
+    for (var setting : parts.state().settings().all(Kind.SECONDARY)) {
+      all.put(setting.getKey().getName(), status(setting));
+    }
+    parts.secondaries().states().forEach(state -> add(all, status(state)));
+    if (ForwardedCalls.group().isEmpty()) {
+      holders.askAll(0, SecondaryListing::ask).stream()
+          .flatMap(List::stream)
+          .forEach(status -> add(all, status));
+    }
+    return ListSecondariesReply.newBuilder().addAllSecondaries(all.values()).build();
+  }
+
+  private static List<SecondaryStatus> ask(AdminBlockingStub admin) {
+    try {
+      return admin
+          .listSecondaries(ListSecondariesRequest.getDefaultInstance())
+          .getSecondariesList();
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        return List.of(); // a node of an older version tells nobody
+      }
+      throw e;
+    }
+  }
+
+  private static SecondaryStatus status(Setting setting) {
+    Secondary secondary = setting.getSecondary();
+    return SecondaryStatus.newBuilder()
+        .setSetting(
+            SecondarySetting.newBuilder()
+                .setAddress(setting.getKey().getName())
+                .setKey(secondary.getKey())
+                .addAllZones(secondary.getZonesList()))
+        .build();
+  }
+
+  private static SecondaryStatus status(SecondaryState state) {
+    var terms = state.server().terms();
+    return SecondaryStatus.newBuilder()
+        .setSetting(
+            SecondarySetting.newBuilder()
+                .setAddress(state.server().address().toString())
+                .setKey(terms.key().map(DomainName::toString).orElse("")))
+        .setOfNsRecords(true) // unless the settings have it
+        .setContact(
+            switch (state.contact()) {
+              case UNKNOWN -> Contact.CONTACT_UNSPECIFIED;
+              case REACHED -> Contact.REACHED;
+              case SILENT -> Contact.SILENT_SECONDARY;
+            })
+        .setZonesBehind(state.behind())
+        .setBehindSeconds(state.behindMillis() / 1_000)
+        .addAllExamples(state.examples().stream().map(DomainName::toString).toList())
+        .setProblem(state.problem())
+        .build();
+  }
+
+  private static void add(LinkedHashMap<String, SecondaryStatus> all, SecondaryStatus said) {
+    all.merge(said.getSetting().getAddress(), said, SecondaryListing::together);
+  }
+
+  private static SecondaryStatus together(SecondaryStatus one, SecondaryStatus other) {
+    var both =
+        one.toBuilder()
+            .setContact(together(one.getContact(), other.getContact()))
+            .setZonesBehind(one.getZonesBehind() + other.getZonesBehind())
+            .setBehindSeconds(Math.max(one.getBehindSeconds(), other.getBehindSeconds()))
+            .setProblem(one.getProblem().isEmpty() ? other.getProblem() : one.getProblem());
+    other.getExamplesList().stream()
+        .limit(Math.max(0, EXAMPLES_MAX - one.getExamplesCount()))
+        .forEach(both::addExamples);
+    return both.build();
+  }
+
+  /// Whoever reaches it knows best: other nodes may have asked it long ago.
+  private static Contact together(Contact one, Contact other) {
+    return one == Contact.REACHED || other == Contact.CONTACT_UNSPECIFIED ? one : other;
+  }
+}

@@ -1,0 +1,42 @@
+package io.swarmdns.admin.xfr;
+
+import io.swarmdns.admin.zone.MissingZone;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.notify.Reply;
+import io.swarmdns.authority.notify.Secondaries;
+import io.swarmdns.authority.notify.Step;
+import io.swarmdns.proto.ZoneAtSecondaries;
+import io.swarmdns.proto.ZoneAtSecondary;
+import io.swarmdns.zone.name.DomainName;
+
+/// Sends something to the secondaries of one zone at once, and shows what they answer.
+public record ZoneAtSecondariesCall(Secondaries secondaries, ZonePlaces places) {
+
+  /// Blocks for some seconds where one does not answer.
+  ///
+  /// @param group that has the zone
+  public ZoneAtSecondaries send(Step step, GroupParts group, DomainName origin) {
+    int serial;
+    try (var zone =
+        group.store().lease(origin).orElseThrow(() -> MissingZone.failure(places, origin))) {
+      serial = zone.get().serial();
+    }
+    var shown = ZoneAtSecondaries.newBuilder().setOrigin(origin.toString()).setSerial(serial);
+    secondaries
+        .send(step, origin, group.number(), serial)
+        .forEach((server, reply) ->
+            shown.addSecondaries(show(reply).setAddress(server.address().toString())));
+    return shown.build();
+  }
+
+  private static ZoneAtSecondary.Builder show(Reply reply) {
+    var shown = ZoneAtSecondary.newBuilder();
+    return switch (reply) {
+      case Reply.Heard _ -> shown;
+      case Reply.Has(int serial) -> shown.setSerial(serial);
+      case Reply.Refused(String why) -> shown.setProblem(why);
+      case Reply.Silent(String why) -> shown.setProblem(why);
+    };
+  }
+}

@@ -1,0 +1,81 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.check.Finding;
+import io.swarmdns.zone.check.ZoneChecks;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// What is odd in records that an edit changes, and not in others at their names.
+final class ChangeWarnings {
+  /// Who leads to a name is found by reading the whole zone.
+  private static final int SEARCHED_RECORDS_MAX = 200_000;
+
+  private static final byte[] SPF = "v=spf1".getBytes(StandardCharsets.US_ASCII);
+
+  private ChangeWarnings() {}
+
+  /// @param after the zone with the changes; held by the caller
+  /// @param hasher of the store that it is from
+  static List<TextProblem> of(ZoneVersion after, NameHash hasher, List<RRsetChange> all) {
+    var changes = NoteKind.without(all);
+    var checks = new ZoneChecks(hasher);
+    var names = changes.stream().map(RRsetChange::owner).distinct().toList();
+    var found =
+        new ArrayList<>(
+            checks.warningsAt(after, names).stream()
+                .filter(finding -> changes.stream().anyMatch(change -> concerns(change, finding)))
+                .toList());
+    var withoutAddress =
+        changes.stream()
+            .filter(change -> change.type() == RrType.A || change.type() == RrType.AAAA)
+            .filter(change -> change.after() == null)
+            .map(RRsetChange::owner)
+            .collect(Collectors.toSet());
+    if (!withoutAddress.isEmpty() && after.recordCount() <= SEARCHED_RECORDS_MAX) {
+      checks.leadingTo(after, withoutAddress).stream()
+          .filter(finding -> !found.contains(finding))
+          .forEach(found::add);
+    }
+    var problems =
+        new ArrayList<>(found.stream().map(each -> problem(each.text(), each.advice())).toList());
+    changes.stream()
+        .filter(change -> hasPolicy(change.before()) && !hasPolicy(change.after()))
+        .map(change ->
+            problem(
+                change.owner() + ": its SPF record is gone",
+                "to keep what is there: swarmctl record add"))
+        .forEach(problems::add);
+    return problems;
+  }
+
+  private static TextProblem problem(String message, String advice) {
+    return TextProblem.newBuilder().setMessage(message).setAdvice(advice).build();
+  }
+
+  /// Whether a TXT record set says who may send mail (RFC 7208): it is easily replaced by another
+  /// text for the same name.
+  private static boolean hasPolicy(@Nullable RRsetData data) {
+    return data != null
+        && data.records().stream()
+            .anyMatch(record ->
+                record.length > SPF.length
+                    && Arrays.equals(record, 1, 1 + SPF.length, SPF, 0, SPF.length));
+  }
+
+  /// Whether the change may have made it so: a delegation hides what is beside it.
+  private static boolean concerns(RRsetChange change, Finding finding) {
+    boolean hides = change.type() == RrType.NS || change.type() == RrType.DNAME;
+    return change.owner().equals(finding.owner()) && (hides || change.type() == finding.type());
+  }
+}

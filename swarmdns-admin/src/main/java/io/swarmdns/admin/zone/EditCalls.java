@@ -1,0 +1,135 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.gossip.channel.Outlet;
+import io.grpc.Context;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.ZoneNames;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.LiveOutcome;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.Wait;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Brings edits of a placement group's zones to its leader, and tells what becomes of them. Blocks
+/// nowhere: what makes or removes zones of a group that not all nodes hold is done elsewhere.
+public record EditCalls(
+    GroupParts group,
+    ZoneNames names,
+    ZonePlaces places,
+    MetadataCalls metadata,
+    Calls calls,
+    ScheduledExecutorService timer) {
+  private static final long LIVE_USUAL_MILLIS = 10_000;
+  private static final long LIVE_MAX_MILLIS = 60_000;
+
+  public void edit(Actor actor, EditRequest request, Outlet<EditProgress> outlet) {
+    var obstacle = places.obstacle(request.getChangeset(), group.number());
+    if (obstacle.isPresent()) {
+      outlet.end(Replies.of(obstacle.get()));
+      return;
+    }
+    var submission = actor.submission(request.getChangeset(), request.getWait()).build();
+    if (names.concern(submission) || !metadata.ofDeleted(request.getChangeset()).isEmpty()) {
+      var _ = calls.run(outlet, () -> conclude(make(actor, submission), request, outlet));
+      return;
+    }
+    var caller = Context.current();
+    var _ =
+        group
+            .leader()
+            .submit(submission)
+            .whenComplete((outcome, failure) ->
+                caller.run(() ->
+                    told(
+                        outcome == null
+                            ? new EditOutcome.Unknown(String.valueOf(failure))
+                            : outcome,
+                        request,
+                        outlet)));
+  }
+
+  /// The same for an edit that is one of many. Blocks.
+  void editInBulk(Actor actor, EditRequest request, Outlet<EditProgress> outlet)
+      throws InterruptedException {
+    var obstacle = places.obstacle(request.getChangeset(), group.number());
+    var submission = actor.submission(request.getChangeset(), request.getWait()).setBulk(true);
+    conclude(
+        obstacle.isPresent()
+            ? new EditOutcome.NotMade(obstacle.get())
+            : make(actor, submission.build()),
+        request,
+        outlet);
+  }
+
+  private EditOutcome make(Actor actor, SubmitRequest submission) throws InterruptedException {
+    var obsolete = metadata.ofDeleted(submission.getChangeset());
+    var outcome = names.submit(submission);
+    metadata.forget(actor, obsolete, outcome);
+    return outcome;
+  }
+
+  /// In the editor's thread, which must not look for the name that somebody may have meant.
+  private void told(EditOutcome outcome, EditRequest request, Outlet<EditProgress> outlet) {
+    if (outcome instanceof EditOutcome.NotMade) {
+      var _ = calls.run(outlet, () -> conclude(outcome, request, outlet));
+    } else {
+      conclude(outcome, request, outlet);
+    }
+  }
+
+  private void conclude(EditOutcome outcome, EditRequest request, Outlet<EditProgress> outlet) {
+    conclude(outcome, request.getWait(), request.getWaitMillis(), outlet);
+  }
+
+  /// Tells the outcome, waits for the nodes to answer with it if that was asked for, and ends.
+  ///
+  /// @param waitMillis as it came, unsigned; 0: the usual; more than the most: the most
+  void conclude(EditOutcome outcome, Wait wait, int waitMillis, Outlet<EditProgress> outlet) {
+    outlet.send(
+        outcome instanceof EditOutcome.NotMade(var refused)
+            ? Replies.of(MissingZone.advised(places, refused))
+            : Replies.of(outcome));
+    if (outcome instanceof EditOutcome.Committed committed && wait == Wait.LIVE) {
+      awaitLive(committed.index(), millis(waitMillis), outlet);
+    } else {
+      outlet.end();
+    }
+  }
+
+  private static long millis(int asked) {
+    return asked == 0
+        ? LIVE_USUAL_MILLIS
+        : Math.min(Integer.toUnsignedLong(asked), LIVE_MAX_MILLIS);
+  }
+
+  private void awaitLive(long index, long millis, Outlet<EditProgress> outlet) {
+    var waits = group.waits();
+    var expired = new AtomicBoolean();
+    var live =
+        waits.await(index, node -> outlet.send(EditProgress.newBuilder().setNode(node).build()));
+    var deadline =
+        timer.schedule(
+            () -> {
+              expired.set(true);
+              waits.expire(
+                  live, "it has not said within " + millis + " ms that it answers with it");
+            },
+            millis,
+            TimeUnit.MILLISECONDS);
+    outlet.whenGone(() -> waits.expire(live, "nobody waits any more"));
+    var _ =
+        live.thenAccept(nodes -> {
+          deadline.cancel(false);
+          // Whoever is not waited for has its reason among the nodes.
+          var outcome = LiveOutcome.newBuilder().setAllLive(!expired.get()).addAllNodes(nodes);
+          outlet.end(EditProgress.newBuilder().setLive(outcome).build());
+        });
+  }
+}

@@ -1,0 +1,96 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.zone.memory.Lease;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.Proposal;
+import io.swarmdns.zone.store.ZoneResult;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Objects;
+
+/// Tells what an edit would change, and changes nothing. Blocks.
+public record EditPlan(GroupParts group) {
+  /// Of one zone.
+  private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
+
+  public void run(Actor actor, Changeset changeset, Outlet<PlanPiece> outlet) throws InterruptedException {
+    var plans = new ArrayList<ZonePlan>();
+    var refused =
+        group
+            .preview()
+            .show(
+                changeset,
+                actor.author(),
+                actor.scope(),
+                proposal ->
+                    proposal.results().forEach(result -> plans.add(plan(result, proposal))));
+    if (refused.isPresent()) {
+      outlet.end(PlanPiece.newBuilder().setRefused(refused.get()).build());
+      return;
+    }
+    for (var zone : changeset.getZonesList()) {
+      var origin = Arguments.origin(zone.getOrigin());
+      if (plans.stream().noneMatch(plan -> plan.summary.getOrigin().equals(origin.toString()))) {
+        plans.add(nothing(origin));
+      }
+    }
+    for (var plan : plans) {
+      plan.lines.send(plan.summary, outlet);
+    }
+    outlet.end();
+  }
+
+  private ZonePlan nothing(DomainName origin) {
+    int serial = group.store().lease(origin).map(EditPlan::serial).orElse(0);
+    return new ZonePlan(
+        summary(origin).setFromSerial(serial).setToSerial(serial),
+        new PlanBuilder(_ -> Map.of(), _ -> Map.of()));
+  }
+
+  private static int serial(Lease<ZoneVersion> lease) {
+    try (lease) {
+      return lease.get().serial();
+    }
+  }
+
+  private static PlanSummary.Builder summary(DomainName origin) {
+    return PlanSummary.newBuilder().setOrigin(origin.toString());
+  }
+
+  private ZonePlan plan(ZoneResult result, Proposal proposal) {
+    var summary = summary(result.origin());
+    var predecessor = result.predecessor();
+    var successor = result.successor();
+    summary
+        .setZoneIsNew(predecessor == null)
+        .setFromSerial(predecessor == null ? 0 : predecessor.serial())
+        .setToSerial(successor == null ? 0 : successor.serial());
+    return switch (result) {
+      case ZoneResult.Edited(var origin, var _, var _, var all) -> {
+        var changes = group.state().dataOf(origin, all);
+        var after = Objects.requireNonNull(proposal.version(origin));
+        summary.addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes));
+        yield new ZonePlan(
+            summary, PlanBuilder.of(changes, signed -> Signatures.at(after, signed)));
+      }
+      case ZoneResult.Replaced(var _, var _, var version) ->
+          new ZonePlan(summary, PlanBuilder.ofNew(version));
+      case ZoneResult.Removed(var origin, var _) -> new ZonePlan(summary, gone(origin));
+    };
+  }
+
+  private PlanBuilder gone(DomainName origin) {
+    try (var held = group.store().lease(origin).orElseThrow()) {
+      return PlanBuilder.ofGone(held.get());
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.gossip.channel.Outlet;
+import io.grpc.Status;
+import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.TextPiece;
+import io.swarmdns.zone.memory.Lease;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ZoneTextWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Sends a zone as text, as it is or as it was at a serial that its history reaches back to, no
+/// faster than the client reads. The version is held meanwhile; edits go on.
+public record ExportCall(ZoneStore store, GroupState state, ZonePlaces places) {
+  /// How often the version and the history are taken anew until they belong together: edits come
+  /// between.
+  private static final int ATTEMPTS_MAX = 200;
+
+  private static final long PAUSE_MILLIS = 5;
+
+  public void export(ExportRequest request, Outlet<TextPiece> outlet)
+      throws InterruptedException, IOException {
+    var origin = Arguments.origin(request.getOrigin());
+    var wanted = Wanted.of(request, origin, state.isSignedHere(origin));
+    for (int i = 0; i < ATTEMPTS_MAX; i++) {
+      try (var held = lease(origin)) {
+        int serial = request.hasSerial() ? request.getSerial() : held.get().serial();
+        if (serial == held.get().serial()) {
+          write(ZoneContent.of(held.get(), List.of()), wanted, outlet);
+          return;
+        }
+        var back = changesBack(origin, serial, held.get());
+        if (back.isPresent()) {
+          write(ZoneContent.of(held.get(), back.get()), wanted, outlet);
+          return;
+        }
+      }
+      Thread.sleep(PAUSE_MILLIS);
+    }
+    throw CallFailure.of(Status.UNAVAILABLE, origin + " is edited too fast for this: ask again");
+  }
+
+  /// Which records are asked for.
+  ///
+  /// @param owner empty: of all names
+  /// @param type 0: all
+  /// @param isSignedHere then what signs the zone is no part of its text, but for who asks for it
+  private record Wanted(Optional<DomainName> owner, int type, boolean isSignedHere) {
+    static final Wanted ALL = new Wanted(Optional.empty(), 0, false);
+
+    static Wanted of(ExportRequest request, DomainName origin, boolean isSignedHere) {
+      int type = request.getType().isEmpty() ? 0 : Arguments.type(request.getType());
+      if (request.getOwner().isEmpty()) {
+        return new Wanted(Optional.empty(), type, isSignedHere);
+      }
+      var owner = Arguments.owner(request.getOwner(), origin);
+      if (!owner.isAtOrBelow(origin)) {
+        throw Arguments.invalid(owner + " is not a name of the zone " + origin);
+      }
+      return new Wanted(Optional.of(owner), type, isSignedHere);
+    }
+
+    boolean has(int rrType, boolean atApex) {
+      return type == 0 ? !isSignedHere || !SigningPlan.isOurs(rrType, atApex) : type == rrType;
+    }
+  }
+
+  private Lease<ZoneVersion> lease(DomainName origin) {
+    return store.lease(origin).orElseThrow(() -> MissingZone.failure(places, origin));
+  }
+
+  /// What leads from the version back to the serial; empty when the history is not that of the
+  /// version now.
+  private Optional<List<RRsetChange>> changesBack(
+      DomainName origin, int serial, ZoneVersion version) {
+    Supplier<Optional<Integer>> newest =
+        () -> state.lastChange(origin).map(HistoryRecord::getAfter).map(now -> now.getSerial());
+    var before = newest.get();
+    var changes = state.changesBackTo(origin, serial);
+    if (!before.equals(newest.get()) || !before.equals(Optional.of(version.serial()))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ZoneMessages.changes(
+            changes.orElseThrow(() ->
+                CallFailure.of(
+                    Status.NOT_FOUND,
+                    origin
+                        + " has no serial "
+                        + Integer.toUnsignedString(serial)
+                        + " that its history reaches back to; see swarmctl zone history "
+                        + origin))));
+  }
+
+  /// Sends a zone as text, and ends the call.
+  public static void write(ZoneContent content, Outlet<TextPiece> outlet)
+      throws InterruptedException, IOException {
+    write(content.origin(), content::forEach, Wanted.ALL, outlet);
+  }
+
+  private void write(ZoneContent content, Wanted wanted, Outlet<TextPiece> outlet)
+      throws InterruptedException, IOException {
+    var lookup = new OwnerLookup(store.hasher());
+    Names names =
+        wanted.owner.isEmpty()
+            ? content::forEach
+            : visitor -> content.show(wanted.owner.get(), lookup, visitor);
+    write(content.origin(), names, wanted, outlet);
+  }
+
+  /// Those names of a zone that are to be sent.
+  @FunctionalInterface
+  private interface Names {
+    void show(ZoneContent.Visitor visitor) throws IOException;
+  }
+
+  private static void write(DomainName origin, Names names, Wanted wanted, Outlet<TextPiece> outlet)
+      throws InterruptedException, IOException {
+    var writer = new ZoneTextWriter(new PieceSink(outlet));
+    writer.origin(origin);
+    try {
+      names.show((owner, rrsets) -> write(writer, owner, rrsets, wanted));
+      writer.flush();
+    } catch (PieceSink.Interrupted e) {
+      throw new InterruptedException("while a zone was sent");
+    }
+    outlet.end();
+  }
+
+  private static void write(
+      ZoneTextWriter writer, DomainName owner, Map<Integer, RRsetData> rrsets, Wanted wanted)
+      throws IOException {
+    // Zone files begin with the SOA (RFC 1035 §5.2).
+    var soa = rrsets.get(RrType.SOA);
+    boolean atApex = soa != null;
+    if (soa != null && wanted.has(RrType.SOA, atApex)) {
+      write(writer, owner, RrType.SOA, soa, rrsets);
+    }
+    for (var rrset : rrsets.entrySet()) {
+      if (rrset.getKey() != RrType.SOA && wanted.has(rrset.getKey(), atApex)) {
+        write(writer, owner, rrset.getKey(), rrset.getValue(), rrsets);
+      }
+    }
+  }
+
+  private static void write(
+      ZoneTextWriter writer,
+      DomainName owner,
+      int type,
+      RRsetData data,
+      Map<Integer, RRsetData> rrsets)
+      throws IOException {
+    for (byte[] record : data.records()) {
+      writer.record(owner, type, Signatures.ttlSeconds(type, data, record, rrsets), record);
+    }
+  }
+}

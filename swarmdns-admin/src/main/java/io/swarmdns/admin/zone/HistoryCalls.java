@@ -1,0 +1,146 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.gossip.channel.Outlet;
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.DiffRequest;
+import io.swarmdns.proto.HistoryEntry;
+import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.HistoryReply;
+import io.swarmdns.proto.HistoryRequest;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.proto.TextProblem;
+import io.swarmdns.zone.memory.Lease;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Who changed a zone, and what.
+public record HistoryCalls(ZoneStore store, GroupState state, ZonePlaces places) {
+  private static final int PAGE_USUAL = 100;
+  private static final int PAGE_MAX = 1_000;
+
+  public HistoryReply history(HistoryRequest request) {
+    int size = Arguments.pageSize(request.getPageSize(), PAGE_USUAL, PAGE_MAX);
+    var origin = Arguments.origin(request.getOrigin());
+    boolean selects = !request.getOwner().isEmpty() || !request.getType().isEmpty();
+    var newestFirst = selects ? selected(request, origin) : records(origin);
+    int from = request.getBeforeSerial() == 0 ? 0 : behind(newestFirst, request.getBeforeSerial());
+    int to = Math.min(newestFirst.size(), from + size);
+    // A serial may come twice, by a deletion for one: a page ends where the next is sure to go on.
+    while (to > from
+        && to < newestFirst.size()
+        && behind(newestFirst, newestFirst.get(to - 1).getAfter().getSerial()) != to) {
+      to++;
+    }
+    var reply = HistoryReply.newBuilder().setMore(to < newestFirst.size()).setSelected(selects);
+    for (int i = from; i < to; i++) {
+      var record = newestFirst.get(i);
+      boolean again = i + 1 < newestFirst.size() && newestFirst.get(i + 1).getDeleted();
+      reply.addEntries(entry(record).setCreated(again || !record.hasBefore()));
+    }
+    return reply.build();
+  }
+
+  /// The steps that changed what is asked for. Where a zone was replaced as a whole, nobody knows.
+  private List<HistoryRecord> selected(HistoryRequest request, DomainName origin) {
+    int type = request.getType().isEmpty() ? 0 : Arguments.type(request.getType());
+    var owner =
+        request.getOwner().isEmpty()
+            ? ByteString.EMPTY
+            : ByteString.copyFrom(Arguments.owner(request.getOwner(), origin).wire());
+    return records(origin).stream()
+        .filter(record ->
+            !record.hasChanges()
+                || record.getChanges().getChangesList().stream()
+                    .anyMatch(change ->
+                        (owner.isEmpty() || change.getOwner().equals(owner))
+                            && (type == 0 || NoteKind.recordType(change.getType()) == type)))
+        .toList();
+  }
+
+  private List<HistoryRecord> records(DomainName origin) {
+    return state.history(origin).orElseThrow(() -> MissingZone.failure(places, origin));
+  }
+
+  /// The place behind the step that led to this serial; behind all when there is no such step (any
+  /// more).
+  private static int behind(List<HistoryRecord> newestFirst, int serial) {
+    for (int i = 0; i < newestFirst.size(); i++) {
+      if (newestFirst.get(i).getAfter().getSerial() == serial) {
+        return i + 1;
+      }
+    }
+    return newestFirst.size();
+  }
+
+  private static HistoryEntry.Builder entry(HistoryRecord record) {
+    return HistoryEntry.newBuilder()
+        .setSerial(record.getAfter().getSerial())
+        .setSerialBefore(record.getBefore().getSerial())
+        .setTimeMillis(record.getTimeMillis())
+        .setAuthor(record.getAuthor())
+        .setComment(record.getComment())
+        .setRrsetsChanged(record.getChanges().getChangesCount())
+        .setWholeZone(!record.hasChanges())
+        .setRequestId(record.getRequestId())
+        .setDeleted(record.getDeleted());
+  }
+
+  /// Sends what differs between two serials, forwards or backwards in time.
+  public void diff(DiffRequest request, Outlet<PlanPiece> outlet) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    switch (HistoryPath.find(
+        origin, records(origin), request.getFromSerial(), request.getToSerial())) {
+      case HistoryPath.None(var refused) ->
+          outlet.end(PlanPiece.newBuilder().setRefused(refused).build());
+      case HistoryPath.Found(int from, int to, var steps) -> {
+        var changes = state.dataOf(origin, HistoryPath.net(ZoneMessages.changes(steps)));
+        var plan = PlanBuilder.of(changes, signed -> there(origin, signed));
+        plan.send(
+            PlanSummary.newBuilder()
+                .setOrigin(origin.toString())
+                .setFromSerial(from)
+                .setToSerial(to)
+                .addAllWarnings(warnings(origin, to, changes)),
+            outlet);
+        outlet.end();
+      }
+    }
+  }
+
+  /// What is odd in the changed records; nothing where the zone is not as it was then any more.
+  private List<TextProblem> warnings(DomainName origin, int serial, List<RRsetChange> changes) {
+    var lease = store.lease(origin);
+    if (lease.isEmpty()) {
+      return List.of();
+    }
+    try (Lease<ZoneVersion> held = lease.get()) {
+      return held.get().serial() == serial
+          ? ChangeWarnings.of(held.get(), store.hasher(), changes)
+          : List.of();
+    }
+  }
+
+  /// What is at names by now. What else changed there is in the changes.
+  private Map<DomainName, Map<Integer, RRsetData>> there(DomainName origin, Set<DomainName> names) {
+    var lease = store.lease(origin);
+    if (lease.isEmpty()) {
+      return Map.of();
+    }
+    try (Lease<ZoneVersion> held = lease.get()) {
+      return Signatures.at(held.get(), names);
+    }
+  }
+}

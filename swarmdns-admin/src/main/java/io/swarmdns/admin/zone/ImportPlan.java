@@ -1,0 +1,125 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.authority.submit.ImportBase;
+import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.LoadedText;
+import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.authority.submit.ZoneSource;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// Tells what importing a text would change: all of it counted, the first of it as lines. Blocks.
+record ImportPlan(ZoneStore store, GroupState state) {
+
+  void run(
+      ImportHeader header,
+      DomainName origin,
+      ZoneSource source,
+      ImportStage stage,
+      Outlet<PlanPiece> outlet)
+      throws IOException, InterruptedException {
+    try (var base = ImportBase.of(origin, store, state)) {
+      var obstacle = base.obstacle(header);
+      if (obstacle.isPresent()) {
+        outlet.end(PlanPiece.newBuilder().setRefused(obstacle.get()).build());
+        return;
+      }
+      try (var loaded = LoadedText.load(source, origin, base, stage)) {
+        if (loaded.refused().isPresent()) {
+          outlet.end(PlanPiece.newBuilder().setRefused(loaded.refused().get()).build());
+          return;
+        }
+        var summary =
+            PlanSummary.newBuilder().setWarning(stage.warning()).addAllWarnings(stage.warnings());
+        tell(base, loaded, summary, outlet);
+      }
+    }
+  }
+
+  private static void tell(
+      ImportBase base, LoadedText loaded, PlanSummary.Builder summary, Outlet<PlanPiece> outlet)
+      throws InterruptedException {
+    summary.setOrigin(loaded.version().origin().toString());
+    if (base.isNew()) {
+      PlanBuilder.ofNew(loaded.version())
+          .send(summary.setZoneIsNew(true).setToSerial(loaded.serial()), outlet);
+      outlet.end();
+      return;
+    }
+    if (isNothing(base, loaded)) {
+      new PlanBuilder(_ -> Map.of(), _ -> Map.of())
+          .send(summary.setFromSerial(base.serial()).setToSerial(base.serial()), outlet);
+      outlet.end();
+      return;
+    }
+    var broken = loaded.brokenSignature(base);
+    if (broken.isPresent()) {
+      outlet.end(PlanPiece.newBuilder().setRefused(broken.get()).build());
+      return;
+    }
+    compare(base, loaded.version())
+        .send(summary.setFromSerial(base.serial()).setToSerial(loaded.serial()), outlet);
+    outlet.end();
+  }
+
+  private static boolean isNothing(ImportBase base, LoadedText loaded) {
+    boolean[] nothing = {true};
+    base.compare(
+        loaded.version(),
+        change -> {
+          nothing[0] = loaded.isSerialOnly(change);
+          return nothing[0];
+        });
+    return nothing[0];
+  }
+
+  private static PlanBuilder compare(ImportBase base, ZoneVersion after) {
+    var signed = signedNames(base, after);
+    var old = Signatures.at(base.version().orElseThrow(), signed);
+    var young = Signatures.at(after, signed);
+    var plan =
+        new PlanBuilder(
+            name -> old.getOrDefault(name, Map.of()), name -> young.getOrDefault(name, Map.of()));
+    // Changes come name by name.
+    var ofName = new ArrayList<RRsetChange>();
+    base.compare(
+        after,
+        change -> {
+          if (!ofName.isEmpty() && !ofName.getFirst().owner().equals(change.owner())) {
+            plan.add(ofName);
+            ofName.clear();
+          }
+          ofName.add(change);
+          return true;
+        });
+    plan.add(ofName);
+    return plan;
+  }
+
+  /// Names whose signatures will be among the lines.
+  private static Set<DomainName> signedNames(ImportBase base, ZoneVersion after) {
+    var names = new HashSet<DomainName>();
+    base.compare(
+        after,
+        change -> {
+          if (change.type() == RrType.RRSIG) {
+            names.add(change.owner());
+          }
+          return names.size() < RecordLines.LINES_MAX;
+        });
+    return names;
+  }
+}

@@ -1,0 +1,116 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.admin.rpc.GrantCheck;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.Done;
+import io.swarmdns.proto.MetadataChange;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.zone.name.DomainName;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// What programs keep about zones. Blocks.
+public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
+
+  private static final int BYTES_MAX = 16 << 10;
+
+  public Done change(Actor actor, MetadataChange request) throws InterruptedException {
+    var origin = Arguments.origin(request.getOrigin());
+    actor.requireZone(origin);
+    settings.change(
+        actor.author(),
+        now -> {
+          SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
+          var before = MetadataOfZone.of(now, origin.toString()).all();
+          var after = changed(now, request.getWhole() ? Map.of() : before, request);
+          if (after.equals(before)) {
+            return Optional.empty();
+          }
+          for (var kind : List.of(MetadataOfZone.TRANSFER_KEYS, MetadataOfZone.TRANSFER_NETWORKS)) {
+            if (!before
+                .getOrDefault(kind, List.of())
+                .containsAll(after.getOrDefault(kind, List.of()))) {
+              actor.require(Level.OWNER); // as for a grant
+            }
+          }
+          return Optional.of(written(now, origin, after));
+        });
+    return Done.getDefaultInstance();
+  }
+
+  private SettingsChange.Builder written(
+      Settings now, DomainName origin, Map<String, List<String>> all) {
+    var setting = MetadataOfZone.setting(origin, all);
+    if (setting.getSerializedSize() > BYTES_MAX) {
+      throw Arguments.invalid("the metadata of a zone take 16 KiB at most");
+    }
+    if (!all.isEmpty() && places.groupOf(origin).isEmpty() && now.primarySource(origin).isEmpty()) {
+      throw MissingZone.failure(places, origin);
+    }
+    var change = SettingsChange.newBuilder();
+    now.get(Kind.ZONE_METADATA, origin.toString())
+        .ifPresentOrElse(change::addExpected, () -> change.addAbsent(setting.getKey()));
+    return all.isEmpty() ? change.addRemove(setting.getKey()) : change.addSet(setting);
+  }
+
+  private static Map<String, List<String>> changed(
+      Settings now, Map<String, List<String>> before, MetadataChange request) {
+    var after = new TreeMap<>(before);
+    for (var entry : request.getEntriesList()) {
+      var values =
+          new LinkedHashSet<>(
+              request.getAdd()
+                  ? before.getOrDefault(entry.getKind(), List.of())
+                  : List.<String>of());
+      entry.getValuesList().forEach(value -> values.add(checked(now, entry.getKind(), value)));
+      after.put(entry.getKind(), List.copyOf(values));
+    }
+    after.values().removeIf(List::isEmpty);
+    return after;
+  }
+
+  private static String checked(Settings now, String kind, String value) {
+    if (kind.equals(MetadataOfZone.TRANSFER_NETWORKS)) {
+      var _ = GrantCheck.network(value);
+    }
+    return kind.equals(MetadataOfZone.TRANSFER_KEYS)
+        ? Arguments.tsigKey(now, value).getKey().getName()
+        : value;
+  }
+
+  /// The metadata of the zones that an edit deletes.
+  List<SettingKey> ofDeleted(Changeset changeset) {
+    return changeset.getZonesList().stream()
+        .filter(ZoneEdit::hasRemove)
+        .flatMap(zone -> ZonePlaces.name(zone.getOrigin()).stream())
+        .flatMap(origin ->
+            settings.state().settings().get(Kind.ZONE_METADATA, origin.toString()).stream())
+        .map(Setting::getKey)
+        .toList();
+  }
+
+  /// Whoever gets the name of a deleted zone next does not get its account, nor its secondaries.
+  void forget(Actor actor, List<SettingKey> keys, EditOutcome deletion)
+      throws InterruptedException {
+    if (!keys.isEmpty() && deletion instanceof EditOutcome.Committed) {
+      settings.attempt(
+          actor.author(), _ -> Optional.of(SettingsChange.newBuilder().addAllRemove(keys)));
+    }
+  }
+}

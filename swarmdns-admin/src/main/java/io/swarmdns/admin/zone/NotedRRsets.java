@@ -1,0 +1,152 @@
+package io.swarmdns.admin.zone;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.RRsetComment;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.NodeNames;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RdataText;
+import io.swarmdns.zone.text.RecordTexts;
+import io.swarmdns.zone.text.RecordTypes;
+import io.swarmdns.zone.text.TextRefused;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// A zone's RRsets as text, each with its notes. The version is held meanwhile. Belongs to one
+/// thread.
+final class NotedRRsets {
+
+  /// Types whose data end in hexadecimal digits, which PowerDNS' clients expect in small letters.
+  private static final Set<String> HEXADECIMAL =
+      Set.of("DS", "CDS", "TLSA", "SMIMEA", "SSHFP", "ZONEMD");
+
+  private final ZoneVersion zone;
+  private final boolean isSignedHere;
+  private final NodeRRsets read;
+
+  NotedRRsets(ZoneVersion zone, GroupState state) {
+    this.zone = zone;
+    isSignedHere = state.isSignedHere(zone.origin());
+    read = new NodeRRsets(zone.origin());
+  }
+
+  /// Is shown RRsets.
+  @FunctionalInterface
+  interface Visitor {
+    /// Answers whether it wants more.
+    boolean take(NotedRRset rrset) throws InterruptedException;
+  }
+
+  /// Shows all in canonical order, without what the swarm signs the zone with.
+  void forEach(Visitor visitor) throws InterruptedException {
+    var noted = new ArrayDeque<>(zone.notes().byOwner().keySet());
+    var nodes = zone.nodes();
+    long node = nodes.next();
+    boolean isWanted = true;
+    while (isWanted && (node != 0 || !noted.isEmpty())) {
+      var owner = node == 0 ? null : NodeNames.absolute(node, zone.origin());
+      if (owner == null || !noted.isEmpty() && noted.getFirst().compareTo(owner) < 0) {
+        isWanted = show(noted.removeFirst(), 0, visitor);
+      } else {
+        if (owner.equals(noted.peekFirst())) {
+          noted.removeFirst();
+        }
+        isWanted = show(owner, node, visitor);
+        node = nodes.next();
+      }
+    }
+  }
+
+  /// Shows those of one name.
+  ///
+  /// @param node the name's, 0 where it has none
+  boolean show(DomainName owner, long node, Visitor visitor) throws InterruptedException {
+    var all = new HashMap<>(zone.notes().at(owner));
+    if (node != 0) {
+      read.read(node);
+      for (int i = 0; i < read.count(); i++) {
+        if (!isSignedHere || !SigningPlan.isOurs(read.type(i), owner.equals(zone.origin()))) {
+          all.put(read.type(i), read.data(i));
+        }
+      }
+    }
+    var types = new TreeSet<Integer>();
+    all.keySet().stream()
+        .filter(type -> !NoteKind.SPELLING.has(type))
+        .map(NoteKind::recordType)
+        .forEach(types::add);
+    for (int type : types) {
+      if (!visitor.take(rrset(owner, type, all))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private NotedRRset rrset(DomainName owner, int type, Map<Integer, RRsetData> all) {
+    var none = new RRsetData(0, List.of());
+    var disabled = all.getOrDefault(NoteKind.DISABLED.on(type), none);
+    var spelled = spellings(type, all.getOrDefault(NoteKind.SPELLING.on(type), none));
+    var records = texts(type, all.getOrDefault(type, none), spelled);
+    return NotedRRset.newBuilder()
+        .setOwner(owner.toString())
+        .setType(RecordTypes.name(type))
+        .setTtlSeconds(all.getOrDefault(type, disabled).ttlSeconds())
+        .addAllRecords(records)
+        .addAllDisabled(
+            texts(type, disabled, spelled).stream()
+                .filter(text -> !records.contains(text))
+                .toList())
+        .addAllComments(
+            all.getOrDefault(NoteKind.COMMENTS.on(type), none).records().stream()
+                .map(NotedRRsets::comment)
+                .sorted(Comparator.comparingInt(RRsetComment::getPlace))
+                .toList())
+        .setByUpdate(zone.updated().contains(owner, type))
+        .build();
+  }
+
+  private static List<String> texts(int type, RRsetData data, Map<String, String> spelled) {
+    boolean isHexadecimal = HEXADECIMAL.contains(RecordTypes.name(type));
+    return data.records().stream()
+        .map(record -> RdataText.of(type, record))
+        .map(text ->
+            isHexadecimal ? text.toLowerCase(Locale.ROOT) : spelled.getOrDefault(text, text))
+        .toList();
+  }
+
+  /// Their texts by ours. One that has outlived its record fits nothing.
+  private static Map<String, String> spellings(int type, RRsetData kept) {
+    var spelled = new HashMap<String, String>();
+    for (byte[] bytes : kept.records()) {
+      var text = new String(bytes, StandardCharsets.UTF_8);
+      try {
+        spelled.put(RdataText.of(type, RecordTexts.parse(type, text, DomainName.ROOT)), text);
+      } catch (TextRefused _) {
+        // The record is shown as we write it.
+      }
+    }
+    return spelled;
+  }
+
+  static RRsetComment comment(byte[] kept) {
+    try {
+      return RRsetComment.parseFrom(kept);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("a comment is damaged", e);
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.PlanSummary;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.CanonicalRdata;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// From changes of RRsets to what people read: which records go and which come, counted in full, as
+/// lines up to a bound. Belongs to one thread.
+final class PlanBuilder {
+  /// Characters of lines in a message, one line more at most.
+  private static final int PIECE_CHARS = 64 << 10;
+
+  private final RecordLines lines = new RecordLines();
+  private final SignatureTtls before;
+  private final SignatureTtls after;
+  private long added;
+  private long removed;
+
+  /// TTLs of signatures, which changes do not have.
+  @FunctionalInterface
+  interface SignatureTtls {
+    /// What else is at a name, by type.
+    Map<Integer, RRsetData> at(DomainName owner);
+  }
+
+  /// @param before what else is at names before the changes
+  /// @param after what else is at names after the changes
+  PlanBuilder(SignatureTtls before, SignatureTtls after) {
+    this.before = before;
+    this.after = after;
+  }
+
+  /// Changes of one zone.
+  ///
+  /// @param there what is at names whose signatures change, by type
+  static PlanBuilder of(
+      List<RRsetChange> changes,
+      Function<Set<DomainName>, Map<DomainName, Map<Integer, RRsetData>>> there) {
+    var signed =
+        changes.stream()
+            .filter(change -> change.type() == RrType.RRSIG)
+            .map(RRsetChange::owner)
+            .collect(Collectors.toSet());
+    var others = there.apply(signed);
+    SignatureTtls ttls = name -> others.getOrDefault(name, Map.of());
+    var plan = new PlanBuilder(ttls, ttls);
+    plan.addAll(changes);
+    return plan;
+  }
+
+  /// A zone that comes as a whole.
+  static PlanBuilder ofNew(ZoneVersion version) {
+    return whole(version, (owner, type, data) -> new RRsetChange(owner, type, null, data));
+  }
+
+  /// A zone that goes.
+  static PlanBuilder ofGone(ZoneVersion version) {
+    return whole(version, (owner, type, data) -> new RRsetChange(owner, type, data, null));
+  }
+
+  @FunctionalInterface
+  private interface Change {
+    RRsetChange of(DomainName owner, int type, RRsetData data);
+  }
+
+  private static PlanBuilder whole(ZoneVersion version, Change change) {
+    var plan = new PlanBuilder(_ -> Map.of(), _ -> Map.of());
+    try {
+      ZoneContent.of(version, List.of())
+          .forEach((owner, rrsets) ->
+              plan.add(
+                  rrsets.entrySet().stream()
+                      .map(rrset -> change.of(owner, rrset.getKey(), rrset.getValue()))
+                      .toList()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e); // nothing is written here
+    }
+    return plan;
+  }
+
+  /// Takes changes of one name after the other: the RRsets that change together at a name.
+  void add(List<RRsetChange> ofName) {
+    for (var change : ofName) {
+      var from = change.before();
+      var to = change.after();
+      var kept =
+          from != null && to != null && from.ttlSeconds() == to.ttlSeconds()
+              ? common(change.type(), from, to)
+              : Set.<ByteBuffer>of();
+      removed += list('-', change, from, kept, before, ofName);
+      added += list('+', change, to, kept, after, ofName);
+    }
+  }
+
+  private long list(
+      char sign,
+      RRsetChange change,
+      @Nullable RRsetData data,
+      Set<ByteBuffer> kept,
+      SignatureTtls elsewhere,
+      List<RRsetChange> ofName) {
+    if (data == null || NoteKind.SPELLING.has(change.type())) {
+      return 0;
+    }
+    long count = 0;
+    for (byte[] record : data.records()) {
+      if (!kept.contains(canonical(change.type(), record))) {
+        lines.add(
+            sign,
+            change.owner(),
+            change.type(),
+            ttlSeconds(sign, change, data, record, elsewhere, ofName),
+            record);
+        count++;
+      }
+    }
+    return NoteKind.isNote(change.type()) ? 0 : count;
+  }
+
+  private static int ttlSeconds(
+      char sign,
+      RRsetChange change,
+      RRsetData data,
+      byte[] record,
+      SignatureTtls elsewhere,
+      List<RRsetChange> ofName) {
+    if (change.type() != RrType.RRSIG) {
+      return data.ttlSeconds();
+    }
+    int covered = RRsetData.covered(record);
+    for (var other : ofName) {
+      var signed = sign == '-' ? other.before() : other.after();
+      if (other.type() == covered && covered != RrType.RRSIG && signed != null) {
+        return signed.ttlSeconds();
+      }
+    }
+    return Signatures.ttlSeconds(RrType.RRSIG, data, record, elsewhere.at(change.owner()));
+  }
+
+  private static Set<ByteBuffer> common(int type, RRsetData a, RRsetData b) {
+    var both = new HashSet<ByteBuffer>();
+    a.records().forEach(record -> both.add(canonical(type, record)));
+    var other = new HashSet<ByteBuffer>();
+    b.records().forEach(record -> other.add(canonical(type, record)));
+    both.retainAll(other);
+    return both;
+  }
+
+  private static ByteBuffer canonical(int type, byte[] record) {
+    byte[] folded = record.clone();
+    CanonicalRdata.fold(type, folded, 0, folded.length);
+    return ByteBuffer.wrap(folded);
+  }
+
+  /// Takes changes in any order.
+  void addAll(List<RRsetChange> changes) {
+    var byName = new TreeMap<DomainName, List<RRsetChange>>();
+    changes.forEach(
+        change -> byName.computeIfAbsent(change.owner(), _ -> new ArrayList<>()).add(change));
+    for (var ofName : byName.values()) {
+      ofName.sort(Comparator.comparingInt(RRsetChange::type));
+      add(ofName);
+    }
+  }
+
+  /// Sends the summary, completed by the counts, and then the lines.
+  void send(PlanSummary.Builder summary, Outlet<PlanPiece> outlet) throws InterruptedException {
+    outlet.sendPatiently(
+        PlanPiece.newBuilder()
+            .setSummary(
+                summary
+                    .setRecordsAdded(added)
+                    .setRecordsRemoved(removed)
+                    .setLinesLeftOut(lines.leftOut()))
+            .build());
+    var text = lines.text();
+    int from = 0;
+    while (from < text.length()) {
+      int end = Math.min(text.length(), from + PIECE_CHARS);
+      end = text.indexOf('\n', end - 1) + 1;
+      outlet.sendPatiently(PlanPiece.newBuilder().setLines(text.substring(from, end)).build());
+      from = end;
+    }
+  }
+}

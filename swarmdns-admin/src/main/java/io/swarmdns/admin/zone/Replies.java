@@ -1,0 +1,59 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.gossip.channel.Outlet;
+import io.grpc.Status;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.Committed;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.ImportProgress;
+import io.swarmdns.proto.Refused;
+import java.util.Optional;
+
+/// Messages that several calls answer with.
+public final class Replies {
+  private Replies() {}
+
+  static EditProgress of(EditOutcome outcome) {
+    return switch (outcome) {
+      case EditOutcome.Committed committed ->
+          EditProgress.newBuilder().setCommitted(of(committed)).build();
+      case EditOutcome.NotMade(var refused) -> of(refused);
+      case EditOutcome.NotLeader _ ->
+          of(ZoneMessages.refused(Refused.Kind.NO_LEADER, Optional.empty(), "nobody leads now"));
+      case EditOutcome.Unknown(String reason) ->
+          EditProgress.newBuilder().setUnknown(reason).build();
+    };
+  }
+
+  private static Committed of(EditOutcome.Committed committed) {
+    return Committed.newBuilder()
+        .setIndex(Math.max(0, committed.index()))
+        .addAllZones(committed.zones())
+        .setRepeated(committed.repeated())
+        .build();
+  }
+
+  static EditProgress of(Refused refused) {
+    return EditProgress.newBuilder().setRefused(refused).build();
+  }
+
+  static EditProgress of(ImportProgress progress) {
+    return EditProgress.newBuilder().setImporting(progress).build();
+  }
+
+  /// Ends an edit that was not even tried. What passes by itself is a refusal: else its client
+  /// would have to think that it may have been made.
+  public static void fail(Outlet<EditProgress> outlet, Status status) {
+    if (status.getCode() == Status.Code.UNAVAILABLE) {
+      outlet.end(
+          of(
+              ZoneMessages.refused(
+                  Refused.Kind.NO_LEADER,
+                  Optional.empty(),
+                  String.valueOf(status.getDescription()))));
+    } else {
+      outlet.fail(status);
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.Arguments;
+import io.grpc.Context;
+import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.NotedRRset;
+import io.swarmdns.proto.SearchReply;
+import io.swarmdns.proto.SearchRequest;
+import io.swarmdns.proto.SearchRequest.Place;
+import io.swarmdns.admin.rpc.ForwardedCalls;
+import io.swarmdns.admin.rpc.GroupHolders;
+import java.util.Locale;
+import java.util.Set;
+
+/// Looks for a pattern in all zones, by reading them. One for each call. Blocks.
+public final class SearchCall {
+
+  private static final int USUAL = 100;
+  private static final int MAX = 10_000;
+  private static final int PATTERN_LENGTH_MAX = 1_000;
+  private static final int REPLY_BYTES_MAX = 3 << 20;
+
+  private final SearchRequest request;
+  private final String pattern;
+  private final int limit;
+  private final Scope scope;
+  private final SearchReply.Builder reply = SearchReply.newBuilder();
+  private int bytes;
+
+  public SearchCall(SearchRequest request) {
+    if (request.getPattern().isEmpty() || request.getPattern().length() > PATTERN_LENGTH_MAX) {
+      throw Arguments.invalid("a pattern has 1 to " + PATTERN_LENGTH_MAX + " characters");
+    }
+    this.request = request;
+    pattern = plain(request.getPattern());
+    limit = Arguments.pageSize(request.getLimit(), USUAL, MAX);
+    scope =
+        new Scope(
+            request.getZonesCount() == 0,
+            request.getZonesList().stream().map(Arguments::origin).toList());
+  }
+
+  /// Another node asks about one group, people about all.
+  public SearchReply run(GroupDesks desks, GroupHolders holders, Settings swarm)
+      throws InterruptedException {
+    search(desks.current());
+    for (int group :
+        ForwardedCalls.group().isPresent() ? Set.<Integer>of() : swarm.groups().keySet()) {
+      var desk = desks.find(group);
+      if (desk.isPresent()) {
+        search(desk.get());
+      } else if (wantsMore()) {
+        holders.ask(group, admin -> admin.search(request)).getHitsList().forEach(this::add);
+      }
+    }
+    return reply.build();
+  }
+
+  private void search(GroupDesk desk) throws InterruptedException {
+    for (var names = desk.index().all(); names.hasNext() && wantsMore(); ) {
+      var origin = names.next();
+      try (var zone =
+          scope.allows(origin) ? desk.group().store().lease(origin).orElse(null) : null) {
+        if (zone != null) {
+          search(origin.toString(), new NotedRRsets(zone.get(), desk.group().state()));
+        }
+      }
+    }
+  }
+
+  private void search(String origin, NotedRRsets rrsets) throws InterruptedException {
+    if (looksAt(Place.ZONE) && fits(origin)) {
+      add(SearchReply.Hit.newBuilder().setOrigin(origin).build());
+    }
+    if (request.getPlace() != Place.ZONE) {
+      rrsets.forEach(rrset -> {
+        var part = fitting(rrset);
+        if (part.getRecordsCount() + part.getDisabledCount() + part.getCommentsCount() > 0) {
+          add(SearchReply.Hit.newBuilder().setOrigin(origin).setRrset(part).build());
+        }
+        return wantsMore();
+      });
+    }
+  }
+
+  private NotedRRset.Builder fitting(NotedRRset rrset) {
+    boolean byName = fits(rrset.getOwner());
+    var part = rrset.toBuilder().clearRecords().clearDisabled().clearComments();
+    if (looksAt(Place.RECORD)) {
+      rrset.getRecordsList().stream()
+          .filter(text -> byName || fits(text))
+          .forEach(part::addRecords);
+      rrset.getDisabledList().stream()
+          .filter(text -> byName || fits(text))
+          .forEach(part::addDisabled);
+    }
+    if (looksAt(Place.COMMENT)) {
+      rrset.getCommentsList().stream()
+          .filter(each -> byName || fits(each.getContent()))
+          .forEach(part::addComments);
+    }
+    return part;
+  }
+
+  private boolean looksAt(Place place) {
+    return request.getPlace() == Place.ANYWHERE || request.getPlace() == place;
+  }
+
+  private void add(SearchReply.Hit hit) {
+    if (wantsMore()) {
+      reply.addHits(hit);
+      bytes += hit.getSerializedSize();
+    }
+    if (bytes > REPLY_BYTES_MAX) {
+      throw Arguments.invalid("more than 3 MiB are found: ask for fewer");
+    }
+  }
+
+  private boolean wantsMore() {
+    return reply.getHitsCount() < limit && !Context.current().isCancelled();
+  }
+
+  /// Goes back to the last star alone: a regular expression with many would take for ever.
+  private boolean fits(String whole) {
+    var text = plain(whole);
+    int at = 0;
+    int star = -1;
+    int behindStar = 0;
+    for (int i = 0; i < text.length(); ) {
+      int wanted = at < pattern.length() ? pattern.charAt(at) : -1;
+      if (wanted == '*') {
+        star = at++;
+        behindStar = i;
+      } else if (wanted == '?' || wanted == text.charAt(i)) {
+        at++;
+        i++;
+      } else if (star >= 0) {
+        at = star + 1;
+        i = ++behindStar;
+      } else {
+        return false;
+      }
+    }
+    return pattern.substring(at).replace("*", "").isEmpty();
+  }
+
+  private static String plain(String text) {
+    return (text.endsWith(".") ? text.substring(0, text.length() - 1) : text)
+        .toLowerCase(Locale.ROOT);
+  }
+}

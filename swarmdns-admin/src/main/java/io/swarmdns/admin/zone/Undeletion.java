@@ -1,0 +1,75 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.Actor;
+import io.swarmdns.admin.rpc.Arguments;
+import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.authority.submit.DeletedContent;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.ZoneImport;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.ZoneEdit;
+import java.io.IOException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// Makes a deleted zone again: its last content is imported as a text would be.
+///
+/// @param edits tell what became of it
+/// @param timer tells meanwhile that it goes on: a large zone that is signed takes its time
+public record Undeletion(
+    GroupParts group, ZoneImport imports, EditCalls edits, ScheduledExecutorService timer) {
+  private static final String COMMENT = "undeleted";
+
+  /// With no news a client would take us for dead: swarmctl does after 8 seconds.
+  private static final long NEWS_SECONDS = 2;
+
+  /// Whether an edit is for this.
+  public static boolean isAskedFor(Changeset changeset) {
+    return changeset.getZonesList().stream().anyMatch(ZoneEdit::getUndelete);
+  }
+
+  /// Blocks.
+  public void run(Actor actor, EditRequest request, Outlet<EditProgress> outlet)
+      throws IOException, InterruptedException {
+    var changeset = request.getChangeset();
+    if (changeset.getZonesCount() != 1 || changeset.getPreconditionsCount() > 0) {
+      throw Arguments.invalid("a zone is undeleted by an edit of its own, without preconditions");
+    }
+    var origin = Arguments.origin(changeset.getZones(0).getOrigin());
+    actor.requireZone(origin);
+    var header =
+        ImportHeader.newBuilder()
+            .setOrigin(origin.toString())
+            .setRequestId(changeset.getRequestId())
+            .setMadeMillis(changeset.getMadeMillis())
+            .setMustBeNew(true)
+            .setComment(changeset.getComment().isEmpty() ? COMMENT : changeset.getComment())
+            .build();
+    var order =
+        new ZoneImport.Order(
+            edit -> actor.submission(edit, request.getWait()),
+            header,
+            origin,
+            new DeletedContent(group),
+            "",
+            new ImportStage());
+    var news =
+        timer.scheduleWithFixedDelay(
+            () -> outlet.send(Replies.of(order.stage().message())),
+            NEWS_SECONDS,
+            NEWS_SECONDS,
+            TimeUnit.SECONDS);
+    EditOutcome outcome;
+    try {
+      outcome = imports.run(order);
+    } finally {
+      news.cancel(false);
+    }
+    edits.conclude(outcome, request.getWait(), request.getWaitMillis(), outlet);
+  }
+}

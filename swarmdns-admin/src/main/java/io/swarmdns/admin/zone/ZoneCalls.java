@@ -1,0 +1,129 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.Arguments;
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.ListZonesReply;
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.Iterator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Which zones there are in a placement group, and what is known of each.
+public final class ZoneCalls {
+  private static final int PAGE_USUAL = 1_000;
+  private static final int PAGE_MAX = 10_000;
+
+  private final GroupParts held;
+  private final int group;
+  private final ZoneStore store;
+  private final GroupState state;
+  private final ZoneIndex index;
+  private final ZonePlaces places;
+  private final Supplier<Settings> swarm;
+
+  /// @param places tells zones of the group from copies that are on their way
+  ZoneCalls(GroupParts group, ZoneIndex index, ZonePlaces places, AdminParts parts) {
+    held = group;
+    this.group = group.number();
+    this.store = group.store();
+    this.state = group.state();
+    this.index = index;
+    this.places = places;
+    this.swarm = parts.state()::settings;
+  }
+
+  /// The zones asked for on one page.
+  static int pageSize(ListZonesRequest request) {
+    return Arguments.pageSize(request.getPageSize(), PAGE_USUAL, PAGE_MAX);
+  }
+
+  /// What names are to contain.
+  static String contained(ListZonesRequest request) {
+    if (request.getContains().length() > DomainName.LENGTH_MAX * 4) {
+      throw Arguments.invalid("no zone's name is as long as what it should contain");
+    }
+    return request.getContains().toLowerCase(Locale.ROOT);
+  }
+
+  ListZonesReply list(ListZonesRequest request) {
+    if (request.getCurrent()) {
+      held.catchUp();
+    }
+    int size = pageSize(request);
+    var contains = contained(request);
+    Iterator<DomainName> names =
+        request.getAfter().isEmpty()
+            ? index.all()
+            : index.after(Arguments.origin(request.getAfter()));
+    var reply = ListZonesReply.newBuilder();
+    while (names.hasNext()) {
+      var origin = names.next();
+      if ((!contains.isEmpty() && !origin.toString().contains(contains))
+          || places.groupOf(origin).orElse(group) != group) {
+        continue;
+      }
+      if (reply.getZonesCount() == size) {
+        return reply.setMore(true).build();
+      }
+      info(origin, false).ifPresent(reply::addZones);
+    }
+    return reply.build();
+  }
+
+  public ZoneInfo get(DomainName origin) {
+    return info(origin, true).orElseThrow(() -> MissingZone.failure(places, origin));
+  }
+
+  private Optional<ZoneInfo> info(DomainName origin, boolean withDigest) {
+    var lease = store.lease(origin);
+    if (lease.isEmpty()) {
+      return Optional.empty();
+    }
+    try (var zone = lease.get()) {
+      return Optional.of(info(zone.get(), withDigest));
+    }
+  }
+
+  ZoneInfo info(ZoneVersion version, boolean withDigest) {
+    var origin = version.origin();
+    var info =
+        ZoneInfo.newBuilder()
+            .setOrigin(origin.toString())
+            .setSerial(version.serial())
+            .setRecords(version.recordCount())
+            .setIsSigned(version.isSigned())
+            .setGroup(group);
+    if (withDigest) {
+      info.setDigest(ByteString.copyFrom(version.digest().bytes()));
+    }
+    state
+        .lastChange(origin)
+        .ifPresent(change ->
+            info.setChangedMillis(change.getTimeMillis()).setChangedBy(change.getAuthor()));
+    swarm
+        .get()
+        .followedAt(origin.toString())
+        .or(() -> state.followedAt(origin))
+        .ifPresent(info::setFollowsNode);
+    swarm
+        .get()
+        .primarySource(origin)
+        .ifPresent(source -> info.addAllPrimaries(source.getAddressesList()));
+    swarm
+        .get()
+        .primaryContact(origin)
+        .ifPresent(contact ->
+            info.setConfirmedMillis(contact.getConfirmedMillis()).setFailure(contact.getFailure()));
+    return info.build();
+  }
+}

@@ -1,0 +1,111 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.MovedApex;
+import io.swarmdns.zone.store.NodeNames;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// A version with some of its RRsets replaced: what a zone was once, without building it. The
+/// version is held by a lease meanwhile. Belongs to one thread.
+///
+/// @param instead by name, in canonical order, and type: what is there instead; empty: nothing
+public record ZoneContent(
+    ZoneVersion version,
+    NavigableMap<DomainName, Map<Integer, Optional<RRsetData>>> instead,
+    Optional<MovedApex> moved) {
+
+  /// @param changes in the order to make them
+  public static ZoneContent of(ZoneVersion version, List<RRsetChange> changes) {
+    var instead = new TreeMap<DomainName, Map<Integer, Optional<RRsetData>>>();
+    for (var change : NoteKind.without(changes)) {
+      instead
+          .computeIfAbsent(change.owner(), _ -> new HashMap<>())
+          .put(change.type(), Optional.ofNullable(change.after()));
+    }
+    return new ZoneContent(version, instead, Optional.empty());
+  }
+
+  /// The same in a zone of another name ([MovedApex]).
+  public ZoneContent as(DomainName origin) {
+    return new ZoneContent(version, instead, Optional.of(new MovedApex(version.origin(), origin)));
+  }
+
+  DomainName origin() {
+    return moved.map(MovedApex::to).orElse(version.origin());
+  }
+
+  /// Is shown the names of a zone.
+  @FunctionalInterface
+  interface Visitor {
+    /// @param rrsets by type, ascending
+    void name(DomainName owner, NavigableMap<Integer, RRsetData> rrsets) throws IOException;
+  }
+
+  /// Shows each name that has RRsets, in canonical order.
+  void forEach(Visitor visitor) throws IOException {
+    var rrsets = new NodeRRsets(version.origin());
+    var left = new TreeMap<>(instead);
+    var nodes = version.nodes();
+    for (long node = nodes.next(); node != 0; node = nodes.next()) {
+      var owner = NodeNames.absolute(node, version.origin());
+      while (!left.isEmpty() && left.firstKey().compareTo(owner) < 0) {
+        var gone = left.pollFirstEntry();
+        show(visitor, gone.getKey(), new TreeMap<>(), gone.getValue());
+      }
+      var changed = left.isEmpty() ? null : left.remove(owner);
+      show(visitor, owner, read(node, rrsets), changed == null ? Map.of() : changed);
+    }
+    for (var gone : left.entrySet()) {
+      show(visitor, gone.getKey(), new TreeMap<>(), gone.getValue());
+    }
+  }
+
+  /// Shows one name if it has RRsets, without a look at the others.
+  ///
+  /// @param owner lies in the zone
+  void show(DomainName owner, OwnerLookup lookup, Visitor visitor) throws IOException {
+    long node = lookup.find(version, owner);
+    var here =
+        node == 0
+            ? new TreeMap<Integer, RRsetData>()
+            : read(node, new NodeRRsets(version.origin()));
+    show(visitor, owner, here, instead.getOrDefault(owner, Map.of()));
+  }
+
+  private static NavigableMap<Integer, RRsetData> read(long node, NodeRRsets rrsets) {
+    rrsets.read(node);
+    var here = new TreeMap<Integer, RRsetData>();
+    for (int i = 0; i < rrsets.count(); i++) {
+      here.put(rrsets.type(i), rrsets.data(i));
+    }
+    return here;
+  }
+
+  private void show(
+      Visitor visitor,
+      DomainName owner,
+      NavigableMap<Integer, RRsetData> here,
+      Map<Integer, Optional<RRsetData>> instead)
+      throws IOException {
+    instead.forEach((type, data) -> {
+      here.remove(type);
+      data.ifPresent(there -> here.put(type, there));
+    });
+    var shown = moved.map(apex -> apex.rrsets(here)).orElse(here);
+    if (!shown.isEmpty()) {
+      visitor.name(moved.map(apex -> apex.owner(owner)).orElse(owner), shown);
+    }
+  }
+}

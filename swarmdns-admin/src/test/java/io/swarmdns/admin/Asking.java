@@ -1,0 +1,100 @@
+package io.swarmdns.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.Operation;
+import io.swarmdns.proto.Operations;
+import io.swarmdns.proto.PlacedZone;
+import io.swarmdns.proto.RRsetText;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.proto.ZoneText;
+import io.swarmdns.zone.name.DomainName;
+
+/// What tests ask of nodes about zones, in few words.
+public final class Asking {
+  static final String ZONE =
+      """
+      @ 300 SOA ns hostmaster 1 7200 3600 1209600 300
+      @ 300 NS ns
+      ns 300 A 192.0.2.1
+      """;
+
+  static EditProgress edit(TestNode at, ZoneEdit.Builder... zones) {
+    var changeset = Changeset.newBuilder().setRequestId(at.requestId());
+    for (var zone : zones) {
+      changeset.addZones(zone);
+    }
+    return edit(at, changeset);
+  }
+
+  static EditProgress edit(TestNode at, Changeset.Builder changeset) {
+    return at.admin().edit(EditRequest.newBuilder().setChangeset(changeset).build()).next();
+  }
+
+  static ZoneEdit.Builder creation(String origin, int group) {
+    return creation(origin).setGroup(group);
+  }
+
+  static ZoneEdit.Builder creation(String origin) {
+    return ZoneEdit.newBuilder().setOrigin(origin).setCreate(ZoneText.newBuilder().setText(ZONE));
+  }
+
+  static ZoneEdit.Builder remove(String origin) {
+    return ZoneEdit.newBuilder().setOrigin(origin).setRemove(true);
+  }
+
+  static ZoneEdit.Builder address(String origin, String address) {
+    var set = RRsetText.newBuilder().setOwner("www").setType("A").addRecords(address);
+    return ZoneEdit.newBuilder()
+        .setOrigin(origin)
+        .setOperations(Operations.newBuilder().addOperations(Operation.newBuilder().setSet(set)));
+  }
+
+  static void made(EditProgress progress) {
+    assertTrue(progress.hasCommitted(), progress.toString());
+  }
+
+  static void refused(Refused.Kind kind, EditProgress progress) {
+    assertEquals(kind, progress.getRefused().getKind(), progress.toString());
+  }
+
+  static ZoneInfo zone(TestNode at, String origin) {
+    return at.admin().getZone(ZoneRequest.newBuilder().setOrigin(origin).build());
+  }
+
+  public static void fails(Status.Code code, String part, Runnable call) {
+    var failure = assertThrows(StatusRuntimeException.class, call::run);
+    assertEquals(code, failure.getStatus().getCode(), failure.toString());
+    assertTrue(String.valueOf(failure.getMessage()).contains(part), failure.toString());
+  }
+
+  /// Where the swarm says that a zone is; group 0 without more, if it says nothing.
+  static PlacedZone placed(TestNode at, String origin) {
+    return at.state
+        .settings()
+        .placedZones()
+        .getOrDefault(DomainName.parse(origin), PlacedZone.getDefaultInstance());
+  }
+
+  /// The zone as a node exports it, with single spaces.
+  static String text(TestNode at, String origin) {
+    var text = new StringBuilder();
+    at.admin()
+        .exportZone(ExportRequest.newBuilder().setOrigin(origin).build())
+        .forEachRemaining(piece -> text.append(piece.getText()));
+    return text.toString().replaceAll(" +", " ");
+  }
+
+  private Asking() {}
+}

@@ -1,0 +1,45 @@
+package io.swarmdns.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.BackupsRequest;
+import io.swarmdns.proto.SignedPoint;
+import io.swarmdns.proto.WrappedKey;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What `swarmctl backup report` gets.
+class BackupHistoryTest {
+  @TempDir Path directory;
+
+  private static SignedPoint point(BackupPoint.Builder point) {
+    return SignedPoint.newBuilder().setPoint(point.build().toByteString()).build();
+  }
+
+  @Test
+  void damagedBackupsAreNamedBesideTheOthers() throws Exception {
+    try (var node = new TestNode(directory)) {
+      var alice = WrappedKey.newBuilder().setName("alice");
+      node.vault.put(
+          ObjectName.ofPoint(0, 1),
+          point(BackupPoint.newBuilder().setTimeMillis(1_000).addKeys(alice)).toByteArray());
+      node.vault.put(ObjectName.ofPoint(0, 2), new byte[] {1, 2, 3});
+      var lost = ByteString.copyFrom(new byte[16]);
+      node.vault.put(
+          ObjectName.ofPoint(0, 3), point(BackupPoint.newBuilder().setEpoch(lost)).toByteArray());
+      var history = node.admin().getBackupHistory(BackupsRequest.getDefaultInstance());
+      assertEquals(1, history.getBackupsCount());
+      assertEquals(List.of("alice"), history.getBackups(0).getRecipientsList());
+      assertEquals(
+          List.of(ObjectName.ofPoint(0, 3).text(), ObjectName.ofPoint(0, 2).text()),
+          history.getDamagedList().stream().map(damaged -> damaged.getName()).toList());
+      assertEquals("there is no " + ObjectName.ofKey(lost), history.getDamaged(0).getFailure());
+      assertEquals(List.of("n1"), history.getDamaged(1).getHoldersList());
+    }
+  }
+}

@@ -1,0 +1,339 @@
+package io.swarmdns.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.catalog.CatalogWatch;
+import io.swarmdns.authority.catalog.Surroundings;
+import io.swarmdns.proto.CatalogInfo;
+import io.swarmdns.proto.FollowCatalogRequest;
+import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.ListCatalogsRequest;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.zone.name.DomainName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.TSIG;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+
+/// Zones that come and go with the catalogs of BIND and Knot.
+class CatalogsTest {
+  static final String CATALOG = "catalog.example.";
+  private static final String OTHER = "other-catalog.example.";
+
+  @TempDir Path directory;
+  private TestNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
+    var parts = node.parts;
+    new CatalogWatch(
+            new Surroundings(
+                parts.everywhere(),
+                parts.groups(),
+                parts.settings(),
+                node.workers,
+                parts.timer(),
+                parts.random()))
+        .start();
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private ZoneFile zone(String origin, String... records) throws IOException {
+    var text =
+        "$ORIGIN " + origin + "\n@ 300 SOA ns hostmaster 1 7200 3600 1209600 300\n@ 300 NS ns\n";
+    return new ZoneFile(
+        origin,
+        Files.writeString(
+            directory.resolve(origin + "zone"),
+            text + "ns 300 A 192.0.2.1\n" + String.join("\n", records) + "\n"));
+  }
+
+  private static List<String> catalog(String... records) {
+    var all = new ArrayList<>(List.of("version 0 TXT 2"));
+    all.addAll(List.of(records));
+    return all;
+  }
+
+  private static String entry(String id, String zone) {
+    return id + ".zones 0 PTR " + zone;
+  }
+
+  private void follow(RunningServer primary, String catalog) {
+    var _ =
+        node.admin()
+            .followCatalog(
+                FollowCatalogRequest.newBuilder()
+                    .setSource(
+                        FollowPrimariesRequest.newBuilder()
+                            .setOrigin(catalog)
+                            .addAddresses("127.0.0.1:" + primary.address().getPort())
+                            .setKey(PrimaryServer.KEY))
+                    .build());
+  }
+
+  private CatalogInfo standing(String catalog) {
+    return node
+        .admin()
+        .listCatalogs(ListCatalogsRequest.getDefaultInstance())
+        .getCatalogsList()
+        .stream()
+        .filter(info -> info.getOrigin().equals(catalog))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private boolean has(String zone) {
+    return node.store.current().get(DomainName.parse(zone)) != null;
+  }
+
+  /// Edits a catalog at BIND, and has it asked for.
+  private void update(RunningServer bind, String catalog, Change change) throws Exception {
+    var resolver = new SimpleResolver(bind.address());
+    resolver.setTSIGKey(new TSIG(TSIG.HMAC_SHA256, PrimaryServer.KEY, PrimaryServer.SECRET));
+    resolver.setTCP(true);
+    var update = new Update(Name.fromString(catalog));
+    change.to(update);
+    assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
+    var _ = node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(catalog).build());
+  }
+
+  private interface Change {
+    void to(Update update) throws IOException;
+  }
+
+  private static Name entry(String id) throws IOException {
+    return Name.fromString(id + ".zones." + CATALOG);
+  }
+
+  @Test
+  void zonesComeAndGoWithTheCatalogThatKnotMakes() throws Exception {
+    var home = directory.resolve("peer");
+    int port = FreePort.choose();
+    var one = zone("one.example.");
+    var two = zone("two.example.");
+    try (var knot = RunningServer.start(CatalogServer.KNOT, home, port, List.of(one, two))) {
+      follow(knot, CATALOG);
+      Poll.until(() -> has("one.example.") && has("two.example."));
+      CatalogServer.KNOT.prepare(home, port, List.of(two, zone("three.example.")));
+      assertEquals(0, new ProcessBuilder("kill", "-HUP", "" + knot.pid()).start().waitFor());
+      Poll.until(() -> {
+        var _ = node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(CATALOG).build());
+        return has("three.example.") && !has("one.example.");
+      });
+      assertTrue(has("two.example."));
+      Poll.until(() -> standing(CATALOG).getStanding().getMembers() == 2);
+      assertTrue(node.state.settings().primarySource(DomainName.parse("one.example.")).isEmpty());
+    }
+  }
+
+  @Test
+  void aBrokenCatalogChangesNothing() throws Exception {
+    var catalog = zone(CATALOG, catalog(entry("a", "one.example.")).toArray(String[]::new));
+    try (var bind =
+        RunningServer.start(
+            CatalogServer.BIND,
+            directory.resolve("peer"),
+            FreePort.choose(),
+            List.of(catalog, zone("one.example."), zone("two.example.")))) {
+      follow(bind, CATALOG);
+      Poll.until(() -> has("one.example."));
+      update(bind, CATALOG, update -> update.add(entry("b"), Type.PTR, 0, "one.example."));
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().contains("twice"));
+      update(bind, CATALOG, update -> update.delete(entry("b")));
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
+      update(
+          bind,
+          CATALOG,
+          update -> {
+            update.delete(entry("a"));
+            update.add(Name.fromString("version." + CATALOG), Type.TXT, 0, "3");
+          });
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().contains("version."));
+      assertTrue(has("one.example."));
+      update(
+          bind,
+          CATALOG,
+          update -> update.delete(Name.fromString("version." + CATALOG), Type.TXT, "3"));
+      Poll.until(() -> !has("one.example."));
+      Poll.until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
+    }
+  }
+
+  @Test
+  void manyZonesAreDeletedOnlyWhenSomebodyAllowsIt() throws Exception {
+    var members = IntStream.range(0, 12).mapToObj(i -> "n" + i + ".example.").toList();
+    var entries = IntStream.range(0, 12).mapToObj(i -> entry("n" + i, members.get(i))).toList();
+    var zones = new ArrayList<ZoneFile>();
+    for (var member : members) {
+      zones.add(zone(member));
+    }
+    zones.add(zone(CATALOG, catalog(entries.toArray(String[]::new)).toArray(String[]::new)));
+    try (var bind =
+        RunningServer.start(
+            CatalogServer.BIND, directory.resolve("peer"), FreePort.choose(), zones)) {
+      follow(bind, CATALOG);
+      Poll.until(() -> members.stream().allMatch(this::has));
+      update(
+          bind,
+          CATALOG,
+          update -> {
+            for (int i = 0; i < 11; i++) {
+              update.delete(entry("n" + i));
+            }
+          });
+      Poll.until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 11);
+      assertTrue(members.stream().allMatch(this::has));
+      assertTrue(node.service.warnings().stream().anyMatch(warning -> warning.contains("confirm")));
+      var _ =
+          node.admin().allowCatalogRemovals(ZoneRequest.newBuilder().setOrigin(CATALOG).build());
+      Poll.until(() -> members.stream().filter(this::has).count() == 1);
+      Poll.until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 0);
+      Poll.until(() -> standing(CATALOG).getFollowed().getRemovalsAllowed() == 0);
+    }
+  }
+
+  /// Where all zones come from that the catalog has brought: their entries' labels, by name.
+  private Map<String, String> brought() {
+    return node.state.settings().all(Kind.PRIMARY_SOURCE).stream()
+        .filter(setting -> setting.getPrimarySource().getMember().getCatalog().equals(CATALOG))
+        .collect(
+            Collectors.toMap(
+                setting -> setting.getKey().getName(),
+                setting -> {
+                  var member = setting.getPrimarySource().getMember();
+                  return member.getLeaving() ? "leaving" : member.getId();
+                }));
+  }
+
+  @Test
+  void afterManyChangesTheZonesAreThoseOfTheCatalog() throws Exception {
+    var random = new Random(3);
+    var listed = new HashMap<String, String>();
+    try (var bind =
+        RunningServer.start(
+            CatalogServer.BIND,
+            directory.resolve("peer"),
+            FreePort.choose(),
+            List.of(zone(CATALOG, "version 0 TXT 2")))) {
+      follow(bind, CATALOG);
+      for (int i = 0; i < 60; i++) {
+        int edit = i;
+        update(bind, CATALOG, update -> change(update, listed, random, edit));
+        if (i % 5 == 0) {
+          Poll.until(() -> brought().equals(listed));
+          Poll.until(() -> standing(CATALOG).getStanding().getMembers() == listed.size());
+        }
+      }
+    }
+  }
+
+  /// Lists a zone, or lists it no more, or under another label.
+  private static void change(Update update, Map<String, String> listed, Random random, int edit)
+      throws IOException {
+    for (int i = random.nextInt(1, 4); i > 0; i--) {
+      var zone = "n" + random.nextInt(15) + ".example.";
+      var before = listed.remove(zone);
+      if (before != null) {
+        update.delete(entry(before));
+      }
+      if (before == null || random.nextInt(3) == 0) {
+        var id = "e" + edit + "-" + i;
+        listed.put(zone, id);
+        update.add(entry(id), Type.PTR, 0, zone);
+      }
+    }
+  }
+
+  private String catalogOf(String zone) {
+    return node.state
+        .settings()
+        .primarySource(DomainName.parse(zone))
+        .map(source -> source.getMember().getCatalog() + source.getMember().getLeaving())
+        .orElse("");
+  }
+
+  private long deletions(String zone) {
+    return node.state.history(DomainName.parse(zone)).orElse(List.of()).stream()
+        .filter(step -> step.getDeleted())
+        .count();
+  }
+
+  @Test
+  void aZoneGoesFromOneCatalogToAnotherAndBeginsAnewUnderAnotherLabel() throws Exception {
+    var catalog = zone(CATALOG, catalog(entry("a", "one.example.")).toArray(String[]::new));
+    var other = zone(OTHER, catalog(entry("a", "one.example.")).toArray(String[]::new));
+    try (var bind =
+        RunningServer.start(
+            CatalogServer.BIND,
+            directory.resolve("peer"),
+            FreePort.choose(),
+            List.of(catalog, other, zone("one.example.")))) {
+      follow(bind, CATALOG);
+      Poll.until(() -> has("one.example."));
+      follow(bind, OTHER);
+      Poll.until(() -> standing(OTHER).getStanding().getWarningCount() == 1);
+      assertEquals(CATALOG + false, catalogOf("one.example."));
+
+      var coo = Name.fromString("coo.a.zones." + CATALOG);
+      update(bind, CATALOG, update -> update.add(coo, Type.PTR, 0, OTHER));
+      Poll.until(() -> catalogOf("one.example.").equals(OTHER + false));
+      assertEquals(0, deletions("one.example."), "it is the same zone");
+      update(bind, CATALOG, update -> update.delete(entry("a")));
+
+      update(
+          bind,
+          OTHER,
+          update -> {
+            update.delete(Name.fromString("a.zones." + OTHER));
+            update.add(Name.fromString("b.zones." + OTHER), Type.PTR, 0, "one.example.");
+          });
+      Poll.until(() -> deletions("one.example.") == 1 && has("one.example."));
+      assertEquals(OTHER + false, catalogOf("one.example."));
+    }
+  }
+
+  @Test
+  void aZoneOfOurOwnIsLeftAlone() throws Exception {
+    Asking.made(Asking.edit(node, Asking.creation("one.example.")));
+    var catalog = zone(CATALOG, catalog(entry("a", "one.example.")).toArray(String[]::new));
+    try (var bind =
+        RunningServer.start(
+            CatalogServer.BIND,
+            directory.resolve("peer"),
+            FreePort.choose(),
+            List.of(catalog, zone("one.example.")))) {
+      follow(bind, CATALOG);
+      Poll.until(() -> standing(CATALOG).getStanding().getWarningCount() == 1);
+      assertFalse(
+          node.state.settings().primarySource(DomainName.parse("one.example.")).isPresent());
+    }
+  }
+}

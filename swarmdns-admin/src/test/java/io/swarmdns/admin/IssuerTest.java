@@ -1,0 +1,111 @@
+package io.swarmdns.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.proto.ReplaceIssuerRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.ShowIssuerRequest;
+import io.swarmdns.proto.StatusRequest;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The swarm's issuing certificate, as administrators see and replace it.
+class IssuerTest {
+  private final SwarmAuthority.Founding founding = SwarmAuthority.found(InstantSource.system());
+  private final SwarmAuthority next =
+      SwarmAuthority.under(founding.rootKey(), founding.authority().root(), InstantSource.system());
+  private TestNode node;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    node = new TestNode(directory, founding.authority());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static ReplaceIssuerRequest.Builder request(SwarmAuthority authority)
+      throws CertificateEncodingException {
+    var issuing = authority.issuing();
+    return ReplaceIssuerRequest.newBuilder()
+        .setCertificate(ByteString.copyFrom(issuing.certificate().getEncoded()))
+        .setIssuerKey(ByteString.copyFrom(issuing.key().getEncoded()));
+  }
+
+  private void refused(String why, ReplaceIssuerRequest.Builder request) {
+    var failure =
+        assertThrows(
+            StatusRuntimeException.class, () -> node.admin().replaceIssuer(request.build()));
+    assertTrue(String.valueOf(failure.getMessage()).contains(why), failure.toString());
+  }
+
+  private void everybodyKnowsHow() throws Exception {
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setFeatureLevel(FeatureLevel.ISSUER_REPLACED)
+            .build());
+  }
+
+  private void tellsItsKey() throws Exception {
+    var enrolled = node.state.settings().get(Kind.NODE, "n1").orElseThrow();
+    var withKey = enrolled.getNode().toBuilder().setKey(ByteString.copyFromUtf8("its hash"));
+    node.set(enrolled.toBuilder().setNode(withKey).build());
+  }
+
+  @Test
+  void nobodyIsShutOutUnasked() throws Exception {
+    refused("upgrade those that do not", request(next));
+    everybodyKnowsHow();
+    refused("the keys of node n1", request(next));
+    node.issues = false;
+    refused("ask a primary", request(next));
+    node.issues = true;
+    var foreign = SwarmAuthority.found(InstantSource.system()).authority();
+    refused("has not signed that", request(foreign).setForce(true));
+    refused("another name", request(founding.authority()).setForce(true));
+    refused("a certificate and its key", request(next).clearIssuerKey().setForce(true));
+    assertTrue(node.state.settings().issuer().isEmpty());
+  }
+
+  @Test
+  void theNewOneIsKeptAndNamed() throws Exception {
+    everybodyKnowsHow();
+    tellsItsKey();
+    var shown = node.admin().replaceIssuer(request(next).build());
+    assertEquals(next.issuer().getSubjectX500Principal().getName(), shown.getName());
+    assertEquals(List.of("n1"), List.copyOf(shown.getFormerAtList()), "it has yet to renew");
+    assertEquals(shown, node.admin().showIssuer(ShowIssuerRequest.getDefaultInstance()));
+    var taken = node.taken.get();
+    assertEquals(next.issuing().key(), taken.key());
+    assertEquals(founding.authority().issuing().signer(), taken.signer(), "backups go on");
+  }
+
+  @Test
+  void aYearBeforeItsEndPeopleAreTold() {
+    assertTrue(warnings().stream().noneMatch(each -> each.contains("issuing certificate")));
+    node.clockAheadMillis.set(SwarmAuthority.ISSUER_LIFE.minus(Duration.ofDays(364)).toMillis());
+    assertTrue(warnings().stream().anyMatch(each -> each.contains("swarmctl issuer replace")));
+  }
+
+  private List<String> warnings() {
+    return node.admin().getStatus(StatusRequest.getDefaultInstance()).getWarningsList();
+  }
+}

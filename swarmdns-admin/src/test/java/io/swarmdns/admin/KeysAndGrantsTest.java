@@ -1,0 +1,282 @@
+package io.swarmdns.admin;
+
+import static io.swarmdns.admin.Asking.fails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.AuditRequest;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.GrantInfo;
+import io.swarmdns.proto.KeyRequest;
+import io.swarmdns.proto.ListGrantsRequest;
+import io.swarmdns.proto.ListKeysRequest;
+import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.PutKeysReply.Outcome;
+import io.swarmdns.proto.PutKeysRequest;
+import io.swarmdns.proto.PutKeysRequest.NewKey;
+import io.swarmdns.proto.RemoveGrantsRequest;
+import io.swarmdns.proto.RightDecision;
+import io.swarmdns.proto.RightRequest;
+import io.swarmdns.proto.Secondary;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Secrets shared with other servers, and what these may do.
+class KeysAndGrantsTest {
+  private static final ByteString SECRET = ByteString.copyFromUtf8("0123456789abcdef");
+
+  private TestNode node;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    node = new TestNode(directory);
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setFeatureLevel(FeatureLevel.UPDATES)
+            .build());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static NewKey.Builder key(String name) {
+    return NewKey.newBuilder().setName(name);
+  }
+
+  private List<Outcome> put(PutKeysRequest.Builder request, NewKey.Builder... keys) {
+    for (var key : keys) {
+      request.addKeys(key);
+    }
+    return node.admin().putKeys(request.build()).getOutcomesList();
+  }
+
+  private Outcome put(NewKey.Builder key) {
+    return put(PutKeysRequest.newBuilder(), key).getFirst();
+  }
+
+  private static KeyRequest.Builder named(String name) {
+    return KeyRequest.newBuilder().setName(name);
+  }
+
+  private GrantInfo grant(Grant.Builder grant) {
+    return node.admin().addGrant(grant.build());
+  }
+
+  private static Grant.Builder transfer() {
+    return Grant.newBuilder().addVerbs(Verb.TRANSFER);
+  }
+
+  private RightDecision decide(String zone, String address, String key) {
+    return node.admin()
+        .decideRight(
+            RightRequest.newBuilder()
+                .setVerb(Verb.TRANSFER)
+                .setZone(zone)
+                .setAddress(address)
+                .setKey(key)
+                .build());
+  }
+
+  private boolean isAudited(String sentence) {
+    return node.admin().getAudit(AuditRequest.getDefaultInstance()).getEntriesList().stream()
+        .anyMatch(entry -> entry.getSettingsList().contains(sentence));
+  }
+
+  @Test
+  void aKeyIsMadeShownAndDeleted() {
+    var made = put(key("Transfer.Example.org")).getKey();
+    assertEquals("transfer.example.org.", made.getName());
+    assertEquals("hmac-sha256", made.getAlgorithm());
+    assertEquals(32, made.getSecret().size());
+    assertEquals(64, put(key("b").setAlgorithm("HMAC-SHA512.")).getKey().getSecret().size());
+
+    var listed = node.admin().listKeys(ListKeysRequest.getDefaultInstance()).getKeysList();
+    assertEquals(
+        List.of("b.", "transfer.example.org."), listed.stream().map(k -> k.getName()).toList());
+    assertTrue(listed.stream().allMatch(each -> each.getSecret().isEmpty()));
+
+    assertTrue(!isAudited("key transfer.example.org.: its secret was shown"));
+    var shown = node.admin().showKey(named("transfer.example.org").build());
+    assertEquals(made.getSecret(), shown.getSecret());
+    assertTrue(isAudited("key transfer.example.org.: its secret was shown"));
+
+    node.admin().deleteKey(named("transfer.example.org").build());
+    fails(
+        Status.Code.NOT_FOUND,
+        "no key transfer.example.org.",
+        () -> node.admin().showKey(named("transfer.example.org").build()));
+  }
+
+  @Test
+  void keysOfOthersAreTakenOnceAndNeverReplacedUnasked() {
+    var ours = key("a").setSecret(SECRET);
+    var another = key("a").setSecret(SECRET.concat(SECRET));
+    var outcomes =
+        put(
+            PutKeysRequest.newBuilder(),
+            ours,
+            ours,
+            another,
+            key("old").setAlgorithm("hmac-md5").setSecret(SECRET),
+            key("no..name").setSecret(SECRET),
+            key("."),
+            key("b").setSecret(SECRET));
+    assertEquals(
+        List.of(
+            "",
+            "",
+            "another key",
+            "hmac-md5 is not supported",
+            "this is no key's name",
+            "a key has a name",
+            ""),
+        outcomes.stream()
+            .map(each -> each.getRefused().replaceAll("( of this name|: |, such).*", ""))
+            .toList());
+    assertEquals(2, node.state.settings().all(Kind.TSIG_KEY).size());
+
+    assertEquals("", put(ours).getRefused(), "the same again");
+    assertTrue(put(another).getRefused().contains("beside the old one"));
+    assertEquals(SECRET, node.admin().showKey(named("a").build()).getSecret());
+
+    assertEquals(
+        "", put(PutKeysRequest.newBuilder().setReplace(true), another).getFirst().getRefused());
+    assertEquals(32, node.admin().showKey(named("a").build()).getSecret().size());
+    assertTrue(isAudited("key a. replaced"));
+    fails(Status.Code.INVALID_ARGUMENT, "0 keys", () -> put(PutKeysRequest.newBuilder()));
+  }
+
+  @Test
+  void aKeyThatIsUsedStays() throws Exception {
+    put(key("a"));
+    grant(transfer().addKeys("a"));
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.SECONDARY, "192.0.2.53:53"))
+            .setSecondary(Secondary.newBuilder().setKey("a."))
+            .build());
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.PRIMARY_SOURCE, "example.org."))
+            .setPrimarySource(PrimarySource.newBuilder().setKey("a."))
+            .build());
+
+    var uses = "a. is used by grant 1, secondary 192.0.2.53:53, zone example.org.";
+    fails(Status.Code.FAILED_PRECONDITION, uses, () -> node.admin().deleteKey(named("a").build()));
+    node.admin().deleteKey(named("a").setForce(true).build());
+    fails(Status.Code.NOT_FOUND, "no key a.", () -> decide("example.org", "192.0.2.7", "a"));
+  }
+
+  @Test
+  void grantsAreNumberedListedAndRemoved() {
+    put(key("old"));
+    put(key("new"));
+    var made =
+        grant(
+            transfer()
+                .addKeys("OLD")
+                .addKeys("new.")
+                .addNetworks("192.0.2.7")
+                .addZones("Example.org"));
+    assertEquals(1, made.getNumber());
+    assertEquals(
+        transfer()
+            .addKeys("new.")
+            .addKeys("old.")
+            .addNetworks("192.0.2.7/32")
+            .addZones("example.org.")
+            .setCreatedMillis(made.getGrant().getCreatedMillis())
+            .build(),
+        made.getGrant());
+    assertEquals("there is no zone example.org. yet, nor any below it", made.getAdvice());
+    assertEquals(made.getNumber(), grant(made.getGrant().toBuilder()).getNumber(), "the same");
+    IntStream.rangeClosed(2, 11).forEach(i -> grant(transfer().addNetworks("10.0." + i + ".0/24")));
+
+    node.admin()
+        .removeGrants(RemoveGrantsRequest.newBuilder().addNumbers(2).addNumbers(10).build());
+
+    var listed = node.admin().listGrants(ListGrantsRequest.getDefaultInstance()).getGrantsList();
+    assertEquals(
+        List.of(1, 3, 4, 5, 6, 7, 8, 9, 11), listed.stream().map(GrantInfo::getNumber).toList());
+    fails(
+        Status.Code.NOT_FOUND,
+        "no grant 2;",
+        () ->
+            node.admin()
+                .removeGrants(
+                    RemoveGrantsRequest.newBuilder().addNumbers(1).addNumbers(2).build()));
+    assertEquals(9, node.state.settings().all(Kind.GRANT).size(), "all or none");
+    assertTrue(isAudited("grant 10 revoked"));
+  }
+
+  @Test
+  void whatCannotBeGrantedIsRefused() throws Exception {
+    var invalid = Status.Code.INVALID_ARGUMENT;
+    fails(invalid, "to do what?", () -> grant(Grant.newBuilder()));
+    fails(invalid, "write 192.0.2.0/24", () -> grant(transfer().addNetworks("192.0.2.7/24")));
+    fails(invalid, "is not a network", () -> grant(transfer().addNetworks("localhost")));
+    fails(invalid, "no zone's name", () -> grant(transfer().addZones("a..b")));
+    fails(Status.Code.NOT_FOUND, "no key k.", () -> grant(transfer().addKeys("k")));
+    assertTrue(
+        grant(Grant.newBuilder().addVerbs(Verb.UPDATE)).getAdvice().contains("can be forged"));
+
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setFeatureLevel(FeatureLevel.ISSUER_REPLACED)
+            .build());
+    fails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(transfer()));
+  }
+
+  @Test
+  void peopleAreToldWhatWouldBeAllowedAndWhy() {
+    Asking.made(Asking.edit(node, Asking.creation("example.org")));
+    put(key("k"));
+    var nothing = decide("example.org", "192.0.2.7", "k");
+    assertEquals(
+        RightDecision.newBuilder()
+            .setWhy("no grant lets 192.0.2.7 with key k. transfer example.org.")
+            .build(),
+        nothing);
+    assertEquals("", grant(transfer().addKeys("k").addZones("org")).getAdvice());
+
+    assertTrue(decide("example.org", "192.0.2.7", "k").getAllowed());
+    var unsigned = decide("example.org", "192.0.2.7", "");
+    assertEquals(
+        List.of("grant 1 is for requests signed with k."), List.copyOf(unsigned.getAlmostList()));
+    assertTrue(decide("a.org", "::1", "k").getWhy().endsWith("a.org., but there is no such zone"));
+    fails(
+        Status.Code.INVALID_ARGUMENT, "is no address", () -> decide("example.org", "192.0.2", "k"));
+  }
+
+  @Test
+  void aPrimaryMayTellOfChangesWithoutAGrant() throws Exception {
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.PRIMARY_SOURCE, "example.org."))
+            .setPrimarySource(PrimarySource.newBuilder().addAddresses("192.0.2.1:53"))
+            .build());
+    var request = RightRequest.newBuilder().setVerb(Verb.NOTIFY).setZone("example.org");
+
+    var primary = node.admin().decideRight(request.setAddress("192.0.2.1").build());
+    assertTrue(primary.getAllowed());
+    assertEquals("it is a primary of example.org.", primary.getWhy());
+    assertFalse(node.admin().decideRight(request.setAddress("192.0.2.2").build()).getAllowed());
+  }
+}

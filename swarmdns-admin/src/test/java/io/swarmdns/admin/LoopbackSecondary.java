@@ -1,0 +1,113 @@
+package io.swarmdns.admin;
+
+import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.SignedConversation;
+import io.swarmdns.authority.tsig.SignedConversation.Received;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
+
+/// A secondary on this machine. It has what NOTIFYs bring, unless it is told to lag.
+public final class LoopbackSecondary implements AutoCloseable {
+  private final DatagramSocket socket;
+  private final Optional<SharedKey> key;
+  private final Map<String, SOARecord> has = new ConcurrentHashMap<>();
+
+  /// What it was told.
+  public final List<Told> told = new CopyOnWriteArrayList<>();
+
+  /// Whether it stays with what it has.
+  public volatile boolean lags;
+
+  public volatile boolean isSilent;
+
+  /// One NOTIFY.
+  public record Told(String zone, long serial, long atMillis, InetSocketAddress from) {}
+
+  /// @param port 0: any
+  /// @param key without whose signature nothing counts
+  public LoopbackSecondary(int port, Optional<SharedKey> key) throws IOException {
+    socket = new DatagramSocket(port, InetAddress.getLoopbackAddress());
+    this.key = key;
+    Thread.ofPlatform().daemon().start(this::run);
+  }
+
+  public String address() {
+    return "127.0.0.1:" + socket.getLocalPort();
+  }
+
+  private void run() {
+    var packet = new DatagramPacket(new byte[4_096], 4_096);
+    try {
+      while (true) {
+        packet.setLength(4_096);
+        socket.receive(packet);
+        byte[] answer = isSilent ? new byte[0] : answer(packet);
+        if (answer.length > 0) {
+          socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+        }
+      }
+    } catch (IOException e) {
+      // closed
+    }
+  }
+
+  private byte[] answer(DatagramPacket packet) throws IOException {
+    byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
+    long now = System.currentTimeMillis() / 1_000;
+    var received =
+        SignedConversation.receive(
+            query, name -> key.filter(known -> known.name().equals(name)), now);
+    return switch (received) {
+      case Received.Plain(var message) ->
+          answer(new Message(message), packet, key.isEmpty()).toWire();
+      case Received.Signed(var message, var _, var conversation) ->
+          conversation.sign(answer(new Message(message), packet, true).toWire(), now);
+      case Received.Wrong(var refusal, var _) -> refusal;
+      case Received.Malformed _ -> new byte[0];
+    };
+  }
+
+  private Message answer(Message query, DatagramPacket packet, boolean isAllowed) {
+    var answer = new Message(query.getHeader().getID());
+    answer.getHeader().setFlag(Flags.QR);
+    answer.getHeader().setFlag(Flags.AA);
+    answer.getHeader().setOpcode(query.getHeader().getOpcode());
+    answer.addRecord(query.getQuestion(), Section.QUESTION);
+    String zone = query.getQuestion().getName().toString();
+    if (!isAllowed) {
+      answer.getHeader().setRcode(Rcode.REFUSED);
+    } else if (query.getHeader().getOpcode() == Opcode.NOTIFY) {
+      var soa = (SOARecord) query.getSection(Section.ANSWER).getFirst();
+      var from = (InetSocketAddress) packet.getSocketAddress();
+      told.add(new Told(zone, soa.getSerial(), System.currentTimeMillis(), from));
+      if (!lags) {
+        has.put(zone, soa);
+      }
+    } else if (has.containsKey(zone)) {
+      answer.addRecord(has.get(zone), Section.ANSWER);
+    } else {
+      answer.getHeader().setRcode(Rcode.REFUSED);
+    }
+    return answer;
+  }
+
+  @Override
+  public void close() {
+    socket.close();
+  }
+}

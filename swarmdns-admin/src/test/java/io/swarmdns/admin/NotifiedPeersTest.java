@@ -1,0 +1,88 @@
+package io.swarmdns.admin;
+
+import static io.swarmdns.admin.Asking.address;
+import static io.swarmdns.admin.Asking.creation;
+import static io.swarmdns.admin.Asking.edit;
+import static io.swarmdns.admin.Asking.made;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SecondarySetting;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.TsigKey;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// BIND, Knot and NSD take the NOTIFYs that a node signs.
+class NotifiedPeersTest {
+  private static final String ZONE = "example.org.";
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @EnumSource
+  void aPeerTakesASignedNotify(NotifiedPeer peer) throws Exception {
+    Path copy = directory.resolve("copy.zone");
+    Files.writeString(copy, "$ORIGIN example.org.\n" + Asking.ZONE);
+    try (var node = new TestNode(Files.createDirectory(directory.resolve("node")));
+        var primary = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+      try (var secondary =
+          RunningServer.start(
+              peer.of(primary.getLocalPort()), // where nobody answers
+              directory.resolve("peer"),
+              node.nameServerPort,
+              List.of(new ZoneFile(ZONE, copy)))) {
+        hears(node, secondary, peer);
+      }
+    }
+  }
+
+  private static void hears(TestNode node, RunningServer secondary, NotifiedPeer peer)
+      throws Exception {
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setFeatureLevel(FeatureLevel.TRANSFERS)
+            .build());
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.TSIG_KEY, "transfer."))
+            .setTsigKey(
+                TsigKey.newBuilder()
+                    .setAlgorithm("hmac-sha256")
+                    .setSecret(ByteString.copyFrom(new byte[32])))
+            .build());
+    made(edit(node, creation(ZONE)));
+    var _ =
+        node.admin()
+            .addSecondary(
+                SecondarySetting.newBuilder()
+                    .setAddress("127.0.0.1:" + secondary.address().getPort())
+                    .setKey("transfer")
+                    .build());
+    made(edit(node, address(ZONE, "192.0.2.7")));
+    Poll.until(
+        () -> "the NOTIFY is accepted:\n" + secondary.logTail(),
+        Poll.TIMEOUT,
+        () -> secondary.logTail().contains(peer.taken));
+    var there =
+        node.admin()
+            .getZoneAtSecondaries(ZoneRequest.newBuilder().setOrigin(ZONE).build())
+            .getSecondaries(0);
+    assertEquals("", there.getProblem());
+    assertEquals(1, there.getSerial(), "it has its copy yet");
+  }
+}

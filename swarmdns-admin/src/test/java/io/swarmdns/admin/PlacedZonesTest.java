@@ -1,0 +1,349 @@
+package io.swarmdns.admin;
+
+import static io.swarmdns.admin.Asking.ZONE;
+import static io.swarmdns.admin.Asking.address;
+import static io.swarmdns.admin.Asking.creation;
+import static io.swarmdns.admin.Asking.edit;
+import static io.swarmdns.admin.Asking.fails;
+import static io.swarmdns.admin.Asking.made;
+import static io.swarmdns.admin.Asking.placed;
+import static io.swarmdns.admin.Asking.refused;
+import static io.swarmdns.admin.Asking.remove;
+import static io.swarmdns.admin.Asking.text;
+import static io.swarmdns.admin.Asking.zone;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.FollowRequest;
+import io.swarmdns.proto.HistoryRequest;
+import io.swarmdns.proto.ListTokensRequest;
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.Precondition;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.SwarmPolicy;
+import io.swarmdns.proto.Wait;
+import io.swarmdns.proto.ZoneInfo;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.proto.ZoneText;
+import io.swarmdns.zone.name.DomainName;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Zones of several placement groups, asked for at a node that does not hold all of them: `n1`
+/// holds group 1, `n2` group 2.
+class PlacedZonesTest {
+  @TempDir Path directory;
+  private TestNode n1;
+  private TestNode n2;
+  private TestGroup first;
+  private TestGroup second;
+
+  @BeforeEach
+  void start() throws Exception {
+    n1 = new TestNode(directory.resolve("n1"));
+    n2 = new TestNode("n2", directory.resolve("n2"), n1);
+    first = n1.hold(1);
+    second = n2.hold(2);
+  }
+
+  @AfterEach
+  void stop() {
+    n1.close();
+    n2.close();
+  }
+
+  @Test
+  void anyNodeAnswersForAnyZone() throws Exception {
+    made(edit(n1, creation("example.", 2)));
+    made(edit(n1, address("example.", "192.0.2.7")));
+    assertEquals(2, zone(n1, "example").getGroup());
+    assertEquals(zone(n2, "example"), zone(n1, "example"));
+    var text = text(n1, "example");
+    assertTrue(text.contains("www.example. 300 IN A 192.0.2.7"), text);
+    var history = HistoryRequest.newBuilder().setOrigin("example").build();
+    assertEquals(2, n1.admin().getHistory(history).getEntriesCount());
+    assertTrue(n1.plan(n1.header("example"), ZONE).getFirst().hasSummary());
+    made(n1.importText(n1.header("example"), ZONE).getLast());
+    assertEquals(3, zone(n1, "example").getSerial());
+    made(edit(n1, remove("example.")));
+    fails(Status.Code.NOT_FOUND, "no zone example.", () -> zone(n1, "example"));
+    assertEquals(0, n1.state.settings().placedZones().size(), "names that are taken");
+  }
+
+  @Test
+  void theNodeThatWasAskedIsKept() {
+    var asked = new ConcurrentSkipListSet<String>();
+    first.state.audit(changes -> changes.forEach(change -> asked.add(change.getNode())));
+    made(edit(n2, creation("example.", 1)));
+    made(edit(n2, address("example.", "192.0.2.7")));
+    assertEquals(Set.of("n2"), asked, "n1 has it from there");
+  }
+
+  /// What a client sends and reads is in memory at no node.
+  @Test
+  void aLargeZonePassesThroughANodeThatDoesNotHoldIt() throws Exception {
+    var large = new StringBuilder(ZONE);
+    for (int i = 0; i < 200_000; i++) {
+      large.append("n").append(i).append(" 60 A 192.0.2.1\n");
+    }
+    made(n1.importText(n1.header("example").setGroup(2), large.toString()).getLast());
+    var text = text(n1, "example");
+    assertEquals(200_003, text.lines().filter(line -> line.contains(" IN ")).count());
+  }
+
+  @Test
+  void aNewZoneIsPutWhereTheSwarmWantsIt() throws Exception {
+    n1.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+            .setSwarm(SwarmPolicy.newBuilder().setPlacedGroups(2))
+            .build());
+    for (int i = 0; i < 20; i++) {
+      made(edit(i % 2 == 0 ? n1 : n2, creation("z" + i + ".")));
+    }
+    made(edit(n1, creation("everywhere.", 0)));
+    var groups = new ArrayList<Integer>();
+    n2.admin()
+        .listZones(ListZonesRequest.getDefaultInstance())
+        .getZonesList()
+        .forEach(zone -> groups.add(zone.getGroup()));
+    assertEquals(21, groups.size());
+    assertEquals(1, groups.stream().filter(group -> group == 0).count());
+    assertTrue(groups.contains(1) && groups.contains(2), groups.toString());
+    assertEquals(
+        21, n1.admin().getStatus(StatusRequest.getDefaultInstance()).getZones(), "zones in all");
+  }
+
+  @Test
+  void ofTwoWhoMakeAZoneOneHearsThatItExists() throws Exception {
+    for (int i = 0; i < 20; i++) {
+      var origin = "z" + i + ".";
+      var first = CompletableFuture.supplyAsync(() -> edit(n1, creation(origin, 2)));
+      var other = CompletableFuture.supplyAsync(() -> edit(n2, creation(origin, 1)));
+      var third = edit(n1, creation(origin, 0));
+      var all = List.of(first.get(), other.get(), third);
+      assertEquals(1, all.stream().filter(EditProgress::hasCommitted).count(), all.toString());
+      all.stream()
+          .filter(EditProgress::hasRefused)
+          .forEach(refusal -> refused(Refused.Kind.ZONE_EXISTS, refusal));
+      assertEquals(i + 1, zones(n1, 100).size());
+    }
+  }
+
+  @Test
+  void aZoneThatIsRefusedLeavesItsNameFree() throws Exception {
+    var broken = ZoneText.newBuilder().setText("@ 300 NS ns");
+    refused(Refused.Kind.INVALID, edit(n1, creation("example.", 2).setCreate(broken)));
+    made(edit(n1, creation("example.", 1)));
+  }
+
+  /// An answer was lost, and the client asks again.
+  @Test
+  void aRequestThatComesAgainMakesItsZoneOnce() {
+    var changeset =
+        Changeset.newBuilder().setRequestId(n1.requestId()).addZones(creation("example.", 2));
+    made(edit(n1, changeset));
+    assertTrue(edit(n2, changeset).getCommitted().getRepeated());
+    var removal = Changeset.newBuilder().setRequestId(n1.requestId()).addZones(remove("example."));
+    made(edit(n1, removal));
+    made(edit(n1, creation("example.", 2)));
+    edit(n1, removal);
+    assertEquals(2, zone(n1, "example").getGroup());
+  }
+
+  /// Until then a zone that encloses it goes on answering for its names.
+  @Test
+  void otherNodesKnowOfAZoneOnceItIsThere() {
+    var changeset =
+        Changeset.newBuilder().setRequestId(n1.requestId()).addZones(creation("example.", 2));
+    second.log.leads(false);
+    refused(Refused.Kind.NO_LEADER, edit(n1, changeset));
+    assertEquals(changeset.getRequestId(), placed(n1, "example.").getMaker());
+    second.log.leads(true);
+    made(edit(n1, changeset));
+    assertTrue(placed(n1, "example.").getMaker().isEmpty());
+  }
+
+  private static List<String> zones(TestNode at, int pageSize) {
+    var names = new ArrayList<String>();
+    var request = ListZonesRequest.newBuilder().setPageSize(pageSize);
+    while (true) {
+      var page = at.admin().listZones(request.build());
+      assertTrue(page.getZonesCount() <= pageSize, "a page of " + page.getZonesCount());
+      page.getZonesList().forEach(zone -> names.add(zone.getOrigin()));
+      if (!page.getMore()) {
+        return names;
+      }
+      request.setAfter(names.getLast());
+    }
+  }
+
+  @Test
+  void allZonesAreListedInOneOrder() {
+    var zones = new ArrayList<DomainName>();
+    for (int group = 0; group < 3; group++) {
+      var changeset = Changeset.newBuilder().setRequestId(n1.requestId());
+      for (int i = 0; i < 40; i++) {
+        // Those of group 2 come last.
+        var origin = "z" + i + (group == 2 ? ".z." : ".g" + i % 7 + group + ".");
+        zones.add(DomainName.parse(origin));
+        changeset.addZones(creation(origin, group));
+      }
+      made(edit(n1, changeset));
+    }
+    var sorted = zones.stream().sorted().map(Object::toString).toList();
+    for (int pageSize : new int[] {1, 7, 50, 1_000}) {
+      assertEquals(sorted, zones(n1, pageSize));
+    }
+  }
+
+  @Test
+  void anEditIsOfOneGroup() {
+    refused(Refused.Kind.OTHER_GROUP, edit(n1, creation("a.", 1), creation("b.", 2)));
+    made(edit(n1, creation("a.", 1)));
+    made(edit(n1, creation("b.", 2)));
+    refused(
+        Refused.Kind.OTHER_GROUP, edit(n1, address("a.", "192.0.2.7"), address("b.", "192.0.2.7")));
+    var condition = Precondition.newBuilder().setOrigin("a.").setZoneExists(false);
+    refused(
+        Refused.Kind.OTHER_GROUP,
+        edit(
+            n1,
+            Changeset.newBuilder()
+                .setRequestId(n1.requestId())
+                .addPreconditions(condition)
+                .addZones(address("b.", "192.0.2.7"))));
+    assertEquals(1, zone(n1, "a").getSerial());
+  }
+
+  @Test
+  void liveIsWhereTheGroupIs() {
+    second.liveNodes.clear();
+    second.liveNodes.put("n2", "draining");
+    var replies = new ArrayList<EditProgress>();
+    n1.admin()
+        .edit(
+            EditRequest.newBuilder()
+                .setWait(Wait.LIVE)
+                .setChangeset(
+                    Changeset.newBuilder()
+                        .setRequestId(n1.requestId())
+                        .addZones(creation("example.", 2)))
+                .build())
+        .forEachRemaining(replies::add);
+    assertEquals(
+        List.of("n2"),
+        replies.getLast().getLive().getNodesList().stream().map(node -> node.getNode()).toList());
+  }
+
+  @Test
+  void aGroupThatCannotBeReachedIsNamed() {
+    made(edit(n1, creation("a.", 1)));
+    made(edit(n1, creation("b.", 2)));
+    n2.close();
+    fails(Status.Code.UNAVAILABLE, "placement group 2", () -> zone(n1, "b"));
+    var listed = n1.admin().listZones(ListZonesRequest.getDefaultInstance()).getZonesList();
+    assertEquals(List.of(false, true), listed.stream().map(ZoneInfo::getUnreachable).toList());
+    fails(Status.Code.NOT_FOUND, "no placement group 9", () -> edit(n1, creation("c.", 9)));
+  }
+
+  @Test
+  void aZoneInAGroupFollowsNoFile() {
+    made(edit(n1, creation("example.", 2)));
+    fails(
+        Status.Code.FAILED_PRECONDITION,
+        "swarmctl zone move example. 0",
+        () -> n1.admin().followZone(FollowRequest.newBuilder().setOrigin("example").build()));
+    n1.admin().releaseZone(ZoneRequest.newBuilder().setOrigin("example").build());
+  }
+
+  private void enrolAdministrator(TestNode at, Level level) throws Exception {
+    var enrolment = SwarmAuthority.newEnrolment();
+    n1.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.ADMIN, "alice"))
+            .setAdmin(
+                AdminPolicy.newBuilder()
+                    .setLevel(level)
+                    .setEnrolment(ByteString.copyFrom(HexFormat.of().parseHex(enrolment))))
+            .build());
+    at.caller = at.admin("alice", enrolment);
+  }
+
+  @Test
+  void whoAsksIsTheSameAtEveryNode() throws Exception {
+    enrolAdministrator(n1, Level.EDITOR);
+    made(edit(n1, creation("example.", 2)));
+    assertEquals("alice", zone(n2, "example").getChangedBy());
+    enrolAdministrator(n1, Level.READER);
+    assertEquals(1, zone(n1, "example").getSerial());
+    fails(
+        Status.Code.PERMISSION_DENIED,
+        "alice is reader",
+        () -> edit(n1, address("example.", "192.0.2.7")));
+  }
+
+  private static Metadata claim(String caller) {
+    var headers = new Metadata();
+    headers.put(Metadata.Key.of("swarmdns-caller", Metadata.ASCII_STRING_MARSHALLER), caller);
+    headers.put(Metadata.Key.of("swarmdns-group", Metadata.ASCII_STRING_MARSHALLER), "0");
+    return headers;
+  }
+
+  private static AdminGrpc.AdminBlockingStub claiming(Channel to, String caller) {
+    return AdminGrpc.newBlockingStub(to)
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(claim(caller)));
+  }
+
+  @Test
+  void onlyNodesSpeakForOthersAndOnlyAboutZones() throws Exception {
+    enrolAdministrator(n2, Level.READER);
+    var request = ListZonesRequest.getDefaultInstance();
+    fails(
+        Status.Code.PERMISSION_DENIED,
+        "only nodes speak for others",
+        () -> claiming(n2.channel(), "local").listZones(request));
+    var asNode = n1.asNode(n2.channel());
+    assertFalse(claiming(asNode, "local").listZones(request).getMore());
+    fails(
+        Status.Code.PERMISSION_DENIED,
+        "calls about zones",
+        () -> claiming(asNode, "local").listTokens(ListTokensRequest.getDefaultInstance()));
+    var stranger = SwarmAuthority.found(InstantSource.system()).authority().swarm();
+    fails(
+        Status.Code.PERMISSION_DENIED,
+        "administrators of their swarm",
+        () ->
+            claiming(
+                    asNode,
+                    "swarmdns:" + stranger + "/admin/alice/" + SwarmAuthority.newEnrolment())
+                .listZones(request));
+  }
+}

@@ -1,0 +1,439 @@
+package io.swarmdns.admin;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.FollowPrimariesRequest;
+import io.swarmdns.proto.HistoryRequest;
+import io.swarmdns.proto.PrimarySource.Trust;
+import io.swarmdns.proto.PrimaryStatus;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.zone.name.DomainName;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.xbill.DNS.Master;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.TSIG;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+import org.xbill.DNS.ZoneTransferIn;
+
+/// Zones that come from BIND, Knot and NSD.
+class PrimariesTest {
+  private static final String ZONE = "z.example.";
+  private static final long EXPIRE_SECONDS = 1_209_600;
+
+  /// `ThroughPeersIT` makes 200.
+  private static final int EDITS = 40;
+
+  /// Each edit of a file takes NSD about a second.
+  private static final int FILE_EDITS = 10;
+
+  private static final TSIG KEY =
+      new TSIG(TSIG.HMAC_SHA256, PrimaryServer.KEY, PrimaryServer.SECRET);
+
+  @TempDir Path directory;
+  private TestNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private RunningServer primary(PrimaryServer kind) throws Exception {
+    kind.program().assumeInstalled();
+    return RunningServer.start(
+        kind, directory.resolve("primary"), FreePort.choose(), List.of(new ZoneFile(ZONE, file())));
+  }
+
+  private Path file() throws IOException {
+    return write(1, List.of());
+  }
+
+  private Path write(int serial, List<String> more) throws IOException {
+    return Files.writeString(
+        directory.resolve("z.zone"),
+        """
+        $ORIGIN z.example.
+        $TTL 300
+        @ SOA ns hostmaster %d 7200 3600 1209600 300
+        @ NS ns
+        ns A 192.0.2.1
+        a-much-longer-name.below.others TXT "Some Text" "more"
+        mail MX 10 Mail.Example.NET.
+        %s
+        """
+            .formatted(serial, String.join("\n", more)));
+  }
+
+  private FollowPrimariesRequest.Builder from(InetSocketAddress address) {
+    return FollowPrimariesRequest.newBuilder()
+        .setOrigin(ZONE)
+        .setKey(PrimaryServer.KEY)
+        .addAddresses("127.0.0.1:" + address.getPort());
+  }
+
+  private static ZoneRequest zone() {
+    return ZoneRequest.newBuilder().setOrigin(ZONE).build();
+  }
+
+  private PrimaryStatus answered(PrimaryStatus asked) throws InterruptedException {
+    return PrimaryFollower.answered(node, asked);
+  }
+
+  private void refresh() throws InterruptedException {
+    var status = answered(node.admin().refreshZone(zone()));
+    assertEquals("", status.getContact().getFailure());
+  }
+
+  private static String text(Record record) {
+    return record.getName().toString().toLowerCase(Locale.ROOT)
+        + " "
+        + record.getTTL()
+        + " "
+        + Type.string(record.getType())
+        + " "
+        + Base64.getEncoder().encodeToString(record.rdataToWireCanonical());
+  }
+
+  private static Set<String> at(InetSocketAddress primary) throws Exception {
+    var transfer =
+        ZoneTransferIn.newAXFR(Name.fromString(ZONE), "127.0.0.1", primary.getPort(), KEY);
+    transfer.run();
+    var records = new TreeSet<String>();
+    transfer.getAXFR().forEach(record -> records.add(text(record)));
+    return records;
+  }
+
+  private Set<String> here() throws IOException {
+    var export = new StringBuilder();
+    node.admin()
+        .exportZone(ExportRequest.newBuilder().setOrigin(ZONE).build())
+        .forEachRemaining(piece -> export.append(piece.getText()));
+    var records = new TreeSet<String>();
+    var bytes = export.toString().getBytes(StandardCharsets.US_ASCII);
+    try (var master = new Master(new ByteArrayInputStream(bytes), Name.fromString(ZONE))) {
+      for (var next = master.nextRecord(); next != null; next = master.nextRecord()) {
+        records.add(text(next));
+      }
+    }
+    return records;
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BIND", "KNOT"})
+  void aZoneIsThatOfItsPrimaryAfterEachOfManyEdits(PrimaryServer kind) throws Exception {
+    try (var primary = primary(kind)) {
+      var address = primary.address();
+      assertEquals(
+          "",
+          answered(node.admin().followPrimaries(from(address).setMustBeNew(true).build()))
+              .getContact()
+              .getFailure());
+      assertEquals(at(address), here());
+      var random = new Random(7);
+      var resolver = new SimpleResolver(address);
+      resolver.setTSIGKey(KEY);
+      resolver.setTCP(true);
+      for (int i = 0; i < EDITS; i++) {
+        int edit = i;
+        assertEquals(Rcode.NOERROR, resolver.send(edit(random)).getRcode());
+        refresh();
+        assertEquals(at(address), here(), () -> "after edit " + edit);
+      }
+      assertTrue(changedInSteps() > EDITS / 4, "some edits came as IXFR");
+    }
+  }
+
+  @Test
+  void aPrimaryProvesByTlsWhoItIs() throws Exception {
+    PrimaryServer.BIND.program().assumeInstalled();
+    int port = FreePort.choose();
+    try (var primary =
+        RunningServer.start(
+            new BindByTls(port),
+            directory.resolve("primary"),
+            FreePort.choose(),
+            List.of(new ZoneFile(ZONE, file())))) {
+      var request = from(new InetSocketAddress(port)).setMustBeNew(true);
+      var stranger = Trust.newBuilder().setPin(ByteString.copyFrom(new byte[32]));
+      var failure = failureWith(request, stranger);
+      var pin = Pattern.compile("the pin of this one is (\\S+)").matcher(failure);
+      assertTrue(pin.find(), failure);
+      assertTrue(
+          failureWith(request, Trust.newBuilder().setName("ns1.example.net"))
+              .contains("no authority that is known here has signed its certificate"));
+
+      var known = Base64.getDecoder().decode(pin.group(1));
+      assertEquals("", failureWith(request, Trust.newBuilder().setPin(ByteString.copyFrom(known))));
+      assertEquals(at(primary.address()), here());
+    }
+  }
+
+  private String failureWith(FollowPrimariesRequest.Builder request, Trust.Builder trust)
+      throws InterruptedException {
+    return answered(node.admin().followPrimaries(request.setTrust(trust).build()))
+        .getContact()
+        .getFailure();
+  }
+
+  private long changedInSteps() {
+    return node
+        .admin()
+        .getHistory(HistoryRequest.newBuilder().setOrigin(ZONE).setPageSize(1_000).build())
+        .getEntriesList()
+        .stream()
+        .filter(entry -> entry.getComment().equals("IXFR"))
+        .count();
+  }
+
+  /// Adds, replaces and deletes, several at a time, and sets other TTLs.
+  private static Update edit(Random random) throws IOException {
+    var update = new Update(Name.fromString(ZONE));
+    for (int i = random.nextInt(1, 4); i > 0; i--) {
+      var name = Name.fromString("n" + random.nextInt(6) + "." + ZONE);
+      int ttl = 60 * random.nextInt(1, 4);
+      switch (random.nextInt(6)) {
+        case 0 -> update.delete(name);
+        case 1 -> update.delete(name, Type.A);
+        case 2 -> update.replace(name, Type.A, ttl, "192.0.2." + random.nextInt(4));
+        case 3 -> update.add(name, Type.TXT, ttl, "\"text " + random.nextInt(4) + "\"");
+        case 4 -> update.add(name, Type.MX, ttl, "10 Mail" + random.nextInt(3) + ".Example.NET.");
+        default -> update.add(name, Type.A, ttl, "192.0.2." + random.nextInt(4));
+      }
+    }
+    return update;
+  }
+
+  @Test
+  void nsdGivesItsZoneWheneverItsFileHasChanged() throws Exception {
+    try (var primary = primary(PrimaryServer.NSD)) {
+      var address = primary.address();
+      answered(node.admin().followPrimaries(from(address).setMustBeNew(true).build()));
+      for (int serial = 2; serial < 2 + FILE_EDITS; serial++) {
+        write(serial, List.of("n" + serial + " A 192.0.2." + serial));
+        assertEquals(0, new ProcessBuilder("kill", "-HUP", "" + primary.pid()).start().waitFor());
+        long expected = serial;
+        Poll.until(
+            "serial " + serial + " is transferred",
+            () -> answered(node.admin().refreshZone(zone())).getSerial() == expected);
+        assertEquals(at(address), here());
+      }
+    }
+  }
+
+  @Test
+  void aZoneOfAnotherPlacementGroupIsAskedForByItsLeader() throws Exception {
+    try (var group = node.hold(1);
+        var primary = primary(PrimaryServer.BIND)) {
+      var request = from(primary.address()).setMustBeNew(true).setGroup(1).build();
+      var status = answered(node.admin().followPrimaries(request));
+      assertEquals("", status.getContact().getFailure());
+      assertTrue(group.store.lease(DomainName.parse(ZONE)).isPresent());
+      assertEquals(at(primary.address()), here());
+      var resolver = new SimpleResolver(primary.address());
+      resolver.setTSIGKey(KEY);
+      resolver.setTCP(true);
+      assertEquals(Rcode.NOERROR, resolver.send(edit(new Random(1))).getRcode());
+      refresh();
+      assertEquals(at(primary.address()), here());
+      var refused = node.importText(node.header(ZONE), "@ SOA ns m 9 1 1 1 1\n@ NS ns.example.");
+      assertEquals(Refused.Kind.HAS_PRIMARY, refused.getLast().getRefused().getKind());
+    }
+  }
+
+  @Test
+  void whoeverBeginsToLeadAsksWithoutBeingTold() throws Exception {
+    try (var primary = primary(PrimaryServer.BIND)) {
+      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      var resolver = new SimpleResolver(primary.address());
+      resolver.setTSIGKey(KEY);
+      resolver.setTCP(true);
+      var update = new Update(Name.fromString(ZONE));
+      update.add(Name.fromString("new." + ZONE), Type.A, 300, "192.0.2.9");
+      assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
+      PrimaryFollower.watch(node).start();
+      Poll.until(() -> node.admin().getPrimaries(zone()).getSerial() > 1);
+      assertEquals(at(primary.address()), here());
+    }
+  }
+
+  @Test
+  void aZoneThatCannotBeHadSaysWhy() throws Exception {
+    var nobody = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.choose());
+    var status = answered(node.admin().followPrimaries(from(nobody).setMustBeNew(true).build()));
+    assertTrue(
+        status.getContact().getFailure().contains("takes no TCP connections"), status::toString);
+    assertFalse(status.hasSerial());
+    var _ = node.admin().releaseZone(zone());
+    assertThrows(StatusRuntimeException.class, () -> node.admin().getPrimaries(zone()));
+  }
+
+  @Test
+  void aZoneExpiresWhenItsPrimariesAreSilentForTooLong() throws Exception {
+    int port;
+    try (var primary = primary(PrimaryServer.KNOT)) {
+      port = primary.address().getPort();
+      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+    }
+    confirmedBefore(EXPIRE_SECONDS - 600);
+    // The expiry check runs once a second.
+    Poll.throughout(Duration.ofMillis(1_500), "the zone has not expired", () -> !hasExpired());
+    confirmedBefore(EXPIRE_SECONDS + 1);
+    Poll.until(this::hasExpired);
+    try (var _ =
+        RunningServer.start(
+            PrimaryServer.KNOT,
+            directory.resolve("primary"),
+            port,
+            List.of(new ZoneFile(ZONE, file())))) {
+      refresh();
+      Poll.until(() -> !hasExpired());
+    }
+  }
+
+  /// Says when a primary was last heard.
+  private void confirmedBefore(long seconds) throws Exception {
+    var contact = node.state.settings().primaryContact(DomainName.parse(ZONE)).orElseThrow();
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.PRIMARY_CONTACT, ZONE))
+            .setPrimaryContact(
+                contact.toBuilder()
+                    .setConfirmedMillis(
+                        System.currentTimeMillis() - TimeUnit.SECONDS.toMillis(seconds)))
+            .build());
+  }
+
+  private boolean hasExpired() {
+    var zone = requireNonNull(node.store.current().get(DomainName.parse(ZONE)));
+    return zone.current().hasExpired(zone.silentSeconds());
+  }
+
+  @Test
+  void anOlderSerialIsTakenOnlyWhenTheZoneIsGivenAnew() throws Exception {
+    int port = FreePort.choose();
+    write(5, List.of("new A 192.0.2.5"));
+    try (var primary = nsd(port)) {
+      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+    }
+    write(4, List.of("old A 192.0.2.4"));
+    try (var primary = nsd(port)) {
+      var status = answered(node.admin().refreshZone(zone()));
+      assertTrue(status.getContact().getFailure().contains("older than 5"), status::toString);
+      assertEquals(5, status.getSerial());
+      status = answered(node.admin().followPrimaries(from(primary.address()).build()));
+      assertEquals("", status.getContact().getFailure());
+      assertEquals(4, status.getSerial());
+      assertEquals(at(primary.address()), here());
+    }
+  }
+
+  @Test
+  void theWholeZoneIsSentAnewWhenSomebodyWantsThat() throws Exception {
+    int port = FreePort.choose();
+    write(5, List.of("new A 192.0.2.5"));
+    try (var primary = nsd(port)) {
+      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      int steps = steps();
+      transfer();
+      assertEquals(steps, steps(), "nothing has changed");
+    }
+    for (int serial : new int[] {5, 4, 6}) {
+      write(serial, List.of("other" + serial + " A 192.0.2.4"));
+      try (var primary = nsd(port)) {
+        transfer();
+        assertEquals(at(primary.address()), here());
+      }
+    }
+  }
+
+  private void transfer() throws InterruptedException {
+    var status = answered(node.admin().refreshZone(zone().toBuilder().setWhole(true).build()));
+    assertEquals("", status.getContact().getFailure());
+    assertTrue(status.getRecords() > 0);
+  }
+
+  private int steps() {
+    var request = HistoryRequest.newBuilder().setOrigin(ZONE).build();
+    return node.admin().getHistory(request).getEntriesCount();
+  }
+
+  private RunningServer nsd(int port) throws Exception {
+    PrimaryServer.NSD.program().assumeInstalled();
+    return RunningServer.start(
+        PrimaryServer.NSD,
+        directory.resolve("nsd" + System.nanoTime()),
+        port,
+        List.of(new ZoneFile(ZONE, directory.resolve("z.zone"))));
+  }
+
+  @Test
+  void theNextPrimaryIsAskedWhereOneFails() throws Exception {
+    try (var primary = primary(PrimaryServer.KNOT)) {
+      var request =
+          from(new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.choose()));
+      request.addAddresses("127.0.0.1:" + primary.address().getPort());
+      var status = answered(node.admin().followPrimaries(request.setMustBeNew(true).build()));
+      assertEquals("", status.getContact().getFailure());
+      assertEquals(at(primary.address()), here());
+    }
+  }
+
+  @Test
+  void theNextPrimaryIsAskedWhereOneLags() throws Exception {
+    write(5, List.of());
+    try (var lagging = nsd(FreePort.choose())) {
+      write(6, List.of("new A 192.0.2.6"));
+      try (var ahead = nsd(FreePort.choose())) {
+        var request =
+            from(lagging.address()).addAddresses("127.0.0.1:" + ahead.address().getPort());
+        answered(node.admin().followPrimaries(request.setMustBeNew(true).build()));
+        refresh();
+        assertEquals(at(ahead.address()), here());
+      }
+    }
+  }
+}

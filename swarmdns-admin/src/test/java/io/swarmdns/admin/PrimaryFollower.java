@@ -1,0 +1,78 @@
+package io.swarmdns.admin;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.proto.PrimaryStatus;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.TsigKey;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.testkit.time.Poll;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// Nodes that ask primaries for zones, and know the key of [PrimaryServer]s.
+final class PrimaryFollower {
+  private PrimaryFollower() {}
+
+  /// @param directory the node's own
+  static TestNode start(Path directory) throws Exception {
+    var node = new TestNode(directory);
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setFeatureLevel(FeatureLevel.TRANSFERS)
+            .build());
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.TSIG_KEY, PrimaryServer.KEY))
+            .setTsigKey(
+                TsigKey.newBuilder()
+                    .setAlgorithm("hmac-sha256")
+                    .setSecret(
+                        ByteString.copyFrom(Base64.getDecoder().decode(PrimaryServer.SECRET))))
+            .build());
+    watch(node).start();
+    return node;
+  }
+
+  /// What asks them; not started.
+  static PrimaryWatch watch(TestNode node) {
+    var parts = node.parts;
+    return new PrimaryWatch(
+        new PrimaryWatch.Surroundings(
+            parts.node(),
+            parts.everywhere(),
+            parts.groups(),
+            _ -> Optional.empty(),
+            node.workers,
+            parts.timer()),
+        parts.settings(),
+        new PrimaryLine(
+            TransferLimits.USUAL, new SystemSockets(List.of()), parts.clock(), parts.random()),
+        new ZoneTurns());
+  }
+
+  /// Waits until the primaries were asked as somebody wanted it, and tells how the zone stands
+  /// then.
+  static PrimaryStatus answered(TestNode node, PrimaryStatus asked) {
+    var zone = ZoneRequest.newBuilder().setOrigin(asked.getOrigin()).build();
+    var status = new AtomicReference<>(asked);
+    Poll.until(
+        "the primary servers of " + asked.getOrigin() + " were queried",
+        () -> {
+          status.set(node.admin().getPrimaries(zone));
+          return status.get().getContact().getAnswered() >= asked.getSource().getAsked();
+        });
+    return status.get();
+  }
+}

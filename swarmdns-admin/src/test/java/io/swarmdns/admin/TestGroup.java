@@ -1,0 +1,83 @@
+package io.swarmdns.admin;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.edit.EditPreview;
+import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.leader.PeerService;
+import io.swarmdns.authority.leader.ProgressExchange;
+import io.swarmdns.authority.leader.Uploader;
+import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.zone.check.ZoneChecks;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/// A placement group with one node, which leads it.
+final class TestGroup implements AutoCloseable {
+  final ZoneStore store;
+  final GroupState state;
+  final OneNodeLog log;
+  final LeaderClient leader;
+  final ProgressBoard board = new ProgressBoard();
+  final Map<String, String> liveNodes = new ConcurrentHashMap<>(Map.of("n1", ""));
+  final GroupParts parts;
+
+  private final ProgressExchange progress;
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final ExecutorService serial = Executors.newSingleThreadExecutor();
+  private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+
+  TestGroup(int number, NameHash hasher, InstantSource clock) {
+    store = new ZoneStore(hasher, new ZoneChecks(hasher));
+    var own = new OwnEntries(store);
+    state = new GroupState(store, own);
+    log = new OneNodeLog(state);
+    var parser =
+        new ChangesetParser(
+            new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
+    var random = new SecureRandom();
+    var editor =
+        new Editor(state, own, log, serial, clock, random::nextLong, () -> FeatureLevel.OURS);
+    var uploader = new Uploader(editor, parser, state, hasher, workers);
+    progress = new ProgressExchange("n1", log, state, board, _ -> Optional.empty());
+    var peer =
+        new PeerService(
+            editor, parser, uploader, log, progress, state::settings, Optional::empty, workers);
+    leader =
+        new LeaderClient("n1", log, peer, uploader, _ -> Optional.empty(), timer, Runnable::run);
+    parts =
+        new GroupParts(
+            number,
+            store,
+            state,
+            log,
+            leader,
+            new LiveWaits(board, () -> Map.copyOf(liveNodes)),
+            board,
+            new EditPreview(parser, state, store),
+            () -> false);
+  }
+
+  @Override
+  public void close() {
+    progress.close();
+    log.close();
+    timer.shutdownNow();
+    serial.shutdown();
+    workers.shutdown();
+  }
+}

@@ -1,0 +1,520 @@
+package io.swarmdns.admin;
+
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.IssuingDoor;
+import io.swarmdns.admin.rpc.NodeFacts;
+import io.swarmdns.admin.rpc.NodeSighting;
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.notify.Secondaries;
+import io.swarmdns.authority.notify.SecondaryLine;
+import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.dnssec.KeyMaker;
+import io.swarmdns.authority.dnssec.KeyVault;
+import io.swarmdns.authority.dnssec.NameServerKeys;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.NodeClocks;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.GroupPart;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.ImportRequest;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.PlacedGroup;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.cluster.audit.AuditFiles;
+import io.swarmdns.cluster.audit.AuditLines;
+import io.swarmdns.cluster.audit.AuditTrail;
+import io.swarmdns.cluster.backup.AnsweringVaults;
+import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// A node with all that is behind the admin service, in a swarm of one that edits; its other nodes
+/// are only said to be there. Callers are whom the test says.
+///
+/// Another node of the swarm may be made beside it: it shares placement group 0, and holds others.
+public final class TestNode implements AutoCloseable {
+  static final Caller OWNER = new Caller.LocalOwner();
+
+  /// The bound on waits: the machine may be slow.
+  public static final long PATIENCE_SECONDS = 120;
+
+  /// Where nodes of the swarm would answer queries.
+  static final int OWN_PORT = 5300;
+
+  private static final Metadata.Key<String> NODE =
+      Metadata.Key.of("test-node", Metadata.ASCII_STRING_MARSHALLER);
+
+  final String name;
+  public final ZoneStore store;
+  public final GroupState state;
+  public final OneNodeLog log;
+  public final LeaderClient leader;
+  public final AdminService service;
+  final KeyMaker zoneKeys;
+  public final AdminParts parts;
+  final SwarmAuthority authority;
+
+  /// The issuing certificate that this node was given last.
+  final AtomicReference<Identity.Issuing> taken = new AtomicReference<>();
+
+  /// Where servers in NS records answer; nobody does but for a test.
+  final int nameServerPort;
+
+  final ProgressBoard board;
+  public final Map<String, NodeSighting> sightings;
+  final Map<String, String> liveNodes;
+  public volatile Caller caller = OWNER;
+  volatile boolean issues = true;
+  final AtomicLong clockAheadMillis = new AtomicLong();
+
+  volatile NodeClocks clocks = new NodeClocks(Map.of());
+
+  private final SecureRandom random = new SecureRandom();
+  private final NameHash hasher = new NameHash(5);
+  private final InstantSource clock = () -> Instant.now().plusMillis(clockAheadMillis.get());
+  final TestGroup everywhere;
+  private final Map<Integer, TestGroup> groups = new ConcurrentHashMap<>();
+  private final List<TestNode> others = new CopyOnWriteArrayList<>();
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+  private final Server server;
+
+  /// Its backups.
+  final DirectoryVault vault;
+
+  private final ManagedChannel channel;
+
+  public TestNode(Path directory) throws Exception {
+    this(directory, SwarmAuthority.found(InstantSource.system()).authority());
+  }
+
+  TestNode(Path directory, SwarmAuthority authority) throws Exception {
+    this("n1", directory, Optional.empty(), authority, new ConcurrentHashMap<>());
+    enrol("n1", Role.PRIMARY, true);
+  }
+
+  /// Another node of the same swarm. Each asks the other about zones of groups that it does not
+  /// hold.
+  public TestNode(String name, Path directory, TestNode first) throws Exception {
+    this(name, directory, Optional.of(first.everywhere), first.authority, first.sightings);
+    enrol(name, Role.PRIMARY, true);
+    others.add(first);
+    first.others.add(this);
+  }
+
+  private TestNode(
+      String name,
+      Path directory,
+      Optional<TestGroup> shared,
+      SwarmAuthority authority,
+      Map<String, NodeSighting> sightings)
+      throws Exception {
+    this.name = name;
+    this.authority = authority;
+    this.sightings = sightings;
+    nameServerPort = FreePort.choose();
+    everywhere = shared.orElseGet(() -> new TestGroup(0, hasher, clock));
+    store = everywhere.store;
+    state = everywhere.state;
+    log = everywhere.log;
+    leader = everywhere.leader;
+    state.audit(
+        new AuditTrail(
+            AuditFiles.of(directory, 0, 0),
+            0,
+            name::equals,
+            new AuditLines(timer, System::nanoTime)));
+    board = everywhere.board;
+    liveNodes = everywhere.liveNodes;
+    groups.put(0, everywhere);
+    vault = new DirectoryVault(directory.resolve("backup"));
+    zoneKeys =
+        new KeyMaker(
+            state::settings,
+            new KeyVault(
+                () ->
+                    issues
+                        ? Optional.of(authority.issuing().secret(KeyVault.PURPOSE))
+                        : Optional.empty(),
+                random),
+            clock,
+            random);
+    parts =
+        new AdminParts(
+            name,
+            authority.root(),
+            everywhere.parts,
+            number -> Optional.ofNullable(groups.get(number)).map(group -> group.parts),
+            this::leader,
+            this::holders,
+            node -> Optional.ofNullable(sightings.get(node)),
+            List::of,
+            () -> issues ? Optional.of(authority) : Optional.empty(),
+            new IssuingDoor() {
+              @Override
+              public X509Certificate above() {
+                return authority.issuer();
+              }
+
+              @Override
+              public void take(Identity.Issuing issuing) throws GeneralSecurityException {
+                var unused = new SwarmAuthority(authority.root(), issuing, clock);
+                taken.set(issuing);
+              }
+            },
+            zoneKeys,
+            new NameServerKeys(
+                state::settings,
+                Map::of,
+                new DelegationCheck(
+                    new PrimaryLine(
+                        TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
+            () -> clocks,
+            new NodeFacts(
+                Optional.empty(),
+                () -> 0,
+                () -> issues ? Optional.of(BackupSigners.of(authority).keys()) : Optional.empty(),
+                () -> 0),
+            new ZoneTextLoader(hasher, clock),
+            directory,
+            () -> new AnsweringVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
+            secondaries(),
+            workers,
+            timer,
+            clock,
+            random);
+    service = new AdminService(parts);
+    server =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .intercept(new Callers())
+            .addService(service.forAllZones())
+            .build()
+            .start();
+    channel =
+        NettyChannelBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()))
+            .usePlaintext()
+            .build();
+  }
+
+  /// Those of the settings; nobody is looked up anywhere.
+  private Secondaries secondaries() {
+    var secondaries =
+        new Secondaries(
+            state,
+            number -> Optional.ofNullable(groups.get(number)).map(group -> group.parts),
+            new Secondaries.Network(
+                new SecondaryLine(
+                    key -> SharedKey.of(state.settings(), key),
+                    new SystemSockets(List.of()),
+                    clock,
+                    random),
+                host -> {
+                  throw new UnknownHostException(host);
+                },
+                address -> address.port() == OWN_PORT,
+                nameServerPort),
+            clock,
+            timer,
+            workers);
+    secondaries.start();
+    return secondaries;
+  }
+
+  private LeaderClient leader(int group) {
+    return Stream.concat(Stream.of(this), others.stream())
+        .flatMap(node -> Optional.ofNullable(node.groups.get(group)).stream())
+        .findFirst()
+        .orElseThrow()
+        .leader;
+  }
+
+  private List<Channel> holders(int group) {
+    return others.stream()
+        .filter(other -> other.groups.containsKey(group))
+        .map(other -> asNode(other.channel))
+        .toList();
+  }
+
+  /// A connection that this node proves to have made.
+  Channel asNode(Channel to) {
+    var headers = new Metadata();
+    headers.put(NODE, name);
+    return ClientInterceptors.intercept(to, MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  /// A connection to another node on which this one hands on calls of its socket about a group.
+  public Channel handingOn(TestNode other, int group) {
+    var headers = new Metadata();
+    headers.put(Metadata.Key.of("swarmdns-caller", Metadata.ASCII_STRING_MARSHALLER), "local");
+    headers.put(Metadata.Key.of("swarmdns-group", Metadata.ASCII_STRING_MARSHALLER), "" + group);
+    return ClientInterceptors.intercept(
+        asNode(other.channel), MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  public Channel channel() {
+    return channel;
+  }
+
+  /// Lets this node hold a placement group, alone.
+  public TestGroup hold(int number) throws Exception {
+    var group = new TestGroup(number, hasher, clock);
+    group.state.belongTo(state::settings);
+    groups.put(number, group);
+    set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.PLACED_GROUP, Integer.toString(number)))
+            .setPlacedGroup(PlacedGroup.newBuilder().addNodes(name).setFounded(true))
+            .build());
+    var part = GroupPart.newBuilder().setGroup(number).setReady(true);
+    says(name, metadata -> metadata.addGroups(part));
+    return group;
+  }
+
+  private final class Callers implements ServerInterceptor {
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+        ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+      var from = headers.get(NODE);
+      return Contexts.interceptCall(
+          Context.current().withValue(Caller.KEY, from == null ? caller : node(from)),
+          call,
+          headers,
+          next);
+    }
+  }
+
+  public AdminGrpc.AdminBlockingStub admin() {
+    return AdminGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  public ByteString requestId() {
+    byte[] id = new byte[16];
+    random.nextBytes(id);
+    return ByteString.copyFrom(id);
+  }
+
+  /// An administrator's caller, as a certificate of that enrolment makes it.
+  public Caller admin(String name, String enrolment) {
+    return new Caller.Certified(
+        new CertifiedSubject(authority.swarm(), CertifiedSubject.Kind.ADMIN, name, enrolment));
+  }
+
+  Caller node(String name) {
+    return new Caller.Certified(
+        new CertifiedSubject(
+            authority.swarm(), CertifiedSubject.Kind.NODE, name, SwarmAuthority.newEnrolment()));
+  }
+
+  public void enrol(String name, Role role, boolean alive) throws Exception {
+    set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.NODE, name))
+            .setNode(
+                EnrolledNode.newBuilder()
+                    .setRole(role)
+                    .setEnrolledMillis(System.currentTimeMillis())
+                    .setEnrolment(
+                        ByteString.copyFrom(
+                            HexFormat.of().parseHex(SwarmAuthority.newEnrolment()))))
+            .build());
+    sight(name, role, alive);
+  }
+
+  public void sight(String name, Role role, boolean alive) {
+    sightings.put(
+        name,
+        new NodeSighting(
+            NodeMetadata.newBuilder()
+                .setName(name)
+                .setRole(role)
+                .setRegion("eu")
+                .setSwarmHost("192.0.2." + name.substring(1))
+                .setControlPort(5301)
+                .setPeerPort(5302)
+                .build(),
+            alive,
+            System.currentTimeMillis()));
+  }
+
+  /// The node says that it is this peer of the log from now on.
+  void isPeer(String name, String peerId) {
+    says(name, metadata -> metadata.setLogPeerId(peerId));
+  }
+
+  /// The node says that zones can, or cannot, follow files there.
+  public void followsFiles(String name, boolean follows) {
+    says(name, metadata -> metadata.setFollowsFiles(follows));
+  }
+
+  private void says(String name, UnaryOperator<NodeMetadata.Builder> change) {
+    sightings.computeIfPresent(
+        name,
+        (_, seen) ->
+            new NodeSighting(
+                change.apply(seen.metadata().toBuilder()).build(),
+                seen.alive(),
+                seen.lastHeardMillis()));
+  }
+
+  public EnrolledNode enrolled(String name) {
+    return Optional.ofNullable(state.settings().nodes().get(name)).orElseThrow();
+  }
+
+  public void set(Setting setting) throws Exception {
+    var outcome =
+        leader
+            .change(
+                SettingsChange.newBuilder()
+                    .setRequestId(requestId())
+                    .setAuthor("test")
+                    .addSet(setting)
+                    .build())
+            .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    if (!(outcome instanceof EditOutcome.Committed)) {
+      throw new IllegalStateException(outcome.toString());
+    }
+  }
+
+  /// Imports a text and returns all messages but those that only tell how far it is.
+  public List<EditProgress> importText(ImportHeader.Builder header, String text) throws Exception {
+    return this.<EditProgress>send(
+            header, text, replies -> AdminGrpc.newStub(channel).import_(replies))
+        .stream()
+        .filter(message -> !message.hasImporting())
+        .toList();
+  }
+
+  List<PlanPiece> plan(ImportHeader.Builder header, String text) throws Exception {
+    return send(header, text, replies -> AdminGrpc.newStub(channel).planImport(replies));
+  }
+
+  public ImportHeader.Builder header(String origin) {
+    return ImportHeader.newBuilder().setOrigin(origin).setRequestId(requestId());
+  }
+
+  /// Opens a call.
+  @FunctionalInterface
+  interface Opening<T> {
+    StreamObserver<ImportRequest> open(StreamObserver<T> replies);
+  }
+
+  private <T> List<T> send(ImportHeader.Builder header, String text, Opening<T> opening)
+      throws InterruptedException, TimeoutException, IOException {
+    var replies = new Collected<T>();
+    var to = opening.open(replies);
+    to.onNext(ImportRequest.newBuilder().setHeader(header).build());
+    var bytes = ByteString.copyFrom(text, StandardCharsets.UTF_8);
+    for (int at = 0; at < bytes.size(); at += 50_000) {
+      var piece = bytes.substring(at, Math.min(bytes.size(), at + 50_000));
+      to.onNext(ImportRequest.newBuilder().setText(piece).build());
+    }
+    to.onCompleted();
+    return replies.all();
+  }
+
+  /// All replies of a call.
+  static final class Collected<T> implements StreamObserver<T> {
+    private final List<T> all = new ArrayList<>();
+    private final CompletableFuture<List<T>> done = new CompletableFuture<>();
+
+    @Override
+    public void onNext(T reply) {
+      all.add(reply);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      done.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onCompleted() {
+      done.complete(all);
+    }
+
+    List<T> all() throws InterruptedException, TimeoutException {
+      try {
+        return done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof io.grpc.StatusRuntimeException failure) {
+          throw failure;
+        }
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+    server.shutdownNow();
+    groups.values().forEach(TestGroup::close);
+    timer.shutdownNow();
+    workers.shutdown();
+  }
+}

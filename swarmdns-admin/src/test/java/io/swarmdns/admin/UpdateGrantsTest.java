@@ -1,0 +1,160 @@
+package io.swarmdns.admin;
+
+import static io.swarmdns.admin.Asking.fails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.UnknownFieldSet;
+import io.grpc.Status;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.GrantInfo;
+import io.swarmdns.proto.PutKeysRequest;
+import io.swarmdns.proto.PutKeysRequest.NewKey;
+import io.swarmdns.proto.RightDecision;
+import io.swarmdns.proto.RightRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Grants for some records of a zone.
+class UpdateGrantsTest {
+  private TestNode node;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    node = new TestNode(directory);
+    setLevel(FeatureLevel.UPDATES);
+    var keys =
+        PutKeysRequest.newBuilder()
+            .addKeys(NewKey.newBuilder().setName("acme"))
+            .addKeys(NewKey.newBuilder().setName("host.example.org"));
+    node.admin().putKeys(keys.build());
+  }
+
+  private void setLevel(int level) throws Exception {
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setFeatureLevel(level)
+            .build());
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static Grant.Builder update() {
+    return Grant.newBuilder().addVerbs(Verb.UPDATE).addZones("example.org");
+  }
+
+  private GrantInfo grant(Grant.Builder grant) {
+    return node.admin().addGrant(grant.build());
+  }
+
+  @Test
+  void recordsAreKeptAsTheyAreCompared() {
+    var made =
+        grant(
+                update()
+                    .addKeys("acme")
+                    .addNames("WWW.example.org")
+                    .addNames("a.example.org.")
+                    .addTrees("Dyn.example.org")
+                    .addTypes("txt")
+                    .addTypes("TYPE16")
+                    .addTypes("type65280")
+                    .addTypes("A"))
+            .getGrant();
+    assertEquals(List.of("a.example.org.", "www.example.org."), List.copyOf(made.getNamesList()));
+    assertEquals(List.of("dyn.example.org."), List.copyOf(made.getTreesList()));
+    assertEquals(List.of("A", "TXT", "TYPE65280"), List.copyOf(made.getTypesList()));
+
+    var any = grant(update().addTypes("any").addTypes("A").setKeyTree(true).setKeyName(true));
+    assertEquals(List.of("ANY"), List.copyOf(any.getGrant().getTypesList()));
+    assertTrue(any.getGrant().getKeyTree() && !any.getGrant().getKeyName());
+    assertTrue(!any.getAdvice().contains("forged"), "only signed requests have a key's name");
+  }
+
+  @Test
+  void conditionsThatCannotBeMeantAreRefused() {
+    var invalid = Status.Code.INVALID_ARGUMENT;
+    fails(
+        invalid, "for updates alone", () -> grant(update().addVerbs(Verb.TRANSFER).addTypes("A")));
+    fails(invalid, "is no type of records", () -> grant(update().addTypes("NONESUCH")));
+    fails(invalid, "records of the type AXFR", () -> grant(update().addTypes("AXFR")));
+    fails(invalid, "is no name", () -> grant(update().addNames("a..b")));
+    fails(invalid, "is in none of the zones", () -> grant(update().addNames("www.example.net")));
+    fails(
+        invalid,
+        "the key's own name, acme.,",
+        () -> grant(update().addKeys("acme").setKeyName(true)));
+    grant(update().addKeys("host.example.org").setKeyName(true));
+
+    var field = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
+    var unknown = UnknownFieldSet.newBuilder().addField(99, field).build();
+    fails(invalid, "upgrade it", () -> grant(update().setUnknownFields(unknown)));
+  }
+
+  @Test
+  void olderNodesWouldReadThemTooWidely() throws Exception {
+    setLevel(FeatureLevel.TRANSFERS);
+    fails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update()));
+    fails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update().addTypes("A")));
+    assertEquals(1, grant(Grant.newBuilder().addVerbs(Verb.TRANSFER)).getNumber());
+  }
+
+  private RightDecision may(String name, String type) {
+    return node.admin()
+        .decideRight(
+            RightRequest.newBuilder()
+                .setVerb(Verb.UPDATE)
+                .setAddress("192.0.2.9")
+                .setKey("acme")
+                .setName(name)
+                .setType(type)
+                .build());
+  }
+
+  @Test
+  void peopleAreToldAboutSingleRecords() {
+    Asking.made(Asking.edit(node, Asking.creation("example.org")));
+    grant(update().addKeys("acme").addNames("_acme.www.example.org").addTypes("TXT"));
+    grant(update().addKeys("acme").addTrees("dyn.example.org"));
+
+    assertEquals(
+        "grant 1 lets anybody with key acme. update TXT of _acme.www.example.org.",
+        may("_acme.www.example.org", "txt").getWhy());
+    assertEquals(
+        "grant 2 lets anybody with key acme. update a.dyn.example.org.",
+        may("a.dyn.example.org", "").getWhy());
+    assertEquals(
+        List.of("grant 1 is for TXT of _acme.www.example.org."),
+        may("_acme.www.example.org", "").getAlmostList().stream().limit(1).toList());
+    assertEquals(
+        "no grant lets 192.0.2.9 with key acme. update NS of a.dyn.example.org.",
+        may("a.dyn.example.org", "NS").getWhy());
+    assertEquals("no zone here has www.example.net.", may("www.example.net", "A").getWhy());
+    fails(Status.Code.INVALID_ARGUMENT, "is no type", () -> may("example.org", "NONESUCH"));
+  }
+
+  @Test
+  void whoTakesANameForAZoneIsToldWhatToSay() {
+    Asking.made(Asking.edit(node, Asking.creation("example.org")));
+    var taken =
+        Grant.newBuilder().addVerbs(Verb.UPDATE).addKeys("acme").addZones("dyn.example.org");
+    assertTrue(
+        grant(taken)
+            .getAdvice()
+            .endsWith("for names in example.org. grant that zone, with --below dyn.example.org."));
+    assertEquals("", grant(update().addKeys("acme")).getAdvice());
+  }
+}

@@ -1,0 +1,123 @@
+package io.swarmdns.admin.access;
+
+import io.swarmdns.admin.TestNode;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.BootstrapPlan;
+import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SwarmPolicy;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneText;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// How a member enrols and replaces nodes that have proven the bootstrap secret.
+class BootstrapEnrolmentTest {
+  private static final String KEY = "ab".repeat(16);
+
+  @TempDir Path directory;
+  private TestNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = new TestNode(directory);
+    node.enrol("n2", Role.PRIMARY, true);
+    node.enrol("n3", Role.PRIMARY, true);
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private EnrolmentDesk.Verdict admit(String name) {
+    var plan = new BootstrapPlan(List.of(), List.of(), directory, true);
+    return new BootstrapEnrolment(node.parts, plan, node.service.desk())
+        .admit(name, Role.WITNESS, KEY);
+  }
+
+  private void assertDeferred(String reason, EnrolmentDesk.Verdict verdict) {
+    assertTrue(
+        assertInstanceOf(EnrolmentDesk.Deferred.class, verdict).reason().contains(reason),
+        verdict::toString);
+  }
+
+  private static LogMember member(String name, LogMember.Vote vote) {
+    return new LogMember(name + ".1", "127.0.0.1", 3, vote);
+  }
+
+  private static LogMember voter(String name) {
+    return member(name, LogMember.Vote.VOTER);
+  }
+
+  @Test
+  void aMemberIsReplacedOnlyIfItIsDeadAndTheOthersAreAMajority() {
+    node.log.members(voter("n1"), voter("n2"), voter("n3"));
+    var old = HexFormat.of().formatHex(node.enrolled("n2").getEnrolment().toByteArray());
+    assertDeferred("alive", admit("n2"));
+    node.sight("n2", Role.PRIMARY, false);
+    node.sight("n3", Role.PRIMARY, false);
+    assertDeferred("its vote is needed", admit("n2"));
+    assertFalse(node.state.settings().isRevoked(old));
+
+    node.sight("n3", Role.PRIMARY, true);
+    var granted = assertInstanceOf(EnrolmentDesk.Granted.class, admit("n2"));
+    assertEquals(1, granted.predecessors());
+    assertTrue(node.state.settings().isRevoked(old));
+    assertEquals(Role.WITNESS, node.enrolled("n2").getRole());
+    assertEquals(granted, admit("n2"), "a retry after a lost reply");
+  }
+
+  @Test
+  void aNewClusterOnlyEnrolsNodesUntilItsFoundersVote() throws Exception {
+    var awaiting =
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+            .setSwarm(SwarmPolicy.newBuilder().setAwaitedFounders(3));
+    node.parts
+        .settings()
+        .change("test", _ -> Optional.of(SettingsChange.newBuilder().addSet(awaiting)));
+    node.log.members(voter("n1"), voter("n2"), member("n3", LogMember.Vote.LISTENER));
+
+    var refused = node.admin().edit(creation()).next().getRefused();
+    assertTrue(refused.toString().contains("until 3 founders have joined"), refused::toString);
+    assertInstanceOf(
+        SettingsDoor.Outcome.NotMade.class,
+        node.parts
+            .settings()
+            .attempt("test", _ -> Optional.of(SettingsChange.newBuilder().addSet(awaiting))));
+    assertInstanceOf(EnrolmentDesk.Granted.class, admit("n4"));
+
+    node.log.members(voter("n1"), voter("n2"), voter("n3"));
+    assertTrue(node.admin().edit(creation()).next().hasCommitted());
+  }
+
+  private EditRequest creation() {
+    var text =
+        ZoneText.newBuilder()
+            .setText(
+                "@ 300 SOA ns.example.net. hostmaster 1 7200 3600 1209600 300\n@ 300 NS ns.example.net.\n");
+    var zone = ZoneEdit.newBuilder().setOrigin("example.org").setCreate(text);
+    return EditRequest.newBuilder()
+        .setChangeset(Changeset.newBuilder().setRequestId(node.requestId()).addZones(zone))
+        .build();
+  }
+}

@@ -1,0 +1,73 @@
+package io.swarmdns.admin.rpc;
+
+import io.swarmdns.admin.TestNode;
+import static io.swarmdns.admin.Asking.fails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.grpc.Status;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.StatusRequest;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A cluster whose nodes are current, but whose leader has not raised the feature level yet.
+class FeatureLevelWaitTest {
+  private static final Grant TRANSFER = Grant.newBuilder().addVerbs(Verb.TRANSFER).build();
+
+  @TempDir Path directory;
+  private TestNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = new TestNode(directory);
+    var current = NodeMetadata.newBuilder().setName("n1").setFeatureLevel(FeatureLevel.OURS);
+    node.sightings.put("n1", new NodeSighting(current.build(), true, 0));
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  /// The calls have no deadline, like those of the HTTP API.
+  @Test
+  void callsWaitForTheLevelAndDoNotBlockOthers() throws Exception {
+    var admin = AdminGrpc.newFutureStub(node.channel());
+    var waiting =
+        IntStream.range(0, Calls.CONCURRENT_MAX).mapToObj(_ -> admin.addGrant(TRANSFER)).toList();
+    var _ = node.admin().getStatus(StatusRequest.getDefaultInstance());
+    node.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(SettingKey.Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setFeatureLevel(FeatureLevel.OURS)
+            .build());
+    for (var call : waiting) {
+      assertEquals(1, call.get(TestNode.PATIENCE_SECONDS, TimeUnit.SECONDS).getNumber());
+    }
+  }
+
+  @Test
+  void theReasonIsReturnedBeforeTheDeadline() throws Exception {
+    node.enrol("n2", Role.PRIMARY, false);
+    var _ = node.admin().getStatus(StatusRequest.getDefaultInstance()); // connects
+    fails(
+        Status.Code.FAILED_PRECONDITION,
+        "start the nodes that are down",
+        () -> {
+          var _ = node.admin().withDeadlineAfter(2, TimeUnit.SECONDS).addGrant(TRANSFER);
+        });
+  }
+}

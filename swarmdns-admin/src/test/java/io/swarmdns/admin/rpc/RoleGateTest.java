@@ -1,0 +1,188 @@
+package io.swarmdns.admin.rpc;
+
+import io.swarmdns.admin.TestNode;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.AdminPolicy;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.proto.AuditRequest;
+import io.swarmdns.proto.BackupsRequest;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.CreateTokenRequest;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.ExportRequest;
+import io.swarmdns.proto.GetSocketsRequest;
+import io.swarmdns.proto.ListAdminsRequest;
+import io.swarmdns.proto.ListZonesRequest;
+import io.swarmdns.proto.NodeRequest;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.SavedZoneRequest;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.Sockets;
+import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneRequest;
+import io.swarmdns.proto.ZoneText;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What people may do at a backup node, and through it.
+class RoleGateTest {
+  private static final String ZONE =
+      "@ 300 SOA ns hostmaster 1 7200 3600 1209600 300\n@ 300 NS ns\nns 300 A 192.0.2.1\n";
+
+  @TempDir Path first;
+  @TempDir Path second;
+  private TestNode primary;
+  private TestNode backup;
+
+  @BeforeEach
+  void start() throws Exception {
+    primary = new TestNode(first);
+    backup = new TestNode("n2", second, primary);
+    backup.enrol("n2", Role.BACKUP, true);
+    primary.log.members(
+        new LogMember("n1.1", "127.0.0.1", 3, LogMember.Vote.VOTER),
+        new LogMember("n2.1", "127.0.0.1", 4, LogMember.Vote.VOTER));
+    guard(true);
+  }
+
+  @AfterEach
+  void stop() {
+    backup.close();
+    primary.close();
+  }
+
+  private void guard(boolean guarded) {
+    var _ = primary.admin().setSockets(Sockets.newBuilder().setGuarded(guarded).build());
+  }
+
+  private static void refused(Runnable call) {
+    var failure = assertThrows(StatusRuntimeException.class, call::run);
+    assertEquals(Status.Code.PERMISSION_DENIED, failure.getStatus().getCode());
+    assertEquals(
+        "n2 is a backup node, which changes nothing beyond itself in this swarm: ask a primary,"
+            + " such as n1 at 192.0.2.1:5301, with an administrator's identity",
+        failure.getStatus().getDescription());
+  }
+
+  private EditRequest creation(String origin, int group) {
+    return EditRequest.newBuilder()
+        .setChangeset(
+            Changeset.newBuilder()
+                .setRequestId(primary.requestId())
+                .addZones(
+                    ZoneEdit.newBuilder()
+                        .setOrigin(origin)
+                        .setGroup(group)
+                        .setCreate(ZoneText.newBuilder().setText(ZONE))))
+        .build();
+  }
+
+  private static NodeRequest node(String name) {
+    return NodeRequest.newBuilder().setNode(name).build();
+  }
+
+  private static CreateTokenRequest token() {
+    return CreateTokenRequest.getDefaultInstance();
+  }
+
+  @Test
+  void theSocketOfABackupNodeReads() {
+    assertTrue(primary.admin().edit(creation("example.org", 0)).next().hasCommitted());
+    var there = backup.admin();
+    assertEquals("n2", there.getStatus(StatusRequest.getDefaultInstance()).getAskedNode());
+    assertEquals(1, there.listZones(ListZonesRequest.getDefaultInstance()).getZonesCount());
+    assertTrue(
+        there.exportZone(ExportRequest.newBuilder().setOrigin("example.org").build()).hasNext());
+    there.listAdmins(ListAdminsRequest.getDefaultInstance());
+    there.getBackups(BackupsRequest.getDefaultInstance());
+    assertTrue(there.getSockets(GetSocketsRequest.getDefaultInstance()).getGuarded());
+  }
+
+  @Test
+  void itChangesNothingButThatNode() {
+    var there = backup.admin();
+    refused(() -> there.edit(creation("example.org", 0)).next());
+    refused(() -> there.createToken(token()));
+    refused(() -> there.setSockets(Sockets.getDefaultInstance()));
+    refused(() -> there.exportSavedZone(SavedZoneRequest.getDefaultInstance()).next());
+    refused(() -> there.drainNode(node("n1")));
+    refused(() -> there.removeNode(node("n2")));
+    var _ = there.drainNode(node("n2"));
+    assertTrue(primary.enrolled("n2").getDraining());
+    var _ = there.undrainNode(node("n2"));
+    assertFalse(primary.enrolled("n2").getDraining());
+  }
+
+  @Test
+  void anAdministratorChangesThingsAtAPrimary() throws Exception {
+    var enrolment = SwarmAuthority.newEnrolment();
+    primary.set(
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.ADMIN, "olga"))
+            .setAdmin(
+                AdminPolicy.newBuilder()
+                    .setLevel(Level.OWNER)
+                    .setEnrolment(ByteString.copyFrom(HexFormat.of().parseHex(enrolment))))
+            .build());
+    backup.caller = backup.admin("olga", enrolment);
+    primary.caller = backup.caller;
+    refused(() -> backup.admin().edit(creation("example.org", 0)).next());
+    refused(() -> backup.admin().drainNode(node("n2")));
+    backup.admin().listZones(ListZonesRequest.getDefaultInstance());
+    assertTrue(primary.admin().edit(creation("example.org", 0)).next().hasCommitted());
+  }
+
+  /// Whoever has a backup node's certificate can say that anybody has asked it.
+  @Test
+  void whatABackupNodeHandsOnIsReadingAlone() throws Exception {
+    var _ = primary.hold(1);
+    assertTrue(primary.admin().edit(creation("example.org", 1)).next().hasCommitted());
+    var request = ZoneRequest.newBuilder().setOrigin("example.org").build();
+    assertEquals(1, backup.admin().getZone(request).getGroup());
+
+    var asBackup = AdminGrpc.newBlockingStub(backup.handingOn(primary, 1));
+    assertEquals(1, asBackup.getZone(request).getGroup());
+    refused(() -> asBackup.edit(creation("www.example.org", 1)).next());
+    guard(false);
+    assertTrue(asBackup.edit(creation("www.example.org", 1)).next().hasCommitted());
+  }
+
+  @Test
+  void inAnOpenSwarmEverySocketIsAnOwners() {
+    guard(false);
+    assertFalse(primary.state.settings().isGuarded());
+    assertFalse(backup.admin().createToken(token()).getToken().isEmpty());
+    assertEquals(
+        "who may open the socket of any node is an owner",
+        primary.admin().getAudit(AuditRequest.getDefaultInstance()).getEntriesList().stream()
+            .flatMap((AuditEntry entry) -> entry.getSettingsList().stream())
+            .filter(change -> change.contains("socket"))
+            .findFirst()
+            .orElseThrow());
+  }
+
+  /// After the loss of all primaries there is nobody else to ask.
+  @Test
+  void aNodeThatWasMadeTheOnlyVoterTakesEverything() {
+    primary.log.members(new LogMember("n2.1", "127.0.0.1", 4, LogMember.Vote.VOTER));
+    assertTrue(backup.admin().edit(creation("example.org", 0)).next().hasCommitted());
+  }
+}

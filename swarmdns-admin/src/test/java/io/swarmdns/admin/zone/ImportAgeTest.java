@@ -1,0 +1,103 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.TestNode;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.RequestLedger;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Imports that tell when they were made.
+class ImportAgeTest {
+  private static final ByteString REQUEST = ByteString.copyFromUtf8("an import's id..");
+  private static final long MADE = 1_000_000_000_000L;
+  private static final long STEP = RequestLedger.KEPT_MILLIS / 3;
+
+  private final ZoneStore store = new ZoneStore(new NameHash(5), ZoneValidator.NONE);
+  private final GroupState state = new GroupState(store, new OwnEntries(store));
+  private final ImportAge age = new ImportAge(state);
+  private int entries;
+
+  private void done(ByteString request, long timeMillis) {
+    var entry =
+        LogEntry.newBuilder()
+            .setFormat(FeatureLevel.FIRST)
+            .setTimeMillis(timeMillis)
+            .setSettings(SettingsChange.newBuilder().setRequestId(request));
+    state.apply(1, ++entries, entry.build().toByteArray());
+  }
+
+  private void others(long timeMillis) {
+    done(ByteString.copyFromUtf8("request " + entries), timeMillis);
+  }
+
+  private void begin() {
+    others(MADE - 1);
+    age.begin(ImportHeader.newBuilder().setRequestId(REQUEST).setMadeMillis(MADE).build());
+  }
+
+  @Test
+  void aTextMayTakeLongerThanRequestsAreRemembered() {
+    begin();
+    for (int i = 1; i <= 9; i++) {
+      others(MADE + i * STEP);
+      age.look();
+    }
+    assertEquals(MADE + 9 * STEP, age.now().getMadeMillis());
+  }
+
+  /// By another attempt, whose outcome may be forgotten when this one is complete.
+  @Test
+  void whatIsDoneMeanwhileStaysAsOldAsItIs() {
+    begin();
+    done(REQUEST, MADE + 1);
+    for (int i = 1; i <= 9; i++) {
+      others(MADE + i * STEP);
+      age.look();
+    }
+    assertEquals(MADE, age.now().getMadeMillis());
+  }
+
+  @Test
+  void anImportThatTellsNoTimeGetsNone() {
+    others(MADE);
+    age.begin(ImportHeader.newBuilder().setRequestId(REQUEST).build());
+    others(MADE + STEP);
+    assertEquals(0, age.now().getMadeMillis());
+  }
+
+  @Test
+  void anImportOfTheFutureIsRefusedWhateverItsSize(@TempDir Path directory) throws Exception {
+    Files.createDirectories(directory.resolve("imports"));
+    var node = new TestNode(directory);
+    try {
+      var small = "@ 300 SOA ns hostmaster 1 7200 3600 1209600 300\n@ 300 NS ns.example.net.\n";
+      var large = new StringBuilder(small);
+      for (int i = 0; i < 10_000; i++) {
+        large.append("t" + i + " 300 TXT \"" + "x".repeat(200) + "\"\n");
+      }
+      for (var text : new String[] {small, large.toString()}) {
+        long tomorrow = System.currentTimeMillis() + 86_400_000;
+        var end = node.importText(node.header("example.").setMadeMillis(tomorrow), text).getLast();
+        assertEquals(Refused.Kind.EXPIRED, end.getRefused().getKind(), end.toString());
+        assertTrue(end.getRefused().getNowMillis() < tomorrow);
+      }
+    } finally {
+      node.close();
+    }
+  }
+}

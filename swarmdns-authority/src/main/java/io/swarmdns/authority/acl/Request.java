@@ -1,0 +1,50 @@
+package io.swarmdns.authority.acl;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.Prefix;
+import java.util.List;
+import java.util.Set;
+
+/// Everything that a rule could name and that would fit a request.
+///
+/// @param zones the zone, and the names above it
+/// @param keys the one that it is signed with, if it is signed
+/// @param networks that the asker is in, of the sizes that rules have, the smallest first
+/// @param names ranges that have the name to be changed; empty: it is about the whole zone
+/// @param types of the records to be changed
+record Request(
+    List<DomainName> zones,
+    List<DomainName> keys,
+    List<Prefix> networks,
+    List<NameRange> names,
+    Set<Integer> types) {
+  /// One about a whole zone.
+  ///
+  /// @param lengths of networks' prefixes, of the asker's kind of address, the longest first
+  static Request of(DomainName zone, Asker asker, List<Integer> lengths) {
+    return new Request(
+        zone.upwards().toList(),
+        asker.key().stream().toList(),
+        lengths.stream().map(length -> Prefix.around(asker.address(), length)).toList(),
+        List.of(),
+        Set.of(RrType.ANY));
+  }
+
+  /// The same for some records only.
+  Request about(DomainName owner, Set<Integer> types) {
+    var ranges = NameRange.around(owner, keys.stream().findFirst());
+    return new Request(zones, keys, networks, ranges, types);
+  }
+
+  boolean isForWholeZone() {
+    return names.isEmpty();
+  }
+
+  /// For people: what it is about.
+  String object() {
+    return isForWholeZone()
+        ? zones.getFirst().toString()
+        : RecordRange.words(types) + names.getFirst();
+  }
+}

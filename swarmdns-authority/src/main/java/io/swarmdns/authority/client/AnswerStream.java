@@ -1,0 +1,14 @@
+package io.swarmdns.authority.client;
+
+import java.io.IOException;
+
+/// The bytes with which a primary answers one question. Blocks.
+public interface AnswerStream extends AutoCloseable {
+  /// @return how many bytes were read; -1 at the end
+  /// @throws java.net.SocketTimeoutException when none come in time
+  int read(byte[] to, int from, int length, int waitMillis) throws IOException;
+
+  /// Any thread may close it; a read that waits then fails.
+  @Override
+  void close();
+}

@@ -1,0 +1,43 @@
+package io.swarmdns.authority.client;
+
+import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Asks name servers which keys a zone has, and those of its parent which they lead to. Blocks.
+public record DelegationCheck(PrimaryLine line) {
+  /// What one server has.
+  ///
+  /// @param records their data
+  public record Delegation(List<byte[]> records, int ttlSeconds) {}
+
+  /// What a server has; fails when it does not say.
+  public Delegation ask(ServerAddress server, DomainName zone) throws TransferFailed {
+    return ask(server, Optional.empty(), zone, RrType.DS);
+  }
+
+  /// Records with a zone's name; those of a zone that a server does not have are none.
+  ///
+  /// @param key signs the question; empty: nothing does
+  public Delegation ask(ServerAddress server, Optional<SharedKey> key, DomainName zone, int type)
+      throws TransferFailed {
+    var question = new Question.Records(zone, type);
+    var primary = new Primary(server, key, Optional.empty());
+    var reader = new AnswerReader();
+    try (var link = new PrimaryLink(primary, question, line)) {
+      link.next(reader);
+    }
+    var records = new ArrayList<byte[]>();
+    int ttl = 0;
+    while (reader.next()) {
+      if (reader.type() == type) {
+        records.add(reader.dataCopy());
+        ttl = reader.ttlSeconds();
+      }
+    }
+    return new Delegation(List.copyOf(records), ttl);
+  }
+}

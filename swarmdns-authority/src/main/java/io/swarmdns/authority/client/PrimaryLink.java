@@ -1,0 +1,188 @@
+package io.swarmdns.authority.client;
+
+import io.swarmdns.authority.tsig.SignedConversation;
+import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
+import io.swarmdns.zone.name.Rcode;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+
+/// A connection to a primary for one question and its answer, which may be any number of messages.
+/// Each must be whole within a bounded time, however slowly its bytes come, and so must all
+/// together. Blocks; belongs to one thread.
+public final class PrimaryLink implements AutoCloseable {
+  /// Waits are in whole milliseconds, and may end before the time is over.
+  private static final Duration EARLY_MAX = Duration.ofMillis(10);
+
+  private final Primary primary;
+  private final PrimaryLine line;
+  private final TransferLimits limits;
+  private final long beganNanos = System.nanoTime();
+  private final AnswerStream stream;
+  private final Optional<SignedConversation> conversation;
+  private final int id;
+  private final Question question;
+  private long bytes;
+
+  /// Connects, and asks.
+  public PrimaryLink(Primary primary, Question question, PrimaryLine line) throws TransferFailed {
+    this.primary = primary;
+    this.question = question;
+    this.line = line;
+    limits = line.limits();
+    id = line.newId();
+    conversation = primary.key().map(SignedConversation::new);
+    byte[] plain = question.message(id);
+    byte[] query =
+        conversation.map(signing -> signing.sign(plain, line.nowSeconds())).orElse(plain);
+    try {
+      stream = line.send(primary, query);
+    } catch (SocketTimeoutException e) {
+      throw new NoAnswer(primary + " does not answer");
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  /// The next message, its signature checked and taken off.
+  public byte[] next(AnswerReader reader) throws TransferFailed {
+    byte[] message;
+    try {
+      message = read();
+    } catch (IOException e) {
+      throw failed(e);
+    }
+    bytes += message.length;
+    if (bytes > limits.bytes()) {
+      throw new TransferFailed(
+          primary + " sends more than " + (limits.bytes() >> 20) + " MiB for one zone");
+    }
+    byte[] plain = opened(message);
+    reader.beginAnswer(plain);
+    check(primary, question, reader, id);
+    return plain;
+  }
+
+  private byte[] opened(byte[] message) throws TransferFailed {
+    if (conversation.isEmpty()) {
+      return message;
+    }
+    try {
+      return conversation.get().open(message, line.nowSeconds());
+    } catch (BadSignature e) {
+      throw new TransferFailed(
+          primary + " answers with a signature that counts for nothing: " + e.getMessage());
+    }
+  }
+
+  /// Holds that a message answers a question.
+  public static void check(Primary primary, Question question, AnswerReader answer, int id)
+      throws TransferFailed {
+    if (!answer.isAnswer() || answer.id() != id) {
+      throw new TransferFailed(primary + " answers another question than it was asked");
+    }
+    boolean isNone = question instanceof Question.Records && answer.rcode() == Rcode.NXDOMAIN;
+    if (answer.rcode() != 0 && !isNone) {
+      throw new TransferFailed(
+          primary + " does not give " + question.text() + ": " + Rcodes.text(answer.rcode()));
+    }
+  }
+
+  /// Holds that the end of the answer is signed, if any of it had to be.
+  public void end() throws TransferFailed {
+    if (conversation.isPresent() && !conversation.get().isComplete()) {
+      throw new TransferFailed(primary + " has not signed the end of the zone");
+    }
+  }
+
+  private byte[] read() throws IOException {
+    long messageNanos = System.nanoTime();
+    var in = new DataInputStream(new Bounded(messageNanos));
+    byte[] message = new byte[in.readUnsignedShort()];
+    in.readFully(message);
+    return message;
+  }
+
+  /// Reads as long as there is time for the message, and for all of them.
+  private final class Bounded extends InputStream {
+
+    private final long messageNanos;
+
+    Bounded(long messageNanos) {
+
+      this.messageNanos = messageNanos;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] to, int from, int length) throws IOException {
+      var left = left(limits.answer(), messageNanos);
+      var leftInAll = left(limits.transfer(), beganNanos);
+      long waitMillis = Math.max(1, Math.min(left.toMillis(), leftInAll.toMillis()));
+      return stream.read(to, from, length, Math.toIntExact(waitMillis));
+    }
+
+    private static Duration left(Duration max, long sinceNanos) throws SocketTimeoutException {
+      var left = max.minusNanos(System.nanoTime() - sinceNanos);
+      if (left.isNegative()) {
+        throw new SocketTimeoutException();
+      }
+      return left;
+    }
+  }
+
+  private TransferFailed failed(IOException e) {
+    var why = why(e);
+    // Filters refuse a connection, close it, or let it wait.
+    boolean isSilent =
+        e instanceof SocketTimeoutException
+            || e instanceof SocketException
+            || e instanceof EOFException;
+    return isSilent && bytes == 0 ? new NoAnswer(why) : new TransferFailed(why);
+  }
+
+  private String why(IOException e) {
+    return switch (e) {
+      case SocketTimeoutException _ ->
+          System.nanoTime() - beganNanos > limits.transfer().minus(EARLY_MAX).toNanos()
+              ? primary + " has not sent the whole zone within " + text(limits.transfer())
+              : primary + " has been silent for " + text(limits.answer());
+      case EOFException _ ->
+          primary + " has closed the connection " + (bytes == 0 ? "unasked" : "too early");
+      case ConnectException _ -> primary + " takes no TCP connections: " + e.getMessage();
+      case SSLException failure -> primary + " does not prove by TLS who it is: " + reason(failure);
+      default -> primary + ": " + e.getMessage();
+    };
+  }
+
+  /// Java's own words for the usual reason are no help.
+  private static String reason(SSLException e) {
+    var said = String.valueOf(e.getMessage());
+    return said.contains("PKIX path building failed")
+        ? "no authority that is known here has signed its certificate; see --tls-pin"
+        : said;
+  }
+
+  static String text(Duration duration) {
+    return duration.toMillis() < 10_000
+        ? duration.toMillis() + " ms"
+        : duration.toSeconds() < 600 ? duration.toSeconds() + " s" : duration.toMinutes() + " min";
+  }
+
+  @Override
+  public void close() {
+    stream.close();
+  }
+}

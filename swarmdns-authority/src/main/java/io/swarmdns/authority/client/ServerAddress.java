@@ -1,0 +1,80 @@
+package io.swarmdns.authority.client;
+
+import io.swarmdns.zone.text.AddressText;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.regex.Pattern;
+
+/// Where a server answers, as people and settings write it: `192.0.2.53:53`, `[2001:db8::53]:53`.
+public record ServerAddress(InetAddress ip, int port) {
+  /// Where servers answer unless somebody says otherwise.
+  public static final int USUAL_PORT = 53;
+
+  private static final int PORT_MAX = 65_535;
+  private static final Pattern IPV4 =
+      Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3})(?::(\\d{1,5}))?");
+  private static final Pattern IPV6 = Pattern.compile("([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)");
+  private static final Pattern IPV6_AND_PORT =
+      Pattern.compile("\\[([0-9A-Fa-f:.]+)](?::(\\d{1,5}))?");
+
+  /// Where servers answer by TLS (RFC 7858).
+  public static final int TLS_PORT = 853;
+
+  /// Reads an address; names are not looked up.
+  ///
+  /// @throws IllegalArgumentException when it is none, with what is wrong
+  public static ServerAddress parse(String text) {
+    return parse(text, USUAL_PORT);
+  }
+
+  /// @param otherwise the port, where the text has none
+  public static ServerAddress parse(String text, int otherwise) {
+    for (var form : new Pattern[] {IPV4, IPV6, IPV6_AND_PORT}) {
+      var parts = form.matcher(text);
+      if (parts.matches()) {
+        var port = parts.groupCount() < 2 ? null : parts.group(2);
+        return new ServerAddress(
+            ip(parts.group(1)), port == null ? otherwise : Integer.parseInt(port));
+      }
+    }
+    throw notAnAddress();
+  }
+
+  private static InetAddress ip(String text) {
+    try {
+      return InetAddress.ofLiteral(text);
+    } catch (IllegalArgumentException e) {
+      throw notAnAddress();
+    }
+  }
+
+  private static IllegalArgumentException notAnAddress() {
+    return new IllegalArgumentException(
+        "an IP address is needed, such as 192.0.2.53, 192.0.2.53:5353 or [2001:db8::53]:53");
+  }
+
+  public ServerAddress {
+    if (port < 1 || port > PORT_MAX) {
+      throw new IllegalArgumentException("a port is a number from 1 to " + PORT_MAX);
+    }
+    if (ip.isAnyLocalAddress() || ip.isMulticastAddress()) {
+      throw new IllegalArgumentException(AddressText.of(ip) + " is no server's address");
+    }
+  }
+
+  public InetSocketAddress socket() {
+    return new InetSocketAddress(ip, port);
+  }
+
+  /// As people read it: with the port only where that is an unusual one.
+  public String shown() {
+    return port == USUAL_PORT ? AddressText.of(ip) : toString();
+  }
+
+  @Override
+  public String toString() {
+    String text = AddressText.of(ip);
+    return (ip instanceof Inet6Address ? "[" + text + "]" : text) + ":" + port;
+  }
+}

@@ -1,0 +1,5 @@
+/// Queries to other DNS servers, over UDP, TCP and TLS, optionally with TSIG.
+@NullMarked
+package io.swarmdns.authority.client;
+
+import org.jspecify.annotations.NullMarked;

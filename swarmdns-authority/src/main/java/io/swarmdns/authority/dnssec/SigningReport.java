@@ -1,0 +1,88 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.ZoneKeyInfo;
+import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.SignatureEnds;
+import io.swarmdns.zone.sign.SigningAlgorithm;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.RdataText;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// How zones are signed, for people. Needs no access to their keys.
+public record SigningReport(Settings swarm) {
+  /// @param zone held meanwhile; empty: this node does not have it
+  /// @return empty when the swarm does not sign the zone
+  public Optional<ZoneSigning> of(DomainName origin, Optional<ZoneVersion> zone) {
+    return swarm.signedZone(origin).map(signed -> of(origin, signed, zone));
+  }
+
+  /// What somebody has to do soon, lest zones fail.
+  public List<String> problems(Instant now) {
+    return swarm.all(Kind.SIGNED_ZONE).stream()
+        .flatMap(setting ->
+            OfflineSteps.problem(
+                DomainName.parse(setting.getKey().getName()), setting.getSignedZone(), now)
+                .stream())
+        .toList();
+  }
+
+  private ZoneSigning of(DomainName origin, SignedZone signed, Optional<ZoneVersion> zone) {
+    var report =
+        ZoneSigning.newBuilder()
+            .setOrigin(origin.toString())
+            .setPolicy(signed.getPolicy())
+            .setEnding(signed.getEnding() || signed.getStripping())
+            .addAllWarnings(new ExposedKeys(swarm).warnings(origin, signed));
+    for (var key : signed.getKeysList()) {
+      var info = info(origin, key);
+      report.addKeys(info);
+      if (ZoneKeys.isForParent(key) && !signed.getEnding()) {
+        report.addDelegation(info.getDs());
+      }
+    }
+    var ends = zone.filter(ZoneVersion::isSigned).map(SignatureEnds::of);
+    ends.ifPresent(known -> report.setValidMillis(1_000L * known.firstEndSeconds()));
+    report.setOfflineUntilMillis(signed.getOffline().getUntilMillis());
+    for (var foreign : signed.getForeignKeysList()) {
+      var info = info(origin, foreign.toByteArray()).build();
+      report.addForeignKeys(info);
+      if (report.getDelegationCount() > 0 && KeyData.isEntryPoint(foreign.toByteArray())) {
+        report.addDelegation(info.getDs());
+      }
+    }
+    int ttl = ends.map(SignatureEnds::ttlSeconds).orElse(0);
+    OfflineSteps.unsigned(signed)
+        .or(() -> NextStep.of(signed, swarm.signingPolicy(signed), ttl))
+        .or(() -> OfflineSteps.next(signed))
+        .ifPresent(step -> report.setNext(step.text()).setNextMillis(step.atMillis()));
+    return report.build();
+  }
+
+  private static ZoneKeyInfo info(DomainName origin, SigningKey key) {
+    return info(origin, ZoneKeys.data(key))
+        .setZone(key.getZone().getStage())
+        .setEntry(key.getEntry().getStage())
+        .setCreatedMillis(key.getCreatedMillis())
+        .setOffline(key.getOffline())
+        .setDeviceKey(key.getDeviceKey())
+        .build();
+  }
+
+  private static ZoneKeyInfo.Builder info(DomainName origin, byte[] data) {
+    int algorithm = KeyData.algorithm(data);
+    return ZoneKeyInfo.newBuilder()
+        .setTag(KeyData.tag(data))
+        .setAlgorithm(SigningAlgorithm.of(algorithm).map(Enum::name).orElse("" + algorithm))
+        .setDnskey(RdataText.of(RrType.DNSKEY, data))
+        .setDs(RdataText.of(RrType.DS, KeyData.delegation(origin, data)));
+  }
+}

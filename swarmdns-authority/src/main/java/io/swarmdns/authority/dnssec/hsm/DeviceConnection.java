@@ -1,0 +1,105 @@
+package io.swarmdns.authority.dnssec.hsm;
+
+import io.swarmdns.system.pkcs11.Attribute;
+import io.swarmdns.system.pkcs11.Pkcs11;
+import io.swarmdns.system.pkcs11.Pkcs11Exception;
+import io.swarmdns.system.pkcs11.TokenSession;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// A device that this node has logged in to, until the next time it has to. Thread-safe.
+final class DeviceConnection {
+  private final Pkcs11 library;
+  private final long slot;
+
+  /// Each is used by one thread at a time.
+  private final ConcurrentLinkedQueue<TokenSession> idle = new ConcurrentLinkedQueue<>();
+
+  /// Where keys are, by their names.
+  private final Map<String, Long> keys = new ConcurrentHashMap<>();
+
+  /// What is asked of the device.
+  @FunctionalInterface
+  interface Work<T> {
+    T with(TokenSession session) throws Pkcs11Exception;
+  }
+
+  private DeviceConnection(Pkcs11 library, long slot) {
+    this.library = library;
+    this.slot = slot;
+  }
+
+  /// Begins anew: what was open before is of no use any more.
+  static DeviceConnection open(Pkcs11 library, String token, byte[] pin) throws Pkcs11Exception {
+    library.close();
+    library.open();
+    var connection = new DeviceConnection(library, library.slot(token));
+    var session = TokenSession.open(library, connection.slot);
+    session.login(pin);
+    connection.idle.add(session);
+    return connection;
+  }
+
+  <T> T run(Work<T> work) throws Pkcs11Exception {
+    var ready = idle.poll();
+    var session = ready == null ? TokenSession.open(library, slot) : ready;
+    try {
+      T done = work.with(session);
+      idle.add(session);
+      return done;
+    } catch (KeyMissing e) {
+      idle.add(session);
+      throw e;
+    } // one that has failed is left behind: it may be in the middle of something
+  }
+
+  /// The private key of this name.
+  ///
+  /// @throws KeyMissing when it is not there, or not the only one
+  long key(TokenSession session, String name) throws Pkcs11Exception {
+    var known = keys.get(name);
+    if (known != null) {
+      return known;
+    }
+    var found = objects(session, name, Attribute.PRIVATE_KEY);
+    if (found.size() != 1) {
+      throw new KeyMissing(
+          found.isEmpty()
+              ? "the device has no key " + name
+              : "the device has several keys with the label " + name + ": name one by its ID");
+    }
+    keys.put(name, found.getFirst());
+    return found.getFirst();
+  }
+
+  /// What kind of key it is, in the standard's numbers.
+  long kind(TokenSession session, String name) throws Pkcs11Exception {
+    return ByteBuffer.wrap(session.value(key(session, name), Attribute.KEY_TYPE))
+        .order(ByteOrder.nativeOrder())
+        .getLong();
+  }
+
+  /// Those with this label, else with this ID in hexadecimal, which is what Knot names keys by.
+  private static List<Long> objects(TokenSession session, String name, long kind)
+      throws Pkcs11Exception {
+    var ofKind = Attribute.number(Attribute.CLASS, kind);
+    var found = session.find(ofKind, Attribute.text(Attribute.LABEL, name));
+    return found.isEmpty() && name.matches("([0-9a-fA-F]{2})+")
+        ? session.find(ofKind, new Attribute(Attribute.ID, HexFormat.of().parseHex(name)))
+        : found;
+  }
+
+  /// Deletes both halves of a key.
+  void delete(TokenSession session, String name) throws Pkcs11Exception {
+    session.delete(key(session, name));
+    keys.remove(name);
+    for (long shown : objects(session, name, Attribute.PUBLIC_KEY)) {
+      session.delete(shown);
+    }
+  }
+}

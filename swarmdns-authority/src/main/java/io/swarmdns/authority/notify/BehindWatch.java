@@ -1,0 +1,65 @@
+package io.swarmdns.authority.notify;
+
+import io.swarmdns.authority.client.ServerAddress;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes into the log which secondaries stay behind, once, and when they have caught up.
+final class BehindWatch {
+  /// What a transfer may take, and a restart.
+  static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /// Lines at once: many zones may have name servers that are gone.
+  private static final int LINES_MAX = 20;
+
+  private static final Logger LOG = LoggerFactory.getLogger(BehindWatch.class);
+
+  private final Set<ServerAddress> told = new HashSet<>();
+
+  /// Called with all secondaries there are, now and then.
+  ///
+  /// @return what is new, as written into the log
+  synchronized List<String> look(List<SecondaryState> now) {
+    var late = now.stream().filter(BehindWatch::isLate).toList();
+    var fresh =
+        late.stream()
+            .filter(state -> told.add(state.server().address()))
+            .limit(LINES_MAX)
+            .map(BehindWatch::lateLine)
+            .toList();
+    fresh.forEach(LOG::warn);
+    var back =
+        now.stream()
+            .filter(state -> state.behind() == 0 && told.contains(state.server().address()))
+            .map(state -> "secondary " + state.server().address() + " has all zones again")
+            .toList();
+    back.forEach(LOG::info);
+    told.retainAll(
+        now.stream()
+            .filter(state -> state.behind() > 0)
+            .map(state -> state.server().address())
+            .toList());
+    return Stream.concat(fresh.stream(), back.stream()).toList();
+  }
+
+  private static boolean isLate(SecondaryState state) {
+    return state.behind() > 0 && state.behindMillis() >= PATIENCE.toMillis();
+  }
+
+  private static String lateLine(SecondaryState state) {
+    return "secondary "
+        + state.server().address()
+        + (state.problem().isEmpty() ? " is behind" : " " + state.problem())
+        + ": for "
+        + Duration.ofMillis(state.behindMillis()).toMinutes()
+        + " min it has lacked changes of "
+        + state.behind()
+        + (state.behind() == 1 ? " zone, " : " zones, such as ")
+        + state.examples().getFirst();
+  }
+}

@@ -1,0 +1,219 @@
+package io.swarmdns.authority.notify;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.gossip.log.LogListener;
+import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tells which zones of a placement group have changed, while this node leads it: once every node
+/// that answers has the change, or after some seconds. A secondary asks whichever node it likes,
+/// and must not find the old version there.
+///
+/// A new leader does not know what the one before has told. It names every zone that changed
+/// lately, as one that secondaries may have already. Thread-safe.
+final class LiveChanges {
+  /// How long nodes that lag are waited for.
+  static final Duration WAIT_MAX = Duration.ofSeconds(5);
+
+  /// Changes before this are for secondaries to find by themselves.
+  static final Duration LATELY = Duration.ofDays(1);
+
+  /// What changes within this time is waited for together.
+  private static final long GATHER_MILLIS = 50;
+
+  private static final Logger LOG = LoggerFactory.getLogger(LiveChanges.class);
+
+  private final GroupParts group;
+  private final BooleanSupplier isWanted;
+  private final Consumer<List<ChangedZone>> told;
+  private final InstantSource clock;
+  private final ScheduledExecutorService timer;
+  private final ExecutorService workers;
+  private Map<DomainName, ChangedZone> changed = new HashMap<>();
+  private boolean isGathering;
+
+  /// The end of what is told: a zone's changes must be told in their order.
+  private CompletableFuture<@Nullable Void> last = CompletableFuture.completedFuture(null);
+
+  private volatile boolean leads;
+  private volatile boolean ended;
+
+  /// @param isWanted whether there is anybody to tell
+  /// @param told is told by a thread that may block
+  LiveChanges(
+      GroupParts group,
+      BooleanSupplier isWanted,
+      Consumer<List<ChangedZone>> told,
+      InstantSource clock,
+      ScheduledExecutorService timer,
+      ExecutorService workers) {
+    this.group = group;
+    this.isWanted = isWanted;
+    this.told = told;
+    this.clock = clock;
+    this.timer = timer;
+    this.workers = workers;
+  }
+
+  void start() {
+    leads = group.log().status().leads();
+    group.store().subscribe(this::changed);
+    group.state().subscribe((_, _) -> gatherSoon());
+    group
+        .log()
+        .subscribe(
+            new LogListener() {
+              @Override
+              public void leadershipGained(long term) {
+                leads = !ended;
+                work(() -> tellOnceLive(zones(LiveChanges.this::isRecent)));
+              }
+
+              @Override
+              public void leadershipLost(long term) {
+                leads = false;
+              }
+            });
+  }
+
+  GroupParts group() {
+    return group;
+  }
+
+  /// Whether this node tells of the group's zones.
+  boolean leads() {
+    return leads;
+  }
+
+  /// This node does not hold the group any more.
+  void end() {
+    ended = true;
+    leads = false;
+  }
+
+  private void changed(
+      DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
+    if (!leads
+        || !isWanted.getAsBoolean()
+        || after == null
+        || (before != null && before.serial() == after.serial())) {
+      return;
+    }
+    boolean isFirst;
+    synchronized (this) {
+      isFirst = changed.isEmpty();
+      changed.put(origin, new ChangedZone(origin, group.number(), after.serial(), before != null));
+    }
+    if (group.state().isOfFile(origin)) {
+      gatherSoon(); // there is no entry of the log that would bring it on
+    } else if (isFirst) {
+      later(this::gatherSoon, WAIT_MAX.toMillis()); // nor for a file that is read the first time
+    }
+  }
+
+  /// Called when an entry of the log is applied, and the state says so.
+  private void gatherSoon() {
+    synchronized (this) {
+      if (isGathering || changed.isEmpty()) {
+        return;
+      }
+      isGathering = true;
+    }
+    later(this::gather, GATHER_MILLIS);
+  }
+
+  private void gather() {
+    List<ChangedZone> zones;
+    synchronized (this) {
+      isGathering = false;
+      zones = List.copyOf(changed.values());
+      changed = new HashMap<>();
+    }
+    tellOnceLive(zones);
+  }
+
+  private void tellOnceLive(List<ChangedZone> zones) {
+    var live = group.waits().await(group.state().position().index(), _ -> {});
+    later(() -> group.waits().expire(live, ""), WAIT_MAX.toMillis());
+    synchronized (this) {
+      last =
+          last.thenCombine(live, (_, _) -> zones)
+              .thenAcceptAsync(this::tell, workers)
+              .handle((_, failure) -> afterTold(failure));
+    }
+  }
+
+  private static @Nullable Void afterTold(@Nullable Throwable failure) {
+    if (failure != null && !(failure.getCause() instanceof RejectedExecutionException)) {
+      LOG.error("secondaries could not be told of changes", failure);
+    }
+    return null;
+  }
+
+  private void tell(List<ChangedZone> zones) {
+    if (leads) {
+      told.accept(zones);
+    }
+  }
+
+  private void later(Runnable action, long millis) {
+    try {
+      var _ = timer.schedule(action, millis, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("the node is closing");
+    }
+  }
+
+  private void work(Runnable action) {
+    try {
+      workers.execute(action);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("the node is closing");
+    }
+  }
+
+  /// The group's zones, as ones that secondaries may have; none unless this node leads.
+  List<ChangedZone> zones(Predicate<DomainName> wanted) {
+    var zones = new ArrayList<ChangedZone>();
+    if (leads) {
+      for (var zone : group.store().current().zones()) {
+        var lease = wanted.test(zone.origin()) ? group.store().lease(zone.origin()) : null;
+        if (lease != null && lease.isPresent()) {
+          try (var held = lease.get()) {
+            zones.add(new ChangedZone(zone.origin(), group.number(), held.get().serial(), false));
+          }
+        }
+      }
+    }
+    return zones;
+  }
+
+  /// Whether a zone has changed lately; of one from a file that is not known.
+  private boolean isRecent(DomainName zone) {
+    return group.state().isOfFile(zone)
+        || group
+            .state()
+            .lastChange(zone)
+            .map(HistoryRecord::getTimeMillis)
+            .filter(changed -> clock.millis() - changed < LATELY.toMillis())
+            .isPresent();
+  }
+}

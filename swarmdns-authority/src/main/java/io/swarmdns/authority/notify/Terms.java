@@ -1,0 +1,26 @@
+package io.swarmdns.authority.notify;
+
+import io.swarmdns.proto.Secondary;
+import io.swarmdns.zone.name.DomainName;
+import java.util.List;
+import java.util.Optional;
+
+/// Of which zones secondaries are told, and how.
+///
+/// @param key name of the key that signs what they are told; empty: none does
+/// @param zones these and all below; none: every zone
+public record Terms(Optional<DomainName> key, List<DomainName> zones) {
+  public Terms {
+    zones = List.copyOf(zones);
+  }
+
+  static Terms of(Secondary setting) {
+    return new Terms(
+        Optional.of(setting.getKey()).filter(name -> !name.isEmpty()).map(DomainName::parse),
+        setting.getZonesList().stream().map(DomainName::parse).toList());
+  }
+
+  boolean concern(DomainName zone) {
+    return zones.isEmpty() || zones.stream().anyMatch(zone::isAtOrBelow);
+  }
+}

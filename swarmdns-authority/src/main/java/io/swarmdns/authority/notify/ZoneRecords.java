@@ -1,0 +1,50 @@
+package io.swarmdns.authority.notify;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Reads single RRsets of the zones that this node has.
+///
+/// @param stores of the placement groups that it holds
+public record ZoneRecords(Supplier<List<ZoneStore>> stores) {
+  /// A zone's SOA as it is now; empty when there is no such zone here.
+  public Optional<RRsetData> soa(DomainName zone) {
+    return find(zone, zone, RrType.SOA);
+  }
+
+  /// An RRset of the closest zone that could have it.
+  Optional<RRsetData> find(DomainName owner, int type) {
+    for (var zone = Optional.of(owner); zone.isPresent(); zone = zone.get().parent()) {
+      var enclosing = zone.get();
+      if (stores.get().stream().anyMatch(store -> store.current().get(enclosing) != null)) {
+        return find(enclosing, owner, type);
+      }
+    }
+    return Optional.empty();
+  }
+
+  Optional<RRsetData> find(DomainName zone, DomainName owner, int type) {
+    for (var store : stores.get()) {
+      var lease = store.lease(zone);
+      if (lease.isPresent()) {
+        try (var held = lease.get()) {
+          long node = new OwnerLookup(store.hasher()).find(held.get(), owner);
+          if (node == 0) {
+            return Optional.empty();
+          }
+          var rrsets = new NodeRRsets(zone);
+          rrsets.read(node);
+          return Optional.ofNullable(rrsets.ofType(type));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,5 @@
+/// Sends NOTIFY (RFC 1996) to secondary servers, and tracks which serials they have.
+@NullMarked
+package io.swarmdns.authority.notify;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.swarmdns.authority.secondary;
-
-/// What is sent to a secondary.
-public enum Step {
-  /// That the zone has changed: NOTIFY.
-  TELL,
-  /// Which serial it has: a query for the SOA.
-  ASK
-}

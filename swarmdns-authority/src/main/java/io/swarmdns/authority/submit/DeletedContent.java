@@ -1,0 +1,64 @@
+package io.swarmdns.authority.submit;
+
+import io.grpc.Status;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.zone.canonical.CanonicalZoneReader;
+import io.swarmdns.zone.canonical.CanonicalZoneWriter;
+import io.swarmdns.zone.canonical.SerialChange;
+import io.swarmdns.zone.canonical.StreamedApex;
+import io.swarmdns.zone.check.LoadedZone;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.VersionStamp;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.Problems;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import java.util.function.LongConsumer;
+
+/// The last content of a deleted zone, to be imported.
+///
+/// @param group that the zone was in
+public record DeletedContent(GroupParts group) implements ZoneSource {
+
+  /// @throws io.grpc.StatusRuntimeException NOT_FOUND when it is not kept
+  @Override
+  public LoadedZone load(DomainName origin, LongConsumer progress, IntUnaryOperator serial)
+      throws IOException {
+    try (var held = group.state().leaseDeleted(origin).orElseThrow(() -> notKept(origin))) {
+      byte[] stream = stream(held.get(), serial.applyAsInt(held.get().serial()));
+      progress.accept(stream.length);
+      var version =
+          CanonicalZoneReader.read(
+              new ByteArrayInputStream(stream), group.store().hasher(), stream.length);
+      return new LoadedZone(Optional.of(version), List.of(), new Problems());
+    }
+  }
+
+  private RuntimeException notKept(DomainName origin) {
+    var why =
+        group.state().deletedZone(origin).isPresent()
+            ? "the content of " + origin + " was too large to be kept when it was deleted"
+            : "nothing is kept of a deleted zone " + origin + "; see swarmctl zone list --deleted";
+    return CallFailure.of(
+        Status.NOT_FOUND,
+        why + ". The backups may have it: swarmctl backup restore --zone " + origin);
+  }
+
+  private static byte[] stream(ZoneVersion version, int serial) throws IOException {
+    var out = new ByteArrayOutputStream();
+    CanonicalZoneWriter.write(version, out);
+    byte[] stream = out.toByteArray();
+    if (serial != version.serial()) {
+      var apex = StreamedApex.read(ByteBuffer.wrap(stream)).orElseThrow();
+      var change = new SerialChange(apex, VersionStamp.of(version), serial);
+      change.begin(stream);
+      change.end(stream);
+    }
+    return stream;
+  }
+}

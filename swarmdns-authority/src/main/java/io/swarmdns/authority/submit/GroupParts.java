@@ -1,0 +1,65 @@
+package io.swarmdns.authority.submit;
+
+import io.grpc.Status;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditPreview;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.zone.store.ZoneStore;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/// The parts of a placement group at a node that holds it, for the services that people and
+/// programs use.
+///
+/// @param store the group's zones; changed by the state alone
+/// @param leader brings edits to whoever leads the group
+/// @param preview of edits that are not made
+/// @param waits for edits to be live on the nodes that hold the group
+/// @param editorStalled whether this node's editor has work and makes no progress
+public record GroupParts(
+    int number,
+    ZoneStore store,
+    GroupState state,
+    ReplicatedLog log,
+    LeaderClient leader,
+    LiveWaits waits,
+    ProgressBoard board,
+    EditPreview preview,
+    BooleanSupplier editorStalled) {
+
+  private static final Duration CATCHING_UP_MAX = Duration.ofSeconds(4);
+
+  /// Waits until this node has every edit that anybody was told of before.
+  ///
+  /// @throws io.grpc.StatusRuntimeException UNAVAILABLE when it cannot know that
+  public void catchUp() {
+    long end = System.nanoTime() + CATCHING_UP_MAX.toNanos();
+    var newest =
+        leader
+            .newest()
+            .completeOnTimeout(
+                new EditOutcome.NotLeader(Optional.empty()),
+                CATCHING_UP_MAX.toMillis(),
+                TimeUnit.MILLISECONDS)
+            .join();
+    if (!(newest instanceof EditOutcome.Committed committed)) {
+      throw CallFailure.of(
+          Status.UNAVAILABLE,
+          "this node reaches no leader, and may lack changes: try again, or ask another");
+    }
+    while (log.status().appliedIndex() < committed.index()) {
+      if (System.nanoTime() - end > 0) {
+        throw CallFailure.of(Status.UNAVAILABLE, "this node is behind: try again, or ask another");
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.swarmdns.authority.submit;
+
+import static io.swarmdns.authority.state.Resigning.AUTHOR;
+
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.state.Resigning;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.Precondition;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneText;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.sign.WholeSigner;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+
+/// Signs zones of a placement group, and takes away what has signed them. Blocks.
+public record SigningDoor(GroupParts group, RandomGenerator random) {
+  /// Has signatures made that are due.
+  ///
+  /// @param names to look at beside the apex
+  /// @param isAnew whether the whole zone is signed
+  public EditOutcome sign(DomainName origin, String comment, List<DomainName> names, boolean isAnew)
+      throws InterruptedException {
+    var signing = SubmitRequest.Signing.newBuilder().setAnew(isAnew);
+    names.forEach(name -> signing.addNames(name.toString()));
+    return Outcomes.of(
+        group
+            .leader()
+            .submit(
+                edit(changeset(comment, ZoneEdit.newBuilder().setOrigin(origin.toString())))
+                    .setSigning(signing)
+                    .build()));
+  }
+
+  /// Signs a zone as a whole, which takes no other edits meanwhile: a busy one would never be done.
+  ///
+  /// @param zone held meanwhile
+  /// @param workers sign
+  public EditOutcome signWhole(ZoneVersion zone, SigningPlan plan, Executor workers)
+      throws InterruptedException, IOException {
+    group.state().beingSigned().add(zone.origin());
+    try {
+      awaitEarlierEdits();
+      try (var newest = group.store().lease(zone.origin()).orElse(null)) {
+        var base = newest == null ? zone : newest.get();
+        int serial = group.store().nextSerial(base.serial());
+        var signed = WholeSigner.sign(base, serial, plan, group.store().hasher(), workers);
+        try {
+          return replace(base, signed);
+        } finally {
+          signed.release();
+        }
+      }
+    } finally {
+      group.state().beingSigned().remove(zone.origin());
+    }
+  }
+
+  /// An entry of the log that changes nothing is applied after those before it.
+  private void awaitEarlierEdits() throws InterruptedException {
+    var nothing =
+        SettingsChange.newBuilder().setRequestId(EditRequest.newId(random)).setAuthor(AUTHOR);
+    var _ = Outcomes.of(group.leader().change(nothing.build()));
+  }
+
+  /// @param base what was signed, and must still be there
+  /// @param signed held meanwhile
+  private EditOutcome replace(ZoneVersion base, ZoneVersion signed)
+      throws InterruptedException, IOException {
+    var origin = base.origin().toString();
+    var zone = ZoneEdit.newBuilder().setOrigin(origin).setReplace(ZoneText.getDefaultInstance());
+    var unmoved = Precondition.newBuilder().setOrigin(origin).setSerialIs(base.serial());
+    var edit =
+        edit(changeset(Resigning.WHOLE, zone).addPreconditions(unmoved))
+            .setSigning(SubmitRequest.Signing.newBuilder().setAnew(true));
+    try (var stream = ZoneStream.of(signed, group.state().uploadDirectory())) {
+      return stream.submit(edit, group.leader());
+    }
+  }
+
+  /// Takes records away that signed a zone.
+  public EditOutcome strip(DomainName origin, List<RRsetChange> changes)
+      throws InterruptedException {
+    return change(origin, "signed no more", changes);
+  }
+
+  /// Changes records.
+  public EditOutcome change(DomainName origin, String comment, List<RRsetChange> changes)
+      throws InterruptedException {
+    var difference = ImportDifference.message(changes).orElseThrow();
+    return Outcomes.of(
+        group
+            .leader()
+            .submit(
+                edit(changeset(comment, ZoneEdit.newBuilder().setOrigin(origin.toString())))
+                    .setSigning(SubmitRequest.Signing.getDefaultInstance())
+                    .addAllDifference(difference.getChangesList())
+                    .build()));
+  }
+
+  private Changeset.Builder changeset(String comment, ZoneEdit.Builder zone) {
+    return Changeset.newBuilder()
+        .setRequestId(EditRequest.newId(random))
+        .setComment(comment)
+        .addZones(zone);
+  }
+
+  private static SubmitRequest.Builder edit(Changeset.Builder changeset) {
+    return SubmitRequest.newBuilder()
+        .setAuthor(AUTHOR)
+        .setAllZonesAllowed(true)
+        .setChangeset(changeset);
+  }
+}

@@ -1,0 +1,73 @@
+package io.swarmdns.authority.submit;
+
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneText;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.util.random.RandomGenerator;
+
+/// Takes zones into the log as they are. Those that a node which is alone reads from files are
+/// edited like any other from then on, and their files are not read. Blocks.
+public final class ZoneAdoption {
+  private final GroupParts group;
+  private final RandomGenerator random;
+
+  /// @param group 0
+  public ZoneAdoption(GroupParts group, RandomGenerator random) {
+    this.group = group;
+    this.random = random;
+  }
+
+  /// Whether a zone is of a file, and not in the log.
+  public boolean concerns(DomainName origin) {
+    return group.state().isOfFile(origin);
+  }
+
+  /// Takes a zone out of its file.
+  public EditOutcome release(String author, DomainName origin) throws InterruptedException {
+    var lease = group.store().lease(origin);
+    if (lease.isEmpty()) {
+      return refused(Refused.Kind.NO_SUCH_ZONE, origin, "there is no such zone");
+    }
+    try (var zone = lease.get()) {
+      return take(author, "released from its file", zone.get());
+    }
+  }
+
+  /// Takes a zone from elsewhere, unless there is one of its name.
+  public EditOutcome take(String author, String comment, ZoneVersion zone)
+      throws InterruptedException {
+    var origin = zone.origin();
+    try (var stream = ZoneStream.of(zone, group.state().uploadDirectory())) {
+      return stream.submit(creation(author, comment, origin), group.leader());
+    } catch (IOException e) {
+      return refused(
+          Refused.Kind.DISK_FULL, origin, "the disk does not take the zone: " + e.getMessage());
+    }
+  }
+
+  private SubmitRequest.Builder creation(String author, String comment, DomainName origin) {
+    return SubmitRequest.newBuilder()
+        .setAuthor(author)
+        .setAllZonesAllowed(true)
+        .setFileAt(group.state().followedAt(origin).orElse(""))
+        .setChangeset(
+            Changeset.newBuilder()
+                .setRequestId(EditRequest.newId(random))
+                .setComment(comment)
+                .addZones(
+                    ZoneEdit.newBuilder()
+                        .setOrigin(origin.toString())
+                        .setCreate(ZoneText.getDefaultInstance())));
+  }
+
+  private static EditOutcome refused(Refused.Kind kind, DomainName origin, String why) {
+    return new EditOutcome.NotMade(Refusals.of(kind, origin, why, ""));
+  }
+}

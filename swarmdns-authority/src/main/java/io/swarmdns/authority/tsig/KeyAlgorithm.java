@@ -1,0 +1,49 @@
+package io.swarmdns.authority.tsig;
+
+import io.swarmdns.zone.name.DomainName;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/// How messages are signed: what RFC 8945 §6 asks for, without MD5.
+public enum KeyAlgorithm {
+  HMAC_SHA1("HmacSHA1", 20),
+  HMAC_SHA224("HmacSHA224", 28),
+  HMAC_SHA256("HmacSHA256", 32),
+  HMAC_SHA384("HmacSHA384", 48),
+  HMAC_SHA512("HmacSHA512", 64);
+
+  private final String javaName;
+  private final int bytes;
+
+  KeyAlgorithm(String javaName, int bytes) {
+    this.javaName = javaName;
+    this.bytes = bytes;
+  }
+
+  /// From `hmac-sha256`, in any case, with or without a final dot.
+  public static Optional<KeyAlgorithm> named(String name) {
+    String plain = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    return Arrays.stream(values()).filter(each -> each.toString().equals(plain)).findFirst();
+  }
+
+  /// As Java's cryptography calls it.
+  String javaName() {
+    return javaName;
+  }
+
+  /// Length of a whole signature, and of a good secret.
+  public int bytes() {
+    return bytes;
+  }
+
+  DomainName wireName() {
+    return DomainName.parse(toString());
+  }
+
+  /// As messages and configurations have it: `hmac-sha256`.
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,39 @@
+package io.swarmdns.authority.tsig;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.TsigKey;
+import io.swarmdns.zone.name.DomainName;
+import java.util.Optional;
+
+/// A secret that this swarm shares with another server or program.
+///
+/// @param secret shared, must not be changed
+@SuppressWarnings("ArrayRecordComponent") // nobody compares keys
+public record SharedKey(DomainName name, KeyAlgorithm algorithm, byte[] secret) {
+  /// The key of this name in the swarm's settings.
+  public static Optional<SharedKey> of(Settings settings, DomainName name) {
+    return settings
+        .get(Kind.TSIG_KEY, name.toString())
+        .map(Setting::getTsigKey)
+        .filter(key -> !key.getSecret().isEmpty())
+        .flatMap(key -> of(name, key));
+  }
+
+  /// Empty when this version does not know the algorithm.
+  private static Optional<SharedKey> of(DomainName name, TsigKey key) {
+    return KeyAlgorithm.named(key.getAlgorithm())
+        .map(algorithm -> new SharedKey(name, algorithm, key.getSecret().toByteArray()));
+  }
+
+  /// Length of what a signature adds to a message.
+  public int signatureBytes() {
+    return name.wireLength() + 26 + algorithm.wireName().wireLength() + algorithm.bytes();
+  }
+
+  @Override
+  public String toString() {
+    return name + " (" + algorithm + ")"; // never the secret
+  }
+}

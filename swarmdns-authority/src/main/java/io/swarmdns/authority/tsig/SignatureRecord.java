@@ -1,0 +1,214 @@
+package io.swarmdns.authority.tsig;
+
+import io.swarmdns.zone.message.MessageRdata;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.Rcode;
+import io.swarmdns.zone.name.RrType;
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// The TSIG record at the end of a message (RFC 8945 §4.2).
+///
+/// @param seconds when it was signed, since 1970
+/// @param fudge seconds that clocks may differ
+/// @param id of the message when it was signed
+/// @param at where the record begins in the message
+@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+record SignatureRecord(
+    DomainName key,
+    DomainName algorithm,
+    long seconds,
+    int fudge,
+    byte[] mac,
+    int id,
+    int error,
+    byte[] other,
+    int at) {
+  private static final int HEADER_BYTES = 12;
+  private static final int CLASS_ANY = 255;
+
+  /// The type, the class, the TTL and the length of the data.
+  private static final int OWNER_TO_DATA_BYTES = 10;
+
+  /// Finds the record.
+  ///
+  /// @return empty when the message has none
+  /// @throws IllegalArgumentException for a malformed message
+  static Optional<SignatureRecord> in(byte[] message) {
+    try {
+      return read(message, ByteBuffer.wrap(message));
+    } catch (BufferUnderflowException e) {
+      throw new IllegalArgumentException("a message that ends within a record", e);
+    }
+  }
+
+  private static Optional<SignatureRecord> read(byte[] message, ByteBuffer in) {
+    in.position(4);
+    int questions = in.getShort() & 0xffff;
+    int records = (in.getShort() & 0xffff) + (in.getShort() & 0xffff);
+    int additional = in.getShort() & 0xffff;
+    if (additional == 0) {
+      return Optional.empty();
+    }
+    for (int i = 0; i < questions; i++) {
+      DomainName.skip(in);
+      skip(in, 4);
+    }
+    for (int left = records + additional; left > 0; left--) {
+      int at = in.position();
+      DomainName.skip(in);
+      int type = in.getShort() & 0xffff;
+      int recordClass = in.getShort();
+      int ttl = in.getInt();
+      int end = in.position() + 2 + (in.getShort() & 0xffff);
+      if (type == RrType.TSIG) {
+        // RFC 8945 §4.2. The signature covers both as they must be, not as they are.
+        if (recordClass != CLASS_ANY || ttl != 0) {
+          throw new IllegalArgumentException("a signature with a class or a TTL");
+        }
+        // RFC 8945 §5.1: it is the last record, and the only one of its type.
+        if (left > 1 || end != in.limit()) {
+          throw new IllegalArgumentException("a signature that is not at the end");
+        }
+        return Optional.of(fields(message, in, at));
+      }
+      skip(in, end - in.position());
+    }
+    return Optional.empty();
+  }
+
+  /// Reads what stands behind the length of the data.
+  private static SignatureRecord fields(byte[] message, ByteBuffer in, int at) {
+    var key = owner(message, at, in.position() - OWNER_TO_DATA_BYTES);
+    var algorithm = name(message, in);
+    long seconds = (long) (in.getShort() & 0xffff) << 32 | in.getInt() & 0xffffffffL;
+    int fudge = in.getShort() & 0xffff;
+    byte[] mac = bytes(in);
+    int id = in.getShort() & 0xffff;
+    int error = in.getShort() & 0xffff;
+    byte[] other = bytes(in);
+    if (in.hasRemaining()) {
+      throw new IllegalArgumentException("bytes behind the signature");
+    }
+    return new SignatureRecord(key, algorithm, seconds, fudge, mac, id, error, other, at);
+  }
+
+  private static byte[] bytes(ByteBuffer in) {
+    int length = in.getShort() & 0xffff;
+    if (length > in.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+
+  /// The record's own name, which some compress.
+  private static DomainName owner(byte[] message, int from, int end) {
+    var name = new MessageRdata();
+    if (name.read(RrType.NS, message, from, end - from) != MessageRdata.Verdict.WELL_FORMED) {
+      throw new IllegalArgumentException("a malformed name of a key");
+    }
+    return DomainName.ofWire(name.data(), 0, name.length());
+  }
+
+  /// Names in the data are not compressed (RFC 8945 §4.2).
+  private static DomainName name(byte[] message, ByteBuffer in) {
+    int from = in.position();
+    int end = DomainName.end(message, from, in.limit());
+    if (end < 0) {
+      throw new IllegalArgumentException("a malformed name in the signature");
+    }
+    in.position(end);
+    return DomainName.ofWire(message, from, end - from);
+  }
+
+  private static void skip(ByteBuffer in, int bytes) {
+    if (bytes > in.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    in.position(in.position() + bytes);
+  }
+
+  /// The message without this record. It keeps its own ID, which somebody may have changed on its
+  /// way: the answer must have that.
+  byte[] without(byte[] message) {
+    byte[] plain = Arrays.copyOf(message, at);
+    var header = ByteBuffer.wrap(plain);
+    header.putShort(10, (short) (header.getShort(10) - 1));
+    return plain;
+  }
+
+  SignatureRecord with(byte[] signature) {
+    return new SignatureRecord(key, algorithm, seconds, fudge, signature, id, error, other, at);
+  }
+
+  /// What the first signature of each side covers beside the message (RFC 8945 §4.3.3).
+  byte[] variables() {
+    var out = new ByteArrayOutputStream();
+    out.writeBytes(key.wire());
+    out.writeBytes(ByteBuffer.allocate(6).putShort((short) CLASS_ANY).array());
+    out.writeBytes(algorithm.wire());
+    out.writeBytes(times());
+    out.writeBytes(ByteBuffer.allocate(2).putShort((short) error).array());
+    out.writeBytes(withLength(other));
+    return out.toByteArray();
+  }
+
+  /// What later signatures cover of it (RFC 8945 §5.3.1).
+  byte[] times() {
+    return ByteBuffer.allocate(8)
+        .putShort((short) (seconds >> 32))
+        .putInt((int) seconds)
+        .putShort((short) fudge)
+        .array();
+  }
+
+  private static byte[] withLength(byte[] bytes) {
+    return ByteBuffer.allocate(2 + bytes.length).putShort((short) bytes.length).put(bytes).array();
+  }
+
+  /// The message with this record behind it.
+  byte[] addedTo(byte[] message) {
+    var data = new ByteArrayOutputStream();
+    data.writeBytes(algorithm.wire());
+    data.writeBytes(times());
+    data.writeBytes(withLength(mac));
+    data.writeBytes(ByteBuffer.allocate(4).putShort((short) id).putShort((short) error).array());
+    data.writeBytes(withLength(other));
+    byte[] name = key.wire();
+    var out = ByteBuffer.allocate(message.length + name.length + 10 + data.size());
+    out.put(message).put(name);
+    out.putShort((short) RrType.TSIG).putShort((short) CLASS_ANY).putInt(0);
+    out.put(withLength(data.toByteArray()));
+    out.putShort(10, (short) (out.getShort(10) + 1));
+    return out.array();
+  }
+
+  /// The answer to a query whose signature counts for nothing, itself unsigned (RFC 8945 §5.2).
+  byte[] refusal(byte[] query, int why) {
+    byte[] none = new byte[0];
+    int queryId = ByteBuffer.wrap(query).getShort() & 0xffff;
+    return new SignatureRecord(key, algorithm, seconds, fudge, none, queryId, why, none, at)
+        .addedTo(notAuth(query));
+  }
+
+  /// An answer that says no more than NOTAUTH.
+  static byte[] notAuth(byte[] query) {
+    var in = ByteBuffer.wrap(query);
+    int questions = in.getShort(4) & 0xffff;
+    in.position(HEADER_BYTES);
+    for (int i = 0; i < questions; i++) {
+      DomainName.skip(in);
+      skip(in, 4);
+    }
+    byte[] answer = Arrays.copyOf(query, in.position());
+    answer[2] = (byte) (answer[2] & 0x79 | 0x80); // the opcode and RD stay
+    answer[3] = Rcode.NOTAUTH;
+    Arrays.fill(answer, 6, HEADER_BYTES, (byte) 0);
+    return answer;
+  }
+}

@@ -1,0 +1,85 @@
+package io.swarmdns.authority.xfrin;
+
+import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.acl.Asker;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.AutoPrimary;
+import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.text.RdataText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes a zone come from a server that tells of it by NOTIFY, where that server may do so and has
+/// the agreed name server among the zone's. It is asked by TCP, so a forged NOTIFY brings nothing
+/// that it does not have. Blocks.
+public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, DelegationCheck servers) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AutoPrimaries.class);
+
+  /// @return whether the zone comes from the asker from now on
+  public boolean notified(DomainName zone, Asker asker) throws InterruptedException {
+    var now = settings.state().settings();
+    if (places.groupOf(zone).isPresent() || now.primarySource(zone).isPresent()) {
+      return false;
+    }
+    for (var setting : now.all(SettingKey.Kind.AUTO_PRIMARY)) {
+      var primary = setting.getAutoPrimary();
+      if (ServerAddress.parse(primary.getAddress()).ip().equals(asker.address())
+          && namesUs(primary, zone)) {
+        var author = "autoprimary " + primary.getAddress();
+        return settings.attempt(author, _ -> Optional.of(source(primary, zone, asker)))
+            instanceof SettingsDoor.Outcome.Made;
+      }
+    }
+    return false;
+  }
+
+  private boolean namesUs(AutoPrimary primary, DomainName zone) {
+    try {
+      return servers
+          .ask(ServerAddress.parse(primary.getAddress()), Optional.empty(), zone, RrType.NS)
+          .records()
+          .stream()
+          .anyMatch(
+              name -> RdataText.of(RrType.NS, name).equalsIgnoreCase(primary.getNameServer()));
+    } catch (TransferFailed e) {
+      LOG.info(
+          "autoprimary {} tells of {}, and not its name servers: {}",
+          primary.getAddress(),
+          zone,
+          e.getMessage());
+      return false;
+    }
+  }
+
+  private SettingsChange.Builder source(AutoPrimary primary, DomainName zone, Asker asker) {
+    var key = Settings.key(SettingKey.Kind.PRIMARY_SOURCE, zone.toString());
+    var source =
+        PrimarySource.newBuilder()
+            .addAddresses(primary.getAddress())
+            .setKey(asker.key().map(DomainName::toString).orElse(""))
+            .setGroup(places.groupForNew(zone.toString(), OptionalInt.empty()))
+            .setAsked(1)
+            .setGiven(1);
+    return SettingsChange.newBuilder()
+        .addAbsent(key)
+        .addSet(Setting.newBuilder().setKey(key).setPrimarySource(source))
+        .addSet(
+            MetadataOfZone.setting(
+                zone, Map.of(MetadataOfZone.ACCOUNT, List.of(primary.getAccount()))));
+  }
+}

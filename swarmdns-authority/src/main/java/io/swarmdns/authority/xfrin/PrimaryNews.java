@@ -1,0 +1,69 @@
+package io.swarmdns.authority.xfrin;
+
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.proto.ChangedZones;
+import io.swarmdns.proto.PrimaryNewsGrpc;
+import io.swarmdns.proto.TakenNews;
+import io.swarmdns.zone.name.DomainName;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What primaries have told of zones (NOTIFY), on its way to the node that asks them.
+public final class PrimaryNews extends PrimaryNewsGrpc.PrimaryNewsImplBase {
+  private static final Logger LOG = LoggerFactory.getLogger(PrimaryNews.class);
+  private static final int ZONES_MAX = 1_000;
+  private static final int ANSWER_MAX_SECONDS = 5;
+
+  private final Consumer<DomainName> taker;
+
+  /// @param taker has the zone's primaries asked
+  public PrimaryNews(Consumer<DomainName> taker) {
+    this.taker = taker;
+  }
+
+  @Override
+  public void tell(ChangedZones zones, StreamObserver<TakenNews> observer) {
+    if (Caller.currentNode().isEmpty()) {
+      observer.onError(CallFailure.of(Status.PERMISSION_DENIED, "this is for nodes"));
+      return;
+    }
+    try {
+      zones.getOriginsList().stream().limit(ZONES_MAX).map(DomainName::parse).forEach(taker);
+      observer.onNext(TakenNews.getDefaultInstance());
+      observer.onCompleted();
+    } catch (IllegalArgumentException e) {
+      observer.onError(CallFailure.of(Status.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
+    }
+  }
+
+  /// Tells another node. What gets lost is asked for when the SOA says so. Blocks.
+  static void send(Channel node, Collection<DomainName> zones) {
+    zones.stream().gather(Gatherers.windowFixed(ZONES_MAX)).forEach(some -> sendAtOnce(node, some));
+  }
+
+  private static void sendAtOnce(Channel node, List<DomainName> zones) {
+    var message = ChangedZones.newBuilder();
+    zones.forEach(zone -> message.addOrigins(zone.toString()));
+    try {
+      var _ =
+          PrimaryNewsGrpc.newBlockingStub(node)
+              .withDeadlineAfter(ANSWER_MAX_SECONDS, TimeUnit.SECONDS)
+              .tell(message.build());
+    } catch (StatusRuntimeException e) {
+      LOG.info(
+          "{} zones have changed, and who asks their primaries does not hear it: {}",
+          message.getOriginsCount(),
+          e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.swarmdns.authority.xfrin;
+
+import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.PrimaryContact;
+import io.swarmdns.proto.PrimarySource;
+import io.swarmdns.zone.name.DomainName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/// What there is to know of zones that come from primaries: from where, in which placement group,
+/// and when these are to be asked again. Thread-safe.
+///
+/// @param groups the placement groups that the node holds, by number
+record SourcedZones(
+    Supplier<Settings> swarm,
+    ZonePlaces places,
+    IntFunction<Optional<GroupParts>> groups,
+    PrimaryLine line) {
+  /// How often it is written down, at most, that nothing is new; in any case before a quarter of
+  /// the zone's EXPIRE is over.
+  private static final Duration TELL = Duration.ofMinutes(10);
+
+  Optional<Integer> group(DomainName origin) {
+    return swarm
+        .get()
+        .primarySource(origin)
+        .filter(source -> !source.getMember().getLeaving())
+        .map(source -> places.groupOf(origin).orElseGet(() -> groupForNew(source)));
+  }
+
+  /// After a restore the group may be gone that was meant.
+  private int groupForNew(PrimarySource source) {
+    return swarm.get().groups().containsKey(source.getGroup()) ? source.getGroup() : 0;
+  }
+
+  /// When the primaries are to be asked again.
+  long dueAfter(DomainName origin, PrimaryContact contact) {
+    var times = times(origin);
+    return contact.getFailure().isEmpty()
+        ? contact.getConfirmedMillis() + RefreshTimes.jittered(times.refresh(), line.random())
+        : line.clock().millis() + RefreshTimes.jittered(times.retry(), line.random());
+  }
+
+  private RefreshTimes times(DomainName origin) {
+    var lease =
+        group(origin)
+            .flatMap(number -> groups.apply(number))
+            .flatMap(group -> group.store().lease(origin));
+    if (lease.isEmpty()) {
+      return RefreshTimes.FIRST;
+    }
+    try (var zone = lease.get()) {
+      return RefreshTimes.of(zone.get());
+    }
+  }
+
+  boolean isWorthTelling(DomainName origin, PrimaryContact before, PrimaryContact after) {
+    long silence = Math.min(TELL.toMillis(), times(origin).expire().toMillis() / 4);
+    return after.getConfirmedMillis() - before.getConfirmedMillis() > silence
+        || !after.equals(before.toBuilder().setConfirmedMillis(after.getConfirmedMillis()).build());
+  }
+
+  List<ServerAddress> addresses(DomainName origin) {
+    return swarm.get().primarySource(origin).stream()
+        .flatMap(source -> source.getAddressesList().stream())
+        .map(ServerAddress::parse)
+        .toList();
+  }
+}

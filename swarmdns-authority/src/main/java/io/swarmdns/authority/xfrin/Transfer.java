@@ -1,0 +1,149 @@
+package io.swarmdns.authority.xfrin;
+
+import io.swarmdns.authority.client.AnswerReader;
+import io.swarmdns.authority.client.Primary;
+import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.PrimaryLink;
+import io.swarmdns.authority.client.Question;
+import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.Arrays;
+import java.util.List;
+
+/// Gets a zone from a primary, or what has changed in it. Blocks.
+record Transfer(NameHash hasher, PrimaryLine line) {
+
+  /// What a primary has sent.
+  sealed interface Received {
+    /// There is nothing newer.
+    record Nothing() implements Received {}
+
+    /// The whole zone.
+    ///
+    /// @param version one count of which is the receiver's
+    /// @param warning what is odd about it; empty: nothing
+    record Whole(ZoneVersion version, String warning) implements Received {}
+
+    /// What makes the zone out of the one that is there.
+    record Changes(List<RRsetChange> changes, int serial) implements Received {}
+  }
+
+  /// Asks for the whole zone (RFC 5936).
+  Received.Whole whole(Primary primary, DomainName origin) throws TransferFailed {
+    try (var records = new Records(primary, new Question.Whole(origin))) {
+      records.advance();
+      return records.whole();
+    }
+  }
+
+  /// Asks for what has changed (RFC 1995); the primary may send the whole zone instead.
+  ///
+  /// @param base what is there, held by a lease meanwhile
+  /// @param serial that the primary has for it
+  Received since(Primary primary, ZoneVersion base, int serial) throws TransferFailed {
+    try (var records = new Records(primary, new Question.Since(base.origin(), serial))) {
+      if (!SerialArithmetic.isAbove(records.serial(), serial)) {
+        return new Received.Nothing();
+      }
+      records.advance();
+      return records.isSoa() && records.serial() == serial
+          ? records.changes(new IncomingChanges(base, serial, hasher))
+          : records.whole();
+    }
+  }
+
+  /// The records of all messages of an answer. The first and the last are the SOA of the version
+  /// that the primary has.
+  private final class Records implements AutoCloseable {
+    private final DomainName origin;
+    private final AnswerReader reader = new AnswerReader();
+    private final PrimaryLink link;
+    private final byte[] soa;
+    private final int ttlOfSoa;
+
+    Records(Primary primary, Question question) throws TransferFailed {
+      origin = question.origin();
+      link = new PrimaryLink(primary, question, line);
+      try {
+        advance();
+        if (!isSoa()) {
+          throw new TransferFailed(
+              primary + " begins with " + reader.text() + ", not with the SOA of " + origin);
+        }
+      } catch (TransferFailed e) {
+        link.close();
+        throw e;
+      }
+      soa = reader.dataCopy();
+      ttlOfSoa = reader.ttlSeconds();
+    }
+
+    /// Goes on to the next record, in this message or one that is yet to come.
+    void advance() throws TransferFailed {
+      while (!reader.next()) {
+        link.next(reader);
+      }
+    }
+
+    boolean isSoa() {
+      return reader.isSoaOf(origin);
+    }
+
+    int serial() {
+      return Soa.serial(reader.data(), reader.dataLength());
+    }
+
+    private boolean isLast() {
+      return isSoa() && Arrays.equals(soa, 0, soa.length, reader.data(), 0, reader.dataLength());
+    }
+
+    /// The reader stands behind the first SOA.
+    Received.Whole whole() throws TransferFailed {
+      try (var zone = new IncomingZone(origin, hasher, line.limits().records())) {
+        zone.begin(soa, ttlOfSoa);
+        for (; !isSoa(); advance()) {
+          zone.add(reader);
+        }
+        end();
+        return new Received.Whole(zone.build(), zone.warning());
+      }
+    }
+
+    /// The reader stands behind the first SOA, and sees sequences of what is removed and what is
+    /// added, each with its SOA in front.
+    Received.Changes changes(IncomingChanges changes) throws TransferFailed {
+      while (!isLast()) {
+        changes.remove(reader);
+        for (advance(); !isSoa(); advance()) {
+          changes.remove(reader);
+        }
+        changes.add(reader);
+        for (advance(); !isSoa(); advance()) {
+          changes.add(reader);
+        }
+      }
+      end();
+      return new Received.Changes(changes.changes(), Soa.serial(soa, soa.length));
+    }
+
+    private void end() throws TransferFailed {
+      if (!isLast()) {
+        throw new TransferFailed("the zone was changed at its primary while it was sent");
+      }
+      if (reader.next()) {
+        throw new TransferFailed("the answer goes on behind the end of the zone");
+      }
+      link.end();
+    }
+
+    @Override
+    public void close() {
+      link.close();
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.swarmdns.authority.xfrout;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Which records of one name are gone, and which are new.
+///
+/// Signatures have the TTL of what they cover (RFC 4034 §3), so they can change without being among
+/// the changes: then those that are still there say what there was.
+final class OwnerChange {
+  private final Map<Integer, RRsetChange> changes;
+  private final @Nullable NodeRRsets now;
+
+  /// @param changes by type
+  /// @param now what the name has after them; null for nothing
+  OwnerChange(Map<Integer, RRsetChange> changes, @Nullable NodeRRsets now) {
+    this.changes = changes;
+    this.now = now;
+  }
+
+  /// What a difference has of a name.
+  record Records(DomainName owner, List<PlainRecord> removed, List<PlainRecord> added) {}
+
+  Records records(DomainName owner) {
+    var before = new ArrayList<PlainRecord>();
+    var after = new ArrayList<PlainRecord>();
+    for (var change : changes.values()) {
+      if (change.type() != RrType.RRSIG && change.type() != RrType.SOA) {
+        add(change.type(), change.before(), before);
+        add(change.type(), change.after(), after);
+      }
+    }
+    addSignatures(former(RrType.RRSIG), this::former, before);
+    addSignatures(present(RrType.RRSIG), this::present, after);
+    return new Records(owner, without(before, after), without(after, before));
+  }
+
+  private @Nullable RRsetData present(int type) {
+    return now == null ? null : now.ofType(type);
+  }
+
+  private @Nullable RRsetData former(int type) {
+    var change = changes.get(type);
+    return change == null ? present(type) : change.before();
+  }
+
+  private static void add(int type, @Nullable RRsetData data, List<PlainRecord> to) {
+    if (data != null) {
+      data.records().forEach(rdata -> to.add(new PlainRecord(type, data.ttlSeconds(), rdata)));
+    }
+  }
+
+  /// The name's RRsets at one time.
+  @FunctionalInterface
+  private interface Content {
+    @Nullable RRsetData ofType(int type);
+  }
+
+  private static void addSignatures(
+      @Nullable RRsetData signatures, Content content, List<PlainRecord> to) {
+    if (signatures == null) {
+      return;
+    }
+    for (byte[] signature : signatures.records()) {
+      var covered = content.ofType(RRsetData.covered(signature));
+      int ttl = covered == null ? signatures.ttlSeconds() : covered.ttlSeconds();
+      to.add(new PlainRecord(RrType.RRSIG, ttl, signature));
+    }
+  }
+
+  private static List<PlainRecord> without(List<PlainRecord> some, List<PlainRecord> others) {
+    Set<Object> known = new HashSet<>();
+    others.forEach(record -> known.add(key(record)));
+    return some.stream().filter(record -> !known.contains(key(record))).toList();
+  }
+
+  private static Object key(PlainRecord record) {
+    return List.of(record.type(), record.ttlSeconds(), ByteBuffer.wrap(record.data()));
+  }
+}

@@ -1,0 +1,36 @@
+package io.swarmdns.authority.xfrout;
+
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.RRset;
+import io.swarmdns.zone.store.ZoneVersion;
+
+/// Everything in a zone, between its SOA and the same SOA (RFC 5936 §2.2).
+final class WholeZone {
+  private WholeZone() {}
+
+  static void write(ZoneVersion zone, PlainRecord soa, AnswerMessages messages, RecordWriter to)
+      throws InterruptedException {
+    to.owner(zone.apex());
+    to.write(OwnerNode.rrset(zone.apex(), RrType.SOA));
+    var nodes = zone.nodes();
+    for (long node = nodes.next(); node != 0 && !messages.isOver(); node = nodes.next()) {
+      if (OwnerNode.rrsetCount(node) > 0) {
+        write(node, to);
+      }
+    }
+    to.owner(zone.origin());
+    to.write(soa);
+  }
+
+  private static void write(long node, RecordWriter to) throws InterruptedException {
+    to.owner(node);
+    long rrset = OwnerNode.firstRRset(node);
+    for (int left = OwnerNode.rrsetCount(node); left > 0; left--) {
+      if (RRset.type(rrset) != RrType.SOA) { // the first and the last of all records
+        to.write(rrset);
+      }
+      rrset += RRset.size(rrset);
+    }
+  }
+}

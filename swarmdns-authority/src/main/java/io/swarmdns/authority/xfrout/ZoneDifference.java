@@ -1,0 +1,84 @@
+package io.swarmdns.authority.xfrout;
+
+import io.swarmdns.authority.xfrout.OwnerChange.Records;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What makes a zone of one of its earlier versions, in one step (RFC 1995 §4).
+///
+/// @param before the SOA of the earlier version
+/// @param owners the names that differ
+record ZoneDifference(PlainRecord before, List<Records> owners) {
+  /// @param changes that have led to the zone's content, each RRset once
+  /// @param hasher by which the zone's names are found
+  /// @return empty when the SOA is not among the changes
+  static Optional<ZoneDifference> of(ZoneVersion zone, List<RRsetChange> changes, NameHash hasher) {
+    Map<DomainName, Map<Integer, RRsetChange>> byOwner = new LinkedHashMap<>();
+    for (var change : changes) {
+      byOwner.computeIfAbsent(change.owner(), _ -> new HashMap<>()).put(change.type(), change);
+    }
+    var soa = byOwner.getOrDefault(zone.origin(), Map.of()).get(RrType.SOA);
+    if (soa == null || soa.before() == null) {
+      return Optional.empty();
+    }
+    var lookup = new OwnerLookup(hasher);
+    var rrsets = new NodeRRsets(zone.origin());
+    var owners = new ArrayList<Records>();
+    byOwner.forEach((owner, types) -> {
+      long node = lookup.find(zone, owner);
+      if (node != 0) {
+        rrsets.read(node);
+      }
+      owners.add(new OwnerChange(types, node == 0 ? null : rrsets).records(owner));
+    });
+    return Optional.of(
+        new ZoneDifference(PlainRecord.only(RrType.SOA, soa.before()), List.copyOf(owners)));
+  }
+
+  /// Records in it, without SOAs.
+  long size() {
+    return owners.stream().mapToLong(each -> each.removed().size() + each.added().size()).sum();
+  }
+
+  /// Writes what goes behind the old SOA, and what comes behind the new one.
+  ///
+  /// @param soa the zone's
+  void write(DomainName origin, PlainRecord soa, AnswerMessages messages, RecordWriter to)
+      throws InterruptedException {
+    to.owner(origin);
+    to.write(soa);
+    to.write(before);
+    for (var each : owners) {
+      write(each.owner(), each.removed(), messages, to);
+    }
+    to.owner(origin);
+    to.write(soa);
+    for (var each : owners) {
+      write(each.owner(), each.added(), messages, to);
+    }
+    to.owner(origin);
+    to.write(soa);
+  }
+
+  private static void write(
+      DomainName owner, List<PlainRecord> records, AnswerMessages messages, RecordWriter to)
+      throws InterruptedException {
+    if (!messages.isOver()) {
+      to.owner(owner);
+      for (var record : records) {
+        to.write(record);
+      }
+    }
+  }
+}

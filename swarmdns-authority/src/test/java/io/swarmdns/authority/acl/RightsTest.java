@@ -1,0 +1,174 @@
+package io.swarmdns.authority.acl;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Grant;
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class RightsTest {
+  private final List<Setting> grants = new ArrayList<>();
+
+  private void grant(Grant.Builder grant) {
+    var key = Settings.key(Kind.GRANT, Integer.toString(grants.size() + 1));
+    grants.add(Setting.newBuilder().setKey(key).setGrant(grant).build());
+  }
+
+  private static Grant.Builder transfer() {
+    return Grant.newBuilder().addVerbs(Verb.TRANSFER);
+  }
+
+  private Rights.Decision decide(Verb verb, String zone, String address, String... key) {
+    var asker =
+        new Asker(
+            InetAddress.ofLiteral(address),
+            List.of(key).stream().findFirst().map(DomainName::parse));
+    return new Rights(Settings.of(grants)).decide(verb, DomainName.parse(zone), asker);
+  }
+
+  private boolean transfers(String zone, String address, String... key) {
+    return decide(Verb.TRANSFER, zone, address, key).allowed();
+  }
+
+  @Test
+  void nobodyMayDoAnythingUnlessItIsGranted() {
+    var decision = decide(Verb.TRANSFER, "example.org", "192.0.2.7", "k.");
+    assertEquals(
+        new Rights.Decision(false, "no grant lets 192.0.2.7 with key k. transfer example.org."),
+        decision);
+    assertEquals(
+        "no grant lets 2001:db8::7 tell of changes to example.org.",
+        decide(Verb.NOTIFY, "example.org", "2001:db8::7").why());
+  }
+
+  @Test
+  void aGrantFitsByVerbKeyNetworkAndZone() {
+    grant(
+        transfer()
+            .addKeys("transfer.example.org.")
+            .addKeys("new.example.org.")
+            .addNetworks("192.0.2.0/24")
+            .addNetworks("2001:db8::/32")
+            .addZones("example.org."));
+
+    assertEquals(
+        new Rights.Decision(
+            true, "grant 1 lets 192.0.2.0/24 with key new.example.org. transfer a.example.org."),
+        decide(Verb.TRANSFER, "a.example.org", "192.0.2.7", "new.example.org"));
+    assertTrue(transfers("example.org", "192.0.2.255", "transfer.example.org"));
+    assertTrue(transfers("example.org", "2001:db8:1::1", "transfer.example.org"));
+    assertFalse(transfers("example.org", "192.0.2.7"), "not signed");
+    assertFalse(transfers("example.org", "192.0.2.7", "other.example.org"), "another key");
+    assertFalse(transfers("example.org", "192.0.3.7", "new.example.org"), "another network");
+    assertFalse(transfers("org", "192.0.2.7", "new.example.org"), "a zone above");
+    assertFalse(transfers("badexample.org", "192.0.2.7", "new.example.org"), "another zone");
+    assertFalse(
+        decide(Verb.UPDATE, "example.org", "192.0.2.7", "new.example.org").allowed(), "a verb");
+  }
+
+  @Test
+  void aGrantWithoutConditionsIsForEverybody() {
+    grant(transfer().addVerbs(Verb.NOTIFY));
+
+    assertEquals(
+        "grant 1 lets anybody transfer example.org.",
+        decide(Verb.TRANSFER, "example.org", "203.0.113.9").why());
+    assertTrue(transfers(".", "::1", "k"));
+    assertTrue(decide(Verb.NOTIFY, "example.org", "203.0.113.9").allowed());
+  }
+
+  @Test
+  void exceptionsWin() {
+    grant(transfer());
+    grant(transfer().setException(true).addNetworks("192.0.2.7").addZones("secret.example."));
+
+    assertEquals(
+        new Rights.Decision(
+            false, "exception 2 forbids 192.0.2.7/32 to transfer a.secret.example."),
+        decide(Verb.TRANSFER, "a.secret.example", "192.0.2.7", "k"));
+    assertTrue(transfers("a.secret.example", "192.0.2.8"));
+    assertTrue(transfers("example", "192.0.2.7"));
+  }
+
+  @Test
+  void whatCannotBeReadLetsNobodyDoAnything() {
+    grant(transfer().addNetworks("somewhere"));
+    assertFalse(transfers("example.org", "192.0.2.7"));
+
+    grant(transfer());
+    assertTrue(transfers("example.org", "192.0.2.7"));
+
+    grant(transfer().addNetworks("somewhere").setException(true));
+    assertFalse(transfers("example.org", "192.0.2.7"));
+  }
+
+  /// Compares with looking at every grant.
+  @Test
+  void theIndexFindsWhatALookAtEveryGrantFinds() {
+    long seed = System.nanoTime();
+    var random = new Random(seed);
+    for (int i = 0; i < 300; i++) {
+      var grant = transfer().setException(random.nextInt(10) == 0);
+      random.ints(random.nextInt(3), 0, 40).forEach(zone -> grant.addZones(zone(zone)));
+      random.ints(random.nextInt(3), 0, 20).forEach(key -> grant.addKeys("k" + key + "."));
+      random
+          .ints(random.nextInt(3), 0, 30)
+          .forEach(net -> grant.addNetworks("10.0." + net + ".0/" + (24 + random.nextInt(2))));
+      if (grant.getZonesCount() + grant.getKeysCount() + grant.getNetworksCount() > 1) {
+        grant(grant);
+      }
+    }
+    var rights = new Rights(Settings.of(grants));
+    var rules = grants.stream().flatMap(grant -> Rule.of(grant).stream()).toList();
+    int allowed = 0;
+    for (int i = 0; i < 3_000; i++) {
+      var zone = DomainName.parse("x." + zone(random.nextInt(40)));
+      var key =
+          Optional.of(DomainName.parse("k" + random.nextInt(20))).filter(_ -> random.nextBoolean());
+      var asker = new Asker(InetAddress.ofLiteral("10.0." + random.nextInt(30) + ".9"), key);
+      var request = Request.of(zone, asker, List.of(25, 24));
+      var fitting = rules.stream().filter(rule -> rule.fits(request)).toList();
+      boolean expected = !fitting.isEmpty() && fitting.stream().noneMatch(Rule::isException);
+      assertEquals(
+          expected,
+          rights.decide(Verb.TRANSFER, zone, asker).allowed(),
+          () -> asker + " " + zone + ", seed " + seed);
+      allowed += expected ? 1 : 0;
+    }
+    assertTrue(allowed > 100 && allowed < 2_900, allowed + " allowed, seed " + seed);
+  }
+
+  private static String zone(int number) {
+    return "z" + number % 8 + "." + (number < 8 ? "" : "y" + number + ".");
+  }
+
+  @Test
+  void tenThousandGrantsCostLittle() {
+    for (int i = 0; i < 10_000; i++) {
+      grant(transfer().addNetworks("10." + i / 250 + "." + i % 250 + ".0/24").addKeys("k."));
+    }
+    var rights = new Rights(Settings.of(grants));
+    var asker = new Asker(InetAddress.ofLiteral("10.39.249.1"), Optional.of(DomainName.parse("k")));
+    var zone = DomainName.parse("example.org");
+    assertTrue(rights.decide(Verb.TRANSFER, zone, asker).allowed());
+    var threads = ManagementFactory.getThreadMXBean();
+    long began = threads.getCurrentThreadCpuTime();
+    for (int i = 0; i < 10_000; i++) {
+      assertTrue(rights.decide(Verb.TRANSFER, zone, asker).allowed());
+    }
+    long micros = (threads.getCurrentThreadCpuTime() - began) / 10_000_000;
+    assertTrue(micros < 100, micros + " µs for a decision");
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.authority.device;
-
-import org.jspecify.annotations.NullMarked;

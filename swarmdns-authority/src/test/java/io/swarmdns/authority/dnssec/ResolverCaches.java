@@ -1,0 +1,270 @@
+package io.swarmdns.authority.dnssec;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.dnssec.Served.Answer;
+import io.swarmdns.authority.dnssec.Served.Place;
+import io.swarmdns.authority.dnssec.Served.ShownKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.RRsetData;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Everything that validating resolvers may have of a zone and its delegation at a moment. Each has
+/// asked at another time, and a server that was as late as any may be, and keeps what it got for as
+/// long as its TTL allows. So there is a resolver for each pair of things that may be cached at one
+/// time, and none of them may find the zone bogus (RFC 4035 §5), not even one that wants signatures
+/// by all algorithms which it knows of (§2.2).
+final class ResolverCaches {
+  private static final long STILL_SERVED = Long.MAX_VALUE;
+
+  private final DomainName zone;
+  private final long lagMillis;
+  private final long parentLagMillis;
+  private final long parentTtlMillis;
+  private final List<Delegation> delegations = new ArrayList<>();
+  private final List<KeySet> keySets = new ArrayList<>();
+  private final Map<Signers, Signed> data = new HashMap<>();
+  private Served served = Served.NOTHING;
+  private long checks;
+
+  /// DS records.
+  private static final class Delegation {
+    final Set<ByteString> records;
+    final long fromMillis;
+    long untilMillis = STILL_SERVED;
+    boolean isExcused;
+
+    Delegation(Set<ByteString> records, long fromMillis) {
+      this.records = records;
+      this.fromMillis = fromMillis;
+    }
+  }
+
+  /// DNSKEY records with their signers; none: that there are none.
+  private static final class KeySet {
+    final Set<ShownKey> shown;
+    final Set<ShownKey> signers;
+    final long ttlMillis;
+    final long fromMillis;
+    long untilMillis = STILL_SERVED;
+    boolean isExcused;
+
+    KeySet(Set<ShownKey> shown, Set<ShownKey> signers, long ttlMillis, long fromMillis) {
+      this.shown = shown;
+      this.signers = signers;
+      this.ttlMillis = ttlMillis;
+      this.fromMillis = fromMillis;
+    }
+
+    boolean isSame(KeySet other) {
+      return shown.equals(other.shown)
+          && signers.equals(other.signers)
+          && ttlMillis == other.ttlMillis;
+    }
+  }
+
+  /// @param areForParent whether they have signed what only a parent reads: it is content with one
+  ///   signature (RFC 7344 §4.1)
+  private record Signers(Set<ShownKey> keys, boolean areForParent) {
+    static Signers of(Place place, Answer answer) {
+      return new Signers(
+          answer.signers(), place.type() == RrType.CDS || place.type() == RrType.CDNSKEY);
+    }
+
+    boolean prove(Set<ShownKey> shown, int algorithm) {
+      return keys.stream()
+          .anyMatch(key -> (areForParent || key.algorithm() == algorithm) && shown.contains(key));
+    }
+  }
+
+  /// All records that the same keys have signed.
+  private static final class Signed {
+    int served;
+    long untilMillis;
+    String example = "";
+  }
+
+  /// @param lagMillis how late a server of the zone is at most
+  ResolverCaches(DomainName zone, long lagMillis, long parentLagMillis, long parentTtlMillis) {
+    this.zone = zone;
+    this.lagMillis = lagMillis;
+    this.parentLagMillis = parentLagMillis;
+    this.parentTtlMillis = parentTtlMillis;
+    delegations.add(new Delegation(Set.of(), 0));
+  }
+
+  long checks() {
+    return checks;
+  }
+
+  /// The parent's servers get other DS records.
+  void parent(Set<ByteString> records, long nowMillis) {
+    var before = delegations.getLast();
+    if (!before.records.equals(records)) {
+      before.untilMillis = nowMillis + parentLagMillis + parentTtlMillis;
+      delegations.add(new Delegation(records, nowMillis));
+    }
+  }
+
+  /// The zone's servers get another version.
+  void zone(Served next, long nowMillis) {
+    var before = served;
+    before
+        .answers()
+        .forEach((place, answer) -> {
+          if (!next.has(place, answer) && place.type() != RrType.DNSKEY) {
+            ends(Signers.of(place, answer), answer, nowMillis);
+          }
+        });
+    next.answers()
+        .forEach((place, answer) -> {
+          if (!before.has(place, answer) && place.type() != RrType.DNSKEY) {
+            var signed = data.computeIfAbsent(Signers.of(place, answer), _ -> new Signed());
+            signed.served++;
+            signed.example = place.toString();
+          }
+        });
+    served = next;
+    showKeys(nowMillis);
+    check(nowMillis);
+  }
+
+  private void ends(Signers signers, Answer answer, long nowMillis) {
+    var signed = data.get(signers);
+    if (signed != null) {
+      signed.served--;
+      signed.untilMillis =
+          Math.max(
+              signed.untilMillis, nowMillis + lagMillis + 1_000L * answer.rrset().ttlSeconds());
+    }
+  }
+
+  private void showKeys(long nowMillis) {
+    var answer = served.answers().get(new Place(zone, RrType.DNSKEY));
+    KeySet next;
+    if (answer == null) {
+      var soa = served.answers().get(new Place(zone, RrType.SOA));
+      next = new KeySet(Set.of(), Set.of(), 1_000L * negativeTtl(soa), nowMillis);
+    } else {
+      var shown = new HashSet<ShownKey>();
+      answer.rrset().records().forEach(key -> shown.add(ShownKey.of(zone, key)));
+      next = new KeySet(shown, answer.signers(), 1_000L * answer.rrset().ttlSeconds(), nowMillis);
+    }
+    if (!keySets.isEmpty()) {
+      var before = keySets.getLast();
+      if (before.isSame(next)) {
+        return;
+      }
+      before.untilMillis = nowMillis + lagMillis + before.ttlMillis;
+    }
+    keySets.add(next);
+  }
+
+  private static int negativeTtl(@org.jspecify.annotations.Nullable Answer soa) {
+    return soa == null ? 0 : soa.rrset().ttlSeconds();
+  }
+
+  /// Somebody has wanted the next keys at once, whatever resolvers have of the former ones.
+  void excuseKeys() {
+    keySets.forEach(keys -> keys.isExcused = true);
+  }
+
+  /// Somebody has ended the signing at once, whatever the parent has.
+  void excuseDelegations() {
+    delegations.forEach(delegation -> delegation.isExcused = true);
+  }
+
+  void check(long nowMillis) {
+    keySets.removeIf(keys -> keys.untilMillis < nowMillis);
+    data.values().removeIf(signed -> signed.served == 0 && signed.untilMillis < nowMillis);
+    long longestMillis = keySets.stream().mapToLong(keys -> keys.ttlMillis).max().orElse(0);
+    delegations.removeIf(
+        each -> each.untilMillis != STILL_SERVED && each.untilMillis + longestMillis < nowMillis);
+    for (var keys : keySets) {
+      if (!keys.isExcused) {
+        if (isTrusted(keys, nowMillis)) {
+          data.forEach((signers, signed) -> checkData(keys, signers, signed, nowMillis));
+        }
+      }
+    }
+  }
+
+  /// Whether a resolver may know by now that these are the zone's keys. It does for as long as it
+  /// has them, even if it has the delegation no more.
+  private boolean isTrusted(KeySet keys, long nowMillis) {
+    boolean isTrusted = false;
+    for (var delegation : delegations) {
+      boolean meets =
+          Math.max(delegation.fromMillis, keys.fromMillis)
+              <= Math.min(delegation.untilMillis, keys.untilMillis);
+      if (meets && !delegation.isExcused && !delegation.records.isEmpty()) {
+        if (nowMillis <= delegation.untilMillis) {
+          checkKeys(delegation, keys, nowMillis);
+        }
+        isTrusted |=
+            delegation.untilMillis == STILL_SERVED
+                || nowMillis <= delegation.untilMillis + keys.ttlMillis;
+      }
+    }
+    return isTrusted;
+  }
+
+  private void checkKeys(Delegation delegation, KeySet keys, long nowMillis) {
+    checks++;
+    for (var record : delegation.records) {
+      int algorithm = record.byteAt(2);
+      if (delegation.records.stream()
+          .filter(each -> each.byteAt(2) == algorithm)
+          .noneMatch(each ->
+              keys.signers.stream()
+                  .anyMatch(key -> key.delegation().equals(each) && keys.shown.contains(key)))) {
+        throw new AssertionError(
+            "bogus: the parent's DS %s leads to none of the keys %s, signed by %s (keys since %s, until %s)"
+                .formatted(
+                    tags(delegation.records),
+                    keys.shown,
+                    keys.signers,
+                    ago(keys.fromMillis, nowMillis),
+                    ago(keys.untilMillis, nowMillis)));
+      }
+    }
+  }
+
+  private void checkData(KeySet keys, Signers signers, Signed signed, long nowMillis) {
+    checks++;
+    for (var key : keys.shown) {
+      if (!signers.prove(keys.shown, key.algorithm())) {
+        throw new AssertionError(
+            "bogus: %s is signed by %s (until %s), and the keys are %s (since %s, until %s)"
+                .formatted(
+                    signed.example,
+                    signers.keys,
+                    signed.served > 0 ? "now" : ago(signed.untilMillis, nowMillis),
+                    keys.shown,
+                    ago(keys.fromMillis, nowMillis),
+                    ago(keys.untilMillis, nowMillis)));
+      }
+    }
+  }
+
+  private static List<Integer> tags(Set<ByteString> records) {
+    return records.stream()
+        .map(each -> (each.byteAt(0) & 0xff) << 8 | each.byteAt(1) & 0xff)
+        .toList();
+  }
+
+  private static String ago(long millis, long nowMillis) {
+    return millis == STILL_SERVED ? "now" : (millis - nowMillis) / 1_000 + " s";
+  }
+
+  /// What the RRset at a place is by now, for a parent that reads it.
+  java.util.Optional<RRsetData> at(int type) {
+    return java.util.Optional.ofNullable(served.answers().get(new Place(zone, type)))
+        .map(Answer::rrset);
+  }
+}

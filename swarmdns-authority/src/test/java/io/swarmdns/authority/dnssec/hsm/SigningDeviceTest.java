@@ -1,0 +1,108 @@
+package io.swarmdns.authority.dnssec.hsm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.system.SystemCall;
+import io.swarmdns.testkit.peer.SoftToken;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.SigningAlgorithm;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Keys that are in a device sign as others do; SoftHSM stands for one.
+final class SigningDeviceTest {
+  private static final DomainName ZONE = DomainName.parse("example.");
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  @TempDir private static Path directory;
+  private static SoftToken token;
+
+  /// The library reads its variable from the environment that the process has by then.
+  @BeforeAll
+  static void make() throws Exception {
+    SoftToken.TOOL.assumeInstalled();
+    token = SoftToken.make(directory);
+    try (var arena = Arena.ofConfined()) {
+      var name = arena.allocateFrom(SoftToken.VARIABLE);
+      var value = arena.allocateFrom(token.configuration().toString());
+      long _ = SystemCall.of("setenv").call(name.address(), value.address(), 1);
+    }
+  }
+
+  private static DeviceOptions options(Path library, String label, String pin) throws IOException {
+    var file = Files.writeString(Files.createTempFile(directory, "pin", ""), pin + "\n");
+    return new DeviceOptions(library, label, file);
+  }
+
+  private static SigningDevice device() throws IOException {
+    return new SigningDevice(
+        Optional.of(options(SoftToken.LIBRARY, SoftToken.LABEL, SoftToken.PIN)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(SigningAlgorithm.class)
+  void itsSignaturesAreRight(SigningAlgorithm algorithm) throws Exception {
+    var device = device();
+    var key = device.make(ZONE, algorithm, RANDOM);
+    byte[] data = KeyData.of(KeyData.ZONE_KEY, algorithm.number(), key.shown());
+    var messages = IntStream.range(0, 50).mapToObj(i -> new byte[i * 11]).toList();
+    var made =
+        messages.parallelStream().map(each -> device.sign(key.name(), algorithm, each)).toList();
+    for (int i = 0; i < messages.size(); i++) {
+      var signature = Signature.getInstance(algorithm.signatures());
+      signature.initVerify(KeyData.publicKey(data));
+      signature.update(messages.get(i));
+      assertTrue(signature.verify(made.get(i)), algorithm + " " + i);
+    }
+    assertEquals(Optional.empty(), device.look(Map.of(key.name(), algorithm)));
+    assertTrue(device.has(key.name(), data));
+    byte[] other = KeyData.of(KeyData.ZONE_KEY, algorithm.number(), other(algorithm));
+    assertFalse(device.has(key.name(), other));
+    device.delete(key.name());
+    assertEquals(
+        Optional.of("the device has no key " + key.name()),
+        device.look(Map.of(key.name(), algorithm)));
+  }
+
+  private static byte[] other(SigningAlgorithm algorithm) {
+    return algorithm.publicKeyData(algorithm.generate().getPublic());
+  }
+
+  private static String complaint(Path library, String label, String pin) throws IOException {
+    var options = options(library, label, pin);
+    return String.valueOf(
+        assertThrows(IOException.class, () -> SigningDevice.check(options)).getMessage());
+  }
+
+  @Test
+  void whatIsWrongIsSaid() throws Exception {
+    var missing = Path.of("/no/such.so");
+    assertEquals(
+        "there is no library /no/such.so, or it cannot be read",
+        complaint(missing, SoftToken.LABEL, SoftToken.PIN));
+    assertTrue(
+        complaint(token.configuration(), SoftToken.LABEL, SoftToken.PIN)
+            .contains("is no library for PKCS #11"));
+    assertEquals(
+        "the device has no token 'other', but 'dnssec'",
+        complaint(SoftToken.LIBRARY, "other", SoftToken.PIN));
+    assertTrue(
+        complaint(SoftToken.LIBRARY, SoftToken.LABEL, "9").contains("wrong for token 'dnssec'"));
+  }
+}

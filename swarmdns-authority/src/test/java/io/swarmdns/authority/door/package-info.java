@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.authority.door;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.authority.key;
-
-import org.jspecify.annotations.NullMarked;

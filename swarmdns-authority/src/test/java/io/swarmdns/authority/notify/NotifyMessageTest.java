@@ -1,0 +1,89 @@
+package io.swarmdns.authority.notify;
+
+import io.swarmdns.authority.client.QuestionMessage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.RRsetData;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
+
+/// Messages to secondaries, as another library reads and answers them.
+class NotifyMessageTest {
+  private static final DomainName ZONE = DomainName.parse("example.org");
+
+  private static byte[] notification() {
+    var soa = new ByteArrayOutputStream();
+    soa.writeBytes(DomainName.parse("ns.example.org").wire());
+    soa.writeBytes(DomainName.parse("host.example.org").wire());
+    soa.writeBytes(ByteBuffer.allocate(20).putInt(1).putInt(2).putInt(3).putInt(4).array());
+    return NotifyMessage.notify(7, ZONE, new RRsetData(300, List.of(soa.toByteArray())), 42);
+  }
+
+  private static Message answer(byte[] query, int rcode) throws IOException {
+    var answer = new Message(query);
+    answer.getHeader().setFlag(Flags.QR);
+    answer.getHeader().setFlag(Flags.AA);
+    answer.getHeader().setRcode(rcode);
+    return answer;
+  }
+
+  @Test
+  void aNotifyHasTheNewSoa() throws IOException {
+    var message = new Message(notification());
+    assertEquals(Opcode.NOTIFY, message.getHeader().getOpcode());
+    assertTrue(message.getHeader().getFlag(Flags.AA));
+    var soa = (SOARecord) message.getSection(Section.ANSWER).getFirst();
+    assertEquals("example.org.", soa.getName().toString());
+    assertEquals(42, soa.getSerial());
+    assertEquals(2, soa.getRefresh());
+  }
+
+  @Test
+  void answersAreUnderstood() throws IOException {
+    byte[] notify = notification();
+    assertEquals(
+        Optional.of(new Reply.Heard()), NotifyMessage.read(notify, answer(notify, 0).toWire()));
+    assertEquals(
+        Optional.of(new Reply.Refused("answers NOTAUTH")),
+        NotifyMessage.read(notify, answer(notify, Rcode.NOTAUTH).toWire()));
+
+    byte[] query = QuestionMessage.soa(7, ZONE);
+    var has = answer(query, 0);
+    has.addRecord(new Message(notify).getSection(Section.ANSWER).getFirst(), Section.ANSWER);
+    assertEquals(Optional.of(new Reply.Has(42)), NotifyMessage.read(query, has.toWire()));
+    has.getHeader().unsetFlag(Flags.AA); // a resolver's
+    assertEquals(
+        Optional.of(new Reply.Refused("lacks the zone")), NotifyMessage.read(query, has.toWire()));
+  }
+
+  @Test
+  void whatFitsNoQuestionIsNoAnswer() throws IOException {
+    byte[] query = QuestionMessage.soa(7, ZONE);
+    assertEquals(Optional.empty(), NotifyMessage.read(query, query), "a question");
+    byte[] another = answer(QuestionMessage.soa(8, ZONE), 0).toWire();
+    assertEquals(Optional.empty(), NotifyMessage.read(query, another), "another id");
+    byte[] good = answer(query, 0).toWire();
+    var random = new Random(5);
+    for (int i = 0; i < 10_000; i++) {
+      byte[] bad = Arrays.copyOf(good, random.nextInt(40));
+      for (int j = 4; j < bad.length; j++) {
+        bad[j] = (byte) random.nextInt();
+      }
+      var _ = NotifyMessage.read(query, bad); // nothing is thrown
+    }
+  }
+}

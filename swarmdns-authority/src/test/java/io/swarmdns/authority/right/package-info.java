@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.authority.right;
-
-import org.jspecify.annotations.NullMarked;

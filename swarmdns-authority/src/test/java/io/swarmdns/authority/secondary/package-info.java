@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.authority.secondary;
-
-import org.jspecify.annotations.NullMarked;

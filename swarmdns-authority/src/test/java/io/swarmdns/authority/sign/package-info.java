@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.authority.sign;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.authority.transfer;
-
-import org.jspecify.annotations.NullMarked;

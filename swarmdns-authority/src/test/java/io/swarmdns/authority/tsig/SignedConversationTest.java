@@ -1,0 +1,344 @@
+package io.swarmdns.authority.tsig;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
+import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.zone.name.DomainName;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Function;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.TSIG;
+import org.xbill.DNS.TSIGRecord;
+import org.xbill.DNS.Type;
+
+/// Talks with dnsjava, which signs and checks by itself.
+class SignedConversationTest {
+  private static final long NOW = 1_800_000_000L;
+  private static final Name ZONE = Name.fromConstantString("example.org.");
+
+  /// Below the zone: dnsjava writes it as a pointer to the question's name.
+  private static final Name KEY = Name.fromConstantString("Transfer.example.org.");
+
+  private static SharedKey key(KeyAlgorithm algorithm, int secret) {
+    byte[] bytes = new byte[algorithm.bytes()];
+    Arrays.fill(bytes, (byte) secret);
+    return new SharedKey(DomainName.parse("transfer.example.org"), algorithm, bytes);
+  }
+
+  private static TSIG theirs(SharedKey key, long now) {
+    return new TSIG(
+        Name.fromConstantString(key.algorithm() + "."),
+        KEY,
+        new SecretKeySpec(key.secret(), key.algorithm().javaName()),
+        Clock.fixed(Instant.ofEpochSecond(now), ZoneOffset.UTC));
+  }
+
+  private static Function<DomainName, Optional<SharedKey>> known(SharedKey key) {
+    return name -> Optional.of(key).filter(known -> known.name().equals(name));
+  }
+
+  private static Message query() {
+    return Message.newQuery(Record.newRecord(ZONE, Type.AXFR, DClass.IN));
+  }
+
+  private static Message answer(Message query, int number) {
+    var answer = new Message(query.getHeader().getID());
+    answer.getHeader().setFlag(Flags.QR);
+    answer.addRecord(query.getQuestion(), Section.QUESTION);
+    var address = InetAddress.ofLiteral("192.0.2." + number % 250);
+    answer.addRecord(new ARecord(ZONE, DClass.IN, 60, address), Section.ANSWER);
+    return answer;
+  }
+
+  private static byte[] signed(Message message, TSIG by) {
+    by.apply(message, null);
+    return message.toWire(65_535);
+  }
+
+  private static TSIGRecord signature(byte[] message) throws IOException {
+    return new Message(message).getTSIG();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aServerTalksWithDnsjava(KeyAlgorithm algorithm) throws IOException {
+    var key = key(algorithm, 1);
+    var theirs = theirs(key, NOW);
+    var query = query();
+    byte[] plain = query.toWire();
+    byte[] asked = signed(query, theirs);
+
+    var received =
+        assertInstanceOf(
+            Received.Signed.class, SignedConversation.receive(asked, known(key), NOW + 299));
+
+    assertArrayEquals(plain, received.message());
+    assertEquals(key.name(), received.key().name());
+    var verifier = new TSIG.StreamVerifier(theirs, signature(asked));
+    for (int i = 0; i < 300; i++) {
+      byte[] answer = received.conversation().sign(answer(query, i).toWire(), NOW);
+      assertEquals(Rcode.NOERROR, verifier.verify(new Message(answer), answer), "answer " + i);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aClientTalksWithDnsjava(KeyAlgorithm algorithm) throws Exception {
+    var key = key(algorithm, 1);
+    var theirs = theirs(key, NOW);
+    var conversation = new SignedConversation(key);
+    var query = query();
+    byte[] asked = conversation.sign(query.toWire(), NOW);
+    assertEquals(Rcode.NOERROR, theirs.verify(new Message(asked), asked, null));
+
+    var generator = new TSIG.StreamGenerator(theirs, signature(asked));
+    for (int i = 0; i < 300; i++) {
+      var answer = answer(query, i);
+      byte[] plain = answer.toWire();
+      generator.generate(answer);
+      assertArrayEquals(plain, conversation.open(answer.toWire(65_535), NOW), "answer " + i);
+      assertTrue(conversation.isComplete());
+    }
+  }
+
+  /// Signs the first answer and every nth, as some servers do.
+  private record SparseSigner(Object generator, Method generate) {
+    static SparseSigner of(int nth, TSIG key, TSIGRecord query)
+        throws ReflectiveOperationException {
+      var kind = TSIG.StreamGenerator.class;
+      var made = kind.getDeclaredConstructor(TSIG.class, TSIGRecord.class, int.class);
+      var generate = kind.getDeclaredMethod("generate", Message.class, boolean.class);
+      made.setAccessible(true);
+      generate.setAccessible(true);
+      return new SparseSigner(made.newInstance(key, query, nth), generate);
+    }
+
+    byte[] answer(Message answer) throws ReflectiveOperationException {
+      generate.invoke(generator, answer, false);
+      return answer.toWire(65_535);
+    }
+  }
+
+  @Test
+  void aClientTakesUnsignedAnswersBetweenSignedOnes() throws Exception {
+    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
+    var conversation = new SignedConversation(key);
+    var query = query();
+    var asked = signature(conversation.sign(query.toWire(), NOW));
+    var generator = SparseSigner.of(100, theirs(key, NOW), asked);
+    int unsigned = 0;
+    for (int i = 0; i < 301; i++) {
+      var answer = answer(query, i);
+      byte[] plain = answer.toWire();
+      assertArrayEquals(plain, conversation.open(generator.answer(answer), NOW), "answer " + i);
+      unsigned += conversation.isComplete() ? 0 : 1;
+    }
+    assertTrue(unsigned > 290, unsigned + " were not signed");
+  }
+
+  @Test
+  void anUnsignedAnswerThatWasChangedShowsAtTheNextSignature() throws Exception {
+    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
+    var conversation = new SignedConversation(key);
+    var query = query();
+    var asked = signature(conversation.sign(query.toWire(), NOW));
+    var generator = SparseSigner.of(3, theirs(key, NOW), asked);
+    boolean isRefused = false;
+    for (int i = 0; i < 7 && !isRefused; i++) {
+      var answer = answer(query, i);
+      byte[] bytes = generator.answer(answer);
+      if (signature(bytes) == null) {
+        bytes[bytes.length - 1] ^= 1;
+      }
+      try {
+        conversation.open(bytes, NOW);
+      } catch (BadSignature e) {
+        isRefused = signature(bytes) != null;
+      }
+    }
+    assertTrue(isRefused);
+  }
+
+  @Test
+  void aClientTakesNoMoreUnsignedAnswersThanMayBe() throws Exception {
+    var conversation = new SignedConversation(key(KeyAlgorithm.HMAC_SHA256, 1));
+    var query = query();
+    var asked = signature(conversation.sign(query.toWire(), NOW));
+    byte[] plain = answer(query, 1).toWire();
+    assertThrows(BadSignature.class, () -> conversation.open(plain, NOW), "the first is signed");
+
+    var first = answer(query, 0);
+    theirs(key(KeyAlgorithm.HMAC_SHA256, 1), NOW).apply(first, asked);
+    conversation.open(first.toWire(65_535), NOW);
+    for (int i = 0; i < 99; i++) {
+      conversation.open(plain, NOW);
+      assertFalse(conversation.isComplete());
+    }
+    assertThrows(BadSignature.class, () -> conversation.open(plain, NOW));
+  }
+
+  private static String reason(SignedConversation at, byte[] answer) {
+    return String.valueOf(
+        assertThrows(BadSignature.class, () -> at.open(answer, NOW)).getMessage());
+  }
+
+  @Test
+  void aWrongSecretIsToldToBothSides() throws IOException {
+    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
+    var client = new SignedConversation(key);
+    byte[] asked = client.sign(query().toWire(), NOW);
+
+    var wrong =
+        assertInstanceOf(
+            Received.Wrong.class,
+            SignedConversation.receive(asked, known(key(KeyAlgorithm.HMAC_SHA256, 2)), NOW));
+
+    assertTrue(wrong.why().contains("transfer.example.org."), wrong.why());
+    var answer = new Message(wrong.answer());
+    assertEquals(Rcode.NOTAUTH, answer.getRcode());
+    assertEquals(new Message(asked).getHeader().getID(), answer.getHeader().getID());
+    assertEquals(ZONE, answer.getQuestion().getName());
+    assertEquals(Rcode.BADSIG, answer.getTSIG().getError());
+    assertEquals(0, answer.getTSIG().getSignature().length);
+    assertEquals(
+        "the secrets of transfer.example.org. (hmac-sha256) differ",
+        reason(client, wrong.answer()));
+  }
+
+  @Test
+  void anUnknownKeyIsToldToBothSides() throws IOException {
+    var client = new SignedConversation(key(KeyAlgorithm.HMAC_SHA256, 1));
+    byte[] asked = client.sign(query().toWire(), NOW);
+
+    var wrong =
+        assertInstanceOf(
+            Received.Wrong.class, SignedConversation.receive(asked, _ -> Optional.empty(), NOW));
+    assertEquals(Rcode.BADKEY, new Message(wrong.answer()).getTSIG().getError());
+    assertTrue(reason(client, wrong.answer()).contains("does not know the key"));
+
+    var another = known(key(KeyAlgorithm.HMAC_SHA512, 1));
+    assertInstanceOf(Received.Wrong.class, SignedConversation.receive(asked, another, NOW));
+  }
+
+  @Test
+  void aWrongClockIsToldWithTheServersTime() throws IOException {
+    var key = key(KeyAlgorithm.HMAC_SHA384, 1);
+    var query = query();
+    byte[] asked = signed(query, theirs(key, NOW));
+
+    var wrong =
+        assertInstanceOf(
+            Received.Wrong.class, SignedConversation.receive(asked, known(key), NOW + 400));
+
+    assertTrue(wrong.why().contains("400 s"), wrong.why());
+    var answer = new Message(wrong.answer());
+    assertEquals(Rcode.BADTIME, answer.getTSIG().getError());
+    assertEquals(6, answer.getTSIG().getOther().length);
+    // It is signed, at the client's time.
+    var verified = theirs(key, NOW).verify(answer, wrong.answer(), signature(asked));
+    assertEquals(Rcode.NOERROR, verified);
+
+    var client = new SignedConversation(key);
+    var late =
+        (Received.Wrong)
+            SignedConversation.receive(client.sign(query().toWire(), NOW), known(key), NOW + 400);
+    assertTrue(reason(client, late.answer()).contains("clock"));
+  }
+
+  private static byte[] cut(byte[] message, int macBytes) throws IOException {
+    var parsed = new Message(message);
+    var whole = parsed.getTSIG();
+    parsed.removeRecord(whole, Section.ADDITIONAL);
+    parsed.addRecord(
+        new TSIGRecord(
+            whole.getName(),
+            whole.getDClass(),
+            whole.getTTL(),
+            whole.getAlgorithm(),
+            whole.getTimeSigned(),
+            whole.getFudge(),
+            Arrays.copyOf(whole.getSignature(), macBytes),
+            whole.getOriginalID(),
+            whole.getError(),
+            whole.getOther()),
+        Section.ADDITIONAL);
+    return parsed.toWire();
+  }
+
+  @Test
+  void aSignatureMayBeCutToItsHalf() throws IOException {
+    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
+    byte[] asked = new SignedConversation(key).sign(query().toWire(), NOW);
+
+    assertInstanceOf(
+        Received.Signed.class, SignedConversation.receive(cut(asked, 16), known(key), NOW));
+    for (int bytes : new int[] {0, 1, 15, 33}) {
+      assertInstanceOf(
+          Received.Malformed.class,
+          SignedConversation.receive(cut(asked, bytes), known(key), NOW),
+          bytes + " bytes");
+    }
+  }
+
+  @Test
+  void anAnswerHasTheIdThatTheQueryCameWith() throws IOException {
+    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
+    byte[] asked = signed(query(), theirs(key, NOW));
+    asked[0] ^= 5; // as those do who hand queries on
+
+    var received =
+        assertInstanceOf(Received.Signed.class, SignedConversation.receive(asked, known(key), NOW));
+
+    assertEquals(asked[0], received.message()[0]);
+  }
+
+  @Test
+  void everyMessageThatWasChangedOrCutIsRefused() throws IOException {
+    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
+    byte[] asked = signed(query(), theirs(key, NOW));
+    assertInstanceOf(
+        Received.Plain.class, SignedConversation.receive(query().toWire(), known(key), NOW));
+    for (int i = 2; i < asked.length; i++) {
+      byte[] changed = asked.clone();
+      changed[i] ^= 0x11;
+      boolean isTaken =
+          SignedConversation.receive(changed, known(key), NOW) instanceof Received.Signed;
+      assertFalse(isTaken && !isUnsignedPart(asked, i), "byte " + i);
+      assertFalse(
+          SignedConversation.receive(Arrays.copyOf(asked, i), known(key), NOW)
+              instanceof Received.Signed,
+          "cut after " + i);
+    }
+  }
+
+  /// The class and the TTL of the signature's own record are what they are.
+  private static boolean isUnsignedPart(byte[] message, int at) {
+    int data = 13 + 6 + 2 + 2 + 32 + 2 + 2 + 2; // hmac-sha256. and what follows
+    int end = message.length - data - 2;
+    return at >= end - 6 && at < end;
+  }
+}

@@ -1,0 +1,171 @@
+package io.swarmdns.authority.tsig;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
+import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.zone.name.DomainName;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/// Whatever is signed comes back as it was, and whatever was changed on its way is not believed.
+final class SignedMessageFuzzTest {
+  private static final long NOW = 1_800_000_000L;
+  private static final int HEADER_BYTES = 12;
+
+  /// Where a message is changed, and how: two bytes, and one.
+  private static final int CHANGE_BYTES = 3;
+
+  private static final int CASE = 0x20;
+
+  private static final SharedKey KEY =
+      new SharedKey(
+          DomainName.parse("transfer.z.example"), KeyAlgorithm.HMAC_SHA256, new byte[] {1, 2, 3});
+
+  private static Optional<SharedKey> key(DomainName name) {
+    return Optional.of(KEY).filter(key -> key.name().equals(name));
+  }
+
+  static Stream<byte[]> messages() {
+    var zone = Name.fromConstantString("z.example.");
+    var soa = new SOARecord(zone, DClass.IN, 60, zone, zone, 7, 1, 2, 3, 4);
+    var query = Message.newQuery(Record.newRecord(zone, Type.IXFR, DClass.IN));
+    query.getHeader().setID(5);
+    query.addRecord(soa, Section.AUTHORITY);
+    var answer = new Message(5);
+    answer.addRecord(query.getQuestion(), Section.QUESTION);
+    answer.addRecord(soa, Section.ANSWER);
+    answer.addRecord(new ARecord(zone, DClass.IN, 60, new byte[] {1, 2, 3, 4}), Section.ANSWER);
+    return Stream.of(query, answer).map(Message::toWire);
+  }
+
+  static Stream<byte[]> signed() {
+    return messages().map(plain -> new SignedConversation(KEY).sign(plain, NOW));
+  }
+
+  static Stream<byte[]> changed() {
+    return messages()
+        .flatMap(plain ->
+            Stream.of(0, 3, 20, plain.length + 3, plain.length + 30, plain.length + 60)
+                .map(at ->
+                    ByteBuffer.allocate(CHANGE_BYTES + plain.length)
+                        .putShort((short) (int) at)
+                        .put((byte) 1)
+                        .put(plain)
+                        .array()));
+  }
+
+  @MethodSource("signed")
+  @FuzzTest
+  void aSignatureIsTheSameOnceItWasWritten(byte[] bytes) {
+    Optional<SignatureRecord> found;
+    try {
+      found = SignatureRecord.in(bytes);
+    } catch (IllegalArgumentException e) {
+      assertTrue(
+          SignedConversation.receive(bytes, SignedMessageFuzzTest::key, NOW)
+              instanceof Received.Malformed);
+      return;
+    }
+    switch (SignedConversation.receive(bytes, SignedMessageFuzzTest::key, NOW)) {
+      case Received.Plain(byte[] message) -> {
+        assertTrue(found.isEmpty());
+        assertArrayEquals(bytes, message);
+      }
+      case Received.Wrong(byte[] answer, String why) -> {
+        assertFalse(why.isEmpty());
+        assertEquals(found.orElseThrow().key(), SignatureRecord.in(answer).orElseThrow().key());
+      }
+      case Received.Signed _, Received.Malformed _ -> assertTrue(found.isPresent());
+    }
+    found.ifPresent(record -> {
+      byte[] plain = record.without(bytes);
+      byte[] again = record.addedTo(plain);
+      var read = SignatureRecord.in(again).orElseThrow();
+      assertArrayEquals(record.variables(), read.variables());
+      assertArrayEquals(record.mac(), read.mac());
+      assertEquals(record.id(), read.id());
+      assertArrayEquals(plain, read.without(again));
+    });
+  }
+
+  /// Nobody but the key's owner can change anything: only the ID, which is whatever the one before
+  /// this server has made of it, and capital letters in the names of the signature.
+  @MethodSource("changed")
+  @FuzzTest
+  void aChangedMessageIsNotBelieved(byte[] bytes) {
+    if (bytes.length < CHANGE_BYTES + HEADER_BYTES || bytes[2] == 0) {
+      return;
+    }
+    byte[] plain = Arrays.copyOfRange(bytes, CHANGE_BYTES, bytes.length);
+    plain[2] &= 0x7f;
+    var client = new SignedConversation(KEY);
+    byte[] query = client.sign(plain, NOW);
+    if (!(SignedConversation.receive(query, SignedMessageFuzzTest::key, NOW)
+        instanceof Received.Signed(byte[] message, var _, var server))) {
+      return; // what was signed was no message
+    }
+    assertArrayEquals(plain, message);
+    int at = (ByteBuffer.wrap(bytes).getShort() & 0xffff) % query.length;
+    byte[] changed = changed(query, at, bytes[2]);
+    assertEquals(
+        isHarmless(query, plain.length, at, bytes[2]),
+        SignedConversation.receive(changed, SignedMessageFuzzTest::key, NOW)
+            instanceof Received.Signed);
+
+    plain[2] |= (byte) 0x80;
+    byte[] answer = server.sign(plain, NOW);
+    at %= answer.length;
+    assertEquals(
+        isHarmless(answer, plain.length, at, bytes[2]),
+        isBelieved(client, changed(answer, at, bytes[2])));
+  }
+
+  private static byte[] changed(byte[] message, int at, byte by) {
+    byte[] changed = message.clone();
+    changed[at] ^= by;
+    return changed;
+  }
+
+  private static boolean isHarmless(byte[] signed, int plainBytes, int at, byte by) {
+    int letter = signed[at] | CASE;
+    return at < 2
+        || by == CASE
+            && at >= plainBytes
+            && isInName(at - plainBytes)
+            && letter >= 'a'
+            && letter <= 'z';
+  }
+
+  /// Whether a byte of the signature is one of the key's or the algorithm's name.
+  private static boolean isInName(int at) {
+    int owner = KEY.name().wireLength();
+    int data = owner + 10;
+    return at < owner || at >= data && at < data + KEY.algorithm().wireName().wireLength();
+  }
+
+  private static boolean isBelieved(SignedConversation client, byte[] answer) {
+    try {
+      client.open(answer, NOW);
+      return true;
+    } catch (BadSignature e) {
+      assertFalse(String.valueOf(e.getMessage()).isEmpty());
+      return false;
+    }
+  }
+}

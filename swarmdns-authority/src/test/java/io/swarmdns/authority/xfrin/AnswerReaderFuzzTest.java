@@ -1,0 +1,195 @@
+package io.swarmdns.authority.xfrin;
+
+import io.swarmdns.authority.client.AnswerReader;
+import io.swarmdns.authority.client.Question;
+import io.swarmdns.authority.client.TransferFailed;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.swarmdns.authority.xfrout.DifferenceSource;
+import io.swarmdns.authority.xfrout.TransferQuery;
+import io.swarmdns.authority.xfrout.ZoneTransfers;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.TextSource;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Whatever a primary sends is read or refused, and what was read is the same once it was written.
+final class AnswerReaderFuzzTest {
+  private static final DomainName ZONE = DomainName.parse("z.example");
+  private static final NameHash HASHER = new NameHash(3);
+  private static final int RECORDS_MAX = 1_000;
+  private static final int MESSAGE_BYTES_MAX = 65_535;
+
+  private static final String PLAIN =
+      """
+      @ 60 SOA ns m 7 60 60 600 60
+      @ 60 NS ns
+      ns 60 A 192.0.2.1
+      mail 60 MX 10 mail.example.net.
+      a.b 60 TXT "text" "more"
+      s 60 SRV 1 2 3 ns
+      n 60 NAPTR 1 2 "u" "s" "" ns
+      d 60 DNAME elsewhere.example.
+      w 60 HTTPS 1 . alpn=h2
+      """;
+
+  private static final String SIGNED =
+      """
+      @ 60 SOA ns m 4294967295 60 60 600 60
+      @ 60 NS ns
+      @ 60 NSEC3PARAM 1 0 5 aabb
+      s 60 SRV 1 2 3 ns
+      s 60 RRSIG SRV 13 3 60 20300101000000 20200101000000 1 @ AAAA
+      0123456789abcdefghijklmnopqrstuv 60 NSEC3 1 1 5 aabb 2vptu5timamqttgl4luu9kg21e0aor3s A
+      """;
+
+  private record Read(String owner, int type, int ttlSeconds, String data) {}
+
+  static Stream<byte[]> answers() {
+    return Stream.of(PLAIN, SIGNED)
+        .flatMap(text -> {
+          var zone = load(text);
+          try {
+            return sent(zone).stream();
+          } finally {
+            zone.release();
+          }
+        });
+  }
+
+  private static ZoneVersion load(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+    var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
+    return new ZoneTextLoader(HASHER, InstantSource.system())
+        .load(source, ZONE, _ -> {})
+        .version()
+        .orElseThrow();
+  }
+
+  /// What this server sends to whoever asks for the zone.
+  private static List<byte[]> sent(ZoneVersion zone) {
+    var query =
+        new TransferQuery(
+            new Question.Whole(ZONE).message(1),
+            ZONE,
+            OptionalInt.empty(),
+            false,
+            MESSAGE_BYTES_MAX);
+    var messages = new ArrayList<byte[]>();
+    try {
+      new ZoneTransfers(HASHER, DifferenceSource.NONE).send(query, zone, messages::add);
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+    return messages;
+  }
+
+  @MethodSource("answers")
+  @FuzzTest
+  void recordsAreTheSameOnceTheyWereWritten(byte[] bytes) {
+    var records = new ArrayList<Read>();
+    try {
+      read(bytes, records);
+    } catch (TransferFailed e) {
+      assertTrue(!String.valueOf(e.getMessage()).isEmpty());
+    }
+    var again = new ArrayList<Read>();
+    try {
+      read(message(records), again);
+    } catch (TransferFailed e) {
+      throw new AssertionError("what was read of an answer is refused", e);
+    }
+    assertEquals(records, again);
+  }
+
+  private static void read(byte[] bytes, List<Read> records) throws TransferFailed {
+    var reader = new AnswerReader();
+    reader.beginAnswer(bytes);
+    while (reader.next()) {
+      var owner = HexFormat.of().formatHex(reader.owner(), 0, reader.ownerLength());
+      var data = HexFormat.of().formatHex(reader.dataCopy());
+      records.add(new Read(owner, reader.type(), reader.ttlSeconds(), data));
+    }
+  }
+
+  /// The records in a message, no name compressed.
+  private static byte[] message(List<Read> records) {
+    var out = new ByteArrayOutputStream();
+    out.writeBytes(
+        ByteBuffer.allocate(AnswerReader.HEADER_BYTES).putShort(6, (short) records.size()).array());
+    for (var record : records) {
+      byte[] data = HexFormat.of().parseHex(record.data());
+      out.writeBytes(HexFormat.of().parseHex(record.owner()));
+      out.writeBytes(
+          ByteBuffer.allocate(10)
+              .putShort((short) record.type())
+              .putShort((short) 1)
+              .putInt(record.ttlSeconds())
+              .putShort((short) data.length)
+              .array());
+      out.writeBytes(data);
+    }
+    return out.toByteArray();
+  }
+
+  @MethodSource("answers")
+  @FuzzTest
+  void aZoneIsTheSameOnceItWasSentOn(byte[] bytes) {
+    var taken = zone(List.of(Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX))));
+    taken.ifPresent(zone -> {
+      try {
+        var next = zone(sent(zone)).orElseThrow();
+        try {
+          assertEquals(zone.serial(), next.serial());
+          assertEquals(zone.digest(), next.digest());
+          assertEquals(zone.recordCount(), next.recordCount());
+        } finally {
+          next.release();
+        }
+      } finally {
+        zone.release();
+      }
+    });
+  }
+
+  /// Empty when the answer does not begin with a SOA, or is refused.
+  private static Optional<ZoneVersion> zone(List<byte[]> messages) {
+    var reader = new AnswerReader();
+    try (var zone = new IncomingZone(ZONE, HASHER, RECORDS_MAX)) {
+      boolean hasBegun = false;
+      for (var message : messages) {
+        reader.beginAnswer(message);
+        while (reader.next()) {
+          if (hasBegun) {
+            zone.add(reader);
+          } else if (reader.type() == RrType.SOA && reader.isSoaOf(ZONE)) {
+            zone.begin(reader.dataCopy(), reader.ttlSeconds());
+            hasBegun = true;
+          } else {
+            return Optional.empty();
+          }
+        }
+      }
+      return hasBegun ? Optional.of(zone.build()) : Optional.empty();
+    } catch (TransferFailed e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,283 @@
+package io.swarmdns.authority.xfrin;
+
+import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.authority.client.TransferLimits;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.tsig.KeyAlgorithm;
+import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.xfrin.ScriptedPrimary.Script;
+import io.swarmdns.authority.xfrin.Transfer.Received;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Message;
+
+/// Zones from a primary that does not keep to the rules: each is refused with what is wrong.
+class TransferTest {
+  private static final DomainName ZONE = DomainName.parse("z.example");
+  private static final NameHash HASHER = new NameHash(3);
+  private static final String SOA = "z.example. 60 SOA ns.z.example. m.z.example. 7 60 60 600 60";
+  private static final String OLD_SOA =
+      "z.example. 60 SOA ns.z.example. m.z.example. 6 60 60 600 60";
+  private static final String NS = "z.example. 60 NS ns.z.example.";
+  private static final String WWW = "www.z.example. 60 A 192.0.2.1";
+  private static final String OTHER = "other.z.example. 60 A 192.0.2.2";
+  private static final SharedKey KEY =
+      new SharedKey(DomainName.parse("k.example"), KeyAlgorithm.HMAC_SHA256, new byte[32]);
+
+  /// The machine may be slow, and primaries are.
+  private Duration patience = Duration.ofSeconds(60);
+
+  private Transfer transfer() {
+    var limits = new TransferLimits(100, 100_000, patience, patience.multipliedBy(2));
+    return new Transfer(
+        HASHER,
+        new PrimaryLine(
+            limits, new SystemSockets(List.of()), InstantSource.system(), new Random(1)));
+  }
+
+  private Received.Whole whole(Script script) throws Exception {
+    return whole(Optional.empty(), Optional.empty(), script);
+  }
+
+  /// @param theirs key of the primary
+  private Received.Whole whole(Optional<SharedKey> ours, Optional<SharedKey> theirs, Script script)
+      throws Exception {
+    try (var primary = new ScriptedPrimary(theirs, script)) {
+      return transfer().whole(primary.as(ours), ZONE);
+    }
+  }
+
+  private void assertRefused(String why, Script script) {
+    var failure = assertThrows(TransferFailed.class, () -> whole(script));
+    assertTrue(failure.why().contains(why), failure.why());
+  }
+
+  private static int records(Received.Whole received) {
+    try {
+      return received.version().recordCount();
+    } finally {
+      received.version().release();
+    }
+  }
+
+  @Test
+  void aZoneComesInAnyNumberOfMessages() throws Exception {
+    var received =
+        whole(answer -> {
+          answer.send(SOA);
+          answer.send(NS, WWW);
+          answer.send();
+          answer.send(OTHER, SOA);
+        });
+    assertEquals("", received.warning());
+    assertEquals(7, received.version().serial());
+    assertEquals(4, records(received));
+  }
+
+  @Test
+  void whatIsOddIsServedAndSaid() throws Exception {
+    var received =
+        whole(answer -> answer.send(SOA, WWW, "www.elsewhere.example. 60 A 192.0.2.1", SOA));
+    assertEquals(
+        "1 records are not of this zone, and are left out; it has no NS records at its apex",
+        received.warning());
+    assertEquals(2, records(received));
+  }
+
+  @Test
+  void whatIsNoAnswerIsRefused() {
+    assertRefused(
+        "answers another question",
+        answer -> {
+          byte[] message = answer.message(SOA, NS, SOA).toWire(Message.MAXLENGTH);
+          message[0] ^= 1;
+          answer.send(message);
+        });
+    assertRefused(
+        "REFUSED",
+        answer -> {
+          byte[] message = answer.message().toWire(Message.MAXLENGTH);
+          message[3] |= 5;
+          answer.send(message);
+        });
+    assertRefused("none of DNS", answer -> answer.send(new byte[5]));
+  }
+
+  @Test
+  void anotherZoneIsRefused() {
+    assertRefused(
+        "not with the SOA of z.example.",
+        answer -> answer.send(SOA.replace("z.example.", "y.example."), NS));
+    assertRefused("not with the SOA", answer -> answer.send(WWW, SOA));
+  }
+
+  @Test
+  void malformedBytesAreRefused() {
+    assertRefused("malformed name", answer -> answer.send(withOwner(answer, 0xc00c)));
+    assertRefused("malformed name", answer -> answer.send(withOwner(answer, 0xcfff)));
+    assertRefused(
+        "ends within a record",
+        answer -> {
+          byte[] message = answer.message(SOA).toWire(Message.MAXLENGTH);
+          answer.send(Arrays.copyOf(message, message.length - 3));
+        });
+  }
+
+  /// A message whose only record's owner is a pointer.
+  private static byte[] withOwner(ScriptedPrimary.Answer answer, int pointer) throws Exception {
+    byte[] header = answer.message(SOA).toWire(Message.MAXLENGTH);
+    byte[] message = Arrays.copyOf(header, 24);
+    message[12] = (byte) (pointer >> 8);
+    message[13] = (byte) pointer;
+    return message;
+  }
+
+  @Test
+  void aPrimaryThatIsSilentOrSlowIsLeft() {
+    assertRefused("closed the connection too early", answer -> answer.send(SOA, WWW));
+    patience = Duration.ofSeconds(1);
+    assertRefused("silent for 1000 ms", answer -> Thread.sleep(5_000));
+    assertRefused(
+        "silent for 1000 ms",
+        answer -> {
+          for (int i = 0; i < 100; i++) { // a long message, a byte at a time
+            answer.sendByte(99);
+            Thread.sleep(50);
+          }
+        });
+    patience = Duration.ofSeconds(3); // a busy machine may pause for more than one
+    assertRefused(
+        "not sent the whole zone within 6000 ms",
+        answer -> {
+          answer.send(SOA);
+          for (int i = 0; i < 100; i++) {
+            answer.send(WWW);
+            Thread.sleep(100);
+          }
+        });
+  }
+
+  @Test
+  void anEndlessZoneIsLeft() {
+    assertRefused(
+        "more than 100 records",
+        answer -> {
+          answer.send(SOA);
+          while (true) {
+            answer.send(WWW, OTHER);
+          }
+        });
+    assertRefused(
+        "MiB for one zone",
+        answer -> {
+          answer.send(SOA);
+          while (true) {
+            answer.send();
+          }
+        });
+  }
+
+  @Test
+  void theEndIsWhereItBelongs() {
+    assertRefused("goes on behind the end", answer -> answer.send(SOA, NS, SOA, WWW));
+    assertRefused("changed at its primary while", answer -> answer.send(SOA, NS, OLD_SOA));
+  }
+
+  @Test
+  void everySignatureCounts() throws Exception {
+    var key = Optional.of(KEY);
+    assertEquals(3, records(whole(key, key, answer -> signed(answer, -1))));
+    for (int wrong : new int[] {0, 49, 99}) {
+      var failure =
+          assertThrows(
+              TransferFailed.class, () -> whole(key, key, answer -> signed(answer, wrong)));
+      assertTrue(failure.why().contains("secrets of"), failure.why());
+    }
+  }
+
+  /// A hundred signed messages, one of them changed on its way.
+  private static void signed(ScriptedPrimary.Answer answer, int wrong) throws Exception {
+    for (int i = 0; i < 100; i++) {
+      byte[] message =
+          (i == 0 ? answer.message(SOA, NS) : i == 99 ? answer.message(WWW, SOA) : answer.message())
+              .toWire(Message.MAXLENGTH);
+      int harm = i == wrong ? 0x20 : 0;
+      answer.send(message, sent -> sent[3] ^= (byte) harm);
+    }
+  }
+
+  @Test
+  void theEndHasToBeSigned() {
+    var key = Optional.of(KEY);
+    var failure =
+        assertThrows(
+            TransferFailed.class,
+            () ->
+                whole(
+                    key,
+                    key,
+                    answer -> {
+                      answer.send(SOA, NS);
+                      answer.sendRaw(answer.message(WWW, SOA).toWire(Message.MAXLENGTH));
+                    }));
+    assertTrue(failure.why().contains("not signed the end"), failure.why());
+    var unsigned =
+        assertThrows(
+            TransferFailed.class,
+            () -> whole(key, Optional.empty(), answer -> answer.send(SOA, NS, SOA)));
+    assertTrue(unsigned.why().contains("not signed"), unsigned.why());
+  }
+
+  private Received since(Script script) throws Exception {
+    var base = whole(answer -> answer.send(OLD_SOA, NS, WWW, OLD_SOA)).version();
+    try (var primary = new ScriptedPrimary(Optional.empty(), script)) {
+      return transfer().since(primary.as(Optional.empty()), base, base.serial());
+    } finally {
+      base.release();
+    }
+  }
+
+  @Test
+  void changesAreMadeOfWhatIsThere() throws Exception {
+    var received =
+        assertInstanceOf(
+            Received.Changes.class,
+            since(answer -> answer.send(SOA, OLD_SOA, WWW, SOA, OTHER, SOA)));
+    assertEquals(7, received.serial());
+    assertEquals(
+        List.of("z.example.", "www.z.example.", "other.z.example."),
+        received.changes().stream().map(change -> change.owner().toString()).toList());
+    assertThrows(
+        TransferFailed.class,
+        () -> since(answer -> answer.send(SOA, OLD_SOA, OTHER, SOA, WWW, SOA)),
+        "what is removed was not there");
+  }
+
+  @Test
+  void aPrimaryMaySendAllOrNothingInstead() throws Exception {
+    assertInstanceOf(Received.Nothing.class, since(answer -> answer.send(OLD_SOA)));
+    var whole = assertInstanceOf(Received.Whole.class, since(answer -> answer.send(SOA, NS, SOA)));
+    assertEquals(2, records(whole));
+  }
+
+  @Test
+  void aZoneWithoutAnythingButItsSoaIsAZone() throws Exception {
+    ZoneVersion version = whole(answer -> answer.send(SOA, SOA)).version();
+    assertEquals(1, version.recordCount());
+    version.release();
+  }
+}

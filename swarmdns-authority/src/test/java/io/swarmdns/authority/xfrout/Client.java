@@ -1,0 +1,130 @@
+package io.swarmdns.authority.xfrout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/// Asks for a zone, and reads the answer with dnsjava.
+final class Client {
+  private final ZoneTransfers transfers;
+  final List<byte[]> messages = new ArrayList<>();
+  final List<Record> records = new ArrayList<>();
+
+  Client(ZoneTransfers transfers) {
+    this.transfers = transfers;
+  }
+
+  static TransferQuery wholeZone(DomainName zone, int bytesMax) {
+    return query(zone, Type.AXFR, OptionalInt.empty(), false, bytesMax);
+  }
+
+  static TransferQuery changesSince(DomainName zone, int serial, int bytesMax) {
+    return query(zone, Type.IXFR, OptionalInt.of(serial), false, bytesMax);
+  }
+
+  static TransferQuery datagram(DomainName zone, int serial, int bytesMax) {
+    return query(zone, Type.IXFR, OptionalInt.of(serial), true, bytesMax);
+  }
+
+  private static TransferQuery query(
+      DomainName zone, int type, OptionalInt serial, boolean single, int bytesMax) {
+    var name = name(zone);
+    var message = Message.newQuery(Record.newRecord(name, type, DClass.IN));
+    if (serial.isPresent()) {
+      long known = serial.getAsInt() & 0xffffffffL;
+      var soa = new SOARecord(name, DClass.IN, 0, Name.root, Name.root, known, 0, 0, 0, 0);
+      message.addRecord(soa, Section.AUTHORITY);
+    }
+    return new TransferQuery(message.toWire(), zone, serial, single, bytesMax);
+  }
+
+  static Name name(DomainName zone) {
+    try {
+      return new Name(zone.wire());
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /// Asks, and checks what all answers have in common.
+  SentAnswer ask(TransferQuery query, ZoneVersion zone) throws IOException, InterruptedException {
+    messages.clear();
+    records.clear();
+    var sent =
+        transfers.send(
+            query,
+            zone,
+            message -> {
+              messages.add(message);
+              return true;
+            });
+    var asked = new Message(query.message());
+    for (byte[] bytes : messages) {
+      assertTrue(bytes.length <= query.messageBytesMax(), "a message of " + bytes.length);
+      var message = new Message(bytes);
+      assertEquals(asked.getHeader().getID(), message.getHeader().getID());
+      assertTrue(message.getHeader().getFlag(Flags.QR) && message.getHeader().getFlag(Flags.AA));
+      assertEquals(asked.getQuestion(), message.getQuestion());
+      assertEquals(asked.getOPT() != null, message.getOPT() != null);
+      records.addAll(message.getSection(Section.ANSWER));
+    }
+    assertTrue(sent.complete());
+    assertEquals(records.size(), sent.records());
+    assertEquals(messages.size(), sent.messages());
+    return sent;
+  }
+
+  /// The zone that the answer gives who had `former`: RFC 1995 §4, RFC 5936 §2.2.
+  Set<String> applied(Set<String> former) {
+    var soa = records.getFirst();
+    assertEquals(line(soa), line(records.getLast()));
+    if (records.size() == 1) {
+      return former;
+    }
+    boolean whole = records.get(1).getType() != Type.SOA;
+    var zone = whole ? new TreeSet<String>() : new TreeSet<>(former);
+    boolean adding = whole;
+    for (var record : records.subList(whole ? 0 : 1, records.size() - 1)) {
+      if (!whole && record.getType() == Type.SOA) {
+        adding = ((SOARecord) record).getSerial() == ((SOARecord) soa).getSerial();
+      }
+      boolean right = adding ? zone.add(line(record)) : zone.remove(line(record));
+      assertTrue(right, (adding ? "there already: " : "not there: ") + record);
+    }
+    return zone;
+  }
+
+  static Set<String> lines(List<Record> records) {
+    var lines = new TreeSet<String>();
+    records.forEach(record -> lines.add(line(record)));
+    return lines;
+  }
+
+  /// The record with its names in lower case.
+  static String line(Record record) {
+    return record.getName().canonicalize()
+        + " "
+        + record.getTTL()
+        + " "
+        + record.getType()
+        + " "
+        + HexFormat.of().formatHex(record.rdataToWireCanonical());
+  }
+}

@@ -1,0 +1,156 @@
+package io.swarmdns.authority.xfrout;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.proto.ChangesetBatch;
+import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.HistoryRecord;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.zone.canonical.CanonicalZoneWriter;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.memory.Lease;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.Proposal;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetEdit;
+import io.swarmdns.zone.store.ZoneChange;
+import io.swarmdns.zone.store.ZoneResult;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.TextSource;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/// A zone that a leader edits, and a node which follows and answers for it.
+final class EditedZone {
+  private static final NameHash HASHER = new NameHash(11);
+
+  final DomainName origin;
+  private final ZoneStore leader = new ZoneStore(HASHER, ZoneValidator.NONE);
+  private ZoneStore store = new ZoneStore(HASHER, ZoneValidator.NONE);
+  private GroupState state = new GroupState(store, new OwnEntries(store));
+  private Optional<Path> earlierSteps = Optional.empty();
+  private long index;
+
+  /// @param before what happened to it in another placement group, the oldest step first
+  EditedZone(String origin, String text, List<HistoryRecord> before) {
+    this.origin = DomainName.parse(origin);
+    replace(text, before);
+  }
+
+  void keepEarlierStepsIn(Path file) {
+    earlierSteps = Optional.of(file);
+    state.keepEarlierStepsIn(file);
+  }
+
+  /// What happens while the node is down.
+  @FunctionalInterface
+  interface Meanwhile {
+    void run() throws IOException;
+  }
+
+  void restart() throws IOException {
+    restart(() -> {});
+  }
+
+  /// Has the node begin again with its snapshot.
+  void restart(Meanwhile meanwhile) throws IOException {
+    var snapshot = new ByteArrayOutputStream();
+    try (var frozen = state.snapshot().orElseThrow()) {
+      frozen.writeTo(snapshot);
+    }
+    state.clear();
+    meanwhile.run();
+    store = new ZoneStore(HASHER, ZoneValidator.NONE);
+    state = new GroupState(store, new OwnEntries(store));
+    earlierSteps.ifPresent(state::keepEarlierStepsIn);
+    state.restore(new ByteArrayInputStream(snapshot.toByteArray()), index, 1);
+  }
+
+  static ZoneVersion load(DomainName origin, String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+    var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
+    return new ZoneTextLoader(HASHER, InstantSource.system())
+        .load(source, origin, _ -> {})
+        .version()
+        .orElseThrow();
+  }
+
+  ZoneTransfers transfers() {
+    return transfers(state::changesBetween);
+  }
+
+  ZoneTransfers transfers(DifferenceSource differences) {
+    return new ZoneTransfers(HASHER, differences);
+  }
+
+  Optional<List<RRsetChange>> changes(int fromSerial, int toSerial) throws InterruptedException {
+    return state.changesBetween(origin, fromSerial, toSerial);
+  }
+
+  Lease<ZoneVersion> lease() {
+    return store.lease(origin).orElseThrow();
+  }
+
+  int serial() {
+    try (var lease = lease()) {
+      return lease.get().serial();
+    }
+  }
+
+  /// The steps that are in snapshots, the oldest first.
+  List<HistoryRecord> history() {
+    return state.history(origin).orElseThrow().reversed();
+  }
+
+  /// Makes it another zone as a whole.
+  void replace(String text, List<HistoryRecord> before) {
+    make(new ZoneChange.Replace(load(origin, text)), before);
+  }
+
+  void edit(List<RRsetEdit> edits) {
+    make(new ZoneChange.Edit(origin, edits), List.of());
+  }
+
+  private void make(ZoneChange change, List<HistoryRecord> before) {
+    var proposed = leader.propose(List.of(change), List.of());
+    var proposal = assertInstanceOf(Proposal.class, proposed);
+    for (var result : proposal.results()) {
+      var message = ZoneMessages.message(result).addAllHistory(before);
+      if (result instanceof ZoneResult.Replaced replaced) {
+        message.setStream(stream(replaced.version()));
+      }
+      var changeset = FinishedChangeset.newBuilder().setAuthor("alice").addZones(message);
+      var entry =
+          LogEntry.newBuilder()
+              .setFormat(FeatureLevel.OURS)
+              .setTimeMillis(1_000)
+              .setChangesets(ChangesetBatch.newBuilder().addChangesets(changeset));
+      state.apply(1, ++index, entry.build().toByteArray());
+    }
+    leader.publish(proposal);
+  }
+
+  private static ByteString stream(ZoneVersion version) {
+    var bytes = new ByteArrayOutputStream();
+    try {
+      CanonicalZoneWriter.write(version, bytes);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+    return ByteString.copyFrom(bytes.toByteArray());
+  }
+}

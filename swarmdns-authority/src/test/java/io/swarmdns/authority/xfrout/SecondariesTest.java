@@ -1,0 +1,113 @@
+package io.swarmdns.authority.xfrout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.xfrout.SentAnswer.Kind;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.testkit.wire.UdpClient;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.RRsetEdit;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.ZoneTransferException;
+import org.xbill.DNS.ZoneTransferIn;
+
+/// Peers as secondaries have the zone, first as a whole and then by differences over many steps.
+final class SecondariesTest {
+  private static final String ORIGIN = "example.";
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @EnumSource
+  void aSecondaryHasTheZone(Secondary kind) throws Exception {
+    var zone = new EditedZone(ORIGIN, text(), List.of());
+    int port = FreePort.choose();
+    try (var primary = new PlainServer(zone);
+        var secondary =
+            RunningServer.start(
+                kind.of(primary.port()),
+                directory,
+                port,
+                List.of(new ZoneFile(ORIGIN, Path.of("none"))))) {
+      awaitSame(zone, secondary);
+      assertTrue(primary.sent.contains(Kind.WHOLE_ZONE), primary.sent.toString());
+      primary.sent.clear();
+      for (int i = 0; i < 1_500; i++) {
+        zone.edit(List.of(address("host" + i % 9, i % 250)));
+      }
+      zone.edit(List.of(address("host3", 1), address("new.below.host5", 7)));
+      zone.edit(List.of(RRsetEdit.delete(DomainName.parse("host7." + ORIGIN), RrType.A)));
+      notify(secondary);
+      awaitSame(zone, secondary);
+      assertEquals(List.of(Kind.DIFFERENCES), primary.sent.stream().distinct().toList());
+    }
+  }
+
+  private static String text() {
+    var text = new StringBuilder("@ 60 SOA ns hostmaster 1 3600 600 86400 60\n@ 60 NS ns\n");
+    text.append("ns 60 A 192.0.2.1\nsub 60 NS ns.sub\nns.sub 60 A 192.0.2.2\n");
+    text.append("@ 60 MX 10 mail.others.example.\n*.wild 60 TXT \"a b\"\n");
+    for (int i = 0; i < 2_000; i++) {
+      text.append("host").append(i).append(" 60 A 192.0.2.1\n");
+      text.append("host").append(i).append(" 60 MX 10 Mail").append(i % 7).append("\n");
+    }
+    return text.toString();
+  }
+
+  private static RRsetEdit address(String name, int last) {
+    byte[] data = {(byte) 192, 0, 2, (byte) last};
+    return new RRsetEdit(DomainName.parse(name + "." + ORIGIN), RrType.A, 60, List.of(data));
+  }
+
+  private static void notify(RunningServer secondary) throws IOException {
+    var message = Message.newQuery(Record.newRecord(Name.fromString(ORIGIN), Type.SOA, DClass.IN));
+    message.getHeader().setOpcode(Opcode.NOTIFY);
+    message.getHeader().setFlag(Flags.AA);
+    message.getHeader().unsetFlag(Flags.RD);
+    try (var client = new UdpClient(secondary.address(), Duration.ofSeconds(5), 1)) {
+      assertTrue(client.ask(message.toWire()).isPresent(), "no answer to the NOTIFY");
+    }
+  }
+
+  private static void awaitSame(EditedZone zone, RunningServer secondary) throws Exception {
+    var client = new Client(zone.transfers());
+    try (var version = zone.lease()) {
+      client.ask(Client.wholeZone(zone.origin, 65_000), version.get());
+    }
+    var expected = client.applied(Set.of());
+    if (!Poll.holdsWithin(Poll.TIMEOUT, () -> expected.equals(content(secondary.address())))) {
+      assertEquals(expected, content(secondary.address()), secondary.logTail());
+    }
+  }
+
+  private static Set<String> content(InetSocketAddress server) throws IOException {
+    var transfer = ZoneTransferIn.newAXFR(Name.fromString(ORIGIN), server, null);
+    try {
+      transfer.run();
+      return Client.lines(new ArrayList<>(transfer.getAXFR()));
+    } catch (ZoneTransferException _) {
+      return Set.of(); // none yet
+    }
+  }
+}

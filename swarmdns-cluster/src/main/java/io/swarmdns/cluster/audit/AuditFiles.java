@@ -1,0 +1,174 @@
+package io.swarmdns.cluster.audit;
+
+import io.swarmdns.proto.AuditEntry;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/// Audit entries in a directory, each with its length and its CRC-32C in front, in files of some
+/// megabytes of which the oldest are deleted. What a crash has left behind the last sound entry of
+/// the newest file is cut off.
+///
+/// Written by one thread; read by any, also by another process.
+public final class AuditFiles {
+  static final long FILE_BYTES_MAX = 4 << 20;
+
+  /// Some half a million edits.
+  static final int FILES_MAX = 16;
+
+  /// An entry of the log has no more, and this is a part of it.
+  private static final int ENTRY_BYTES_MAX = 4 << 20;
+
+  private static final int FRAME_BYTES = 2 * Integer.BYTES;
+
+  private final Path directory;
+  private @Nullable Newest newest;
+
+  /// The file that is written, and the last entry in it.
+  private record Newest(int number, long bytes, long index, long timeMillis) {}
+
+  AuditFiles(Path directory) {
+    this.directory = directory;
+  }
+
+  /// Those of a placement group at a node.
+  ///
+  /// @param founding how often the group was begun: each time it is another log
+  public static AuditFiles of(Path dataDirectory, int group, int founding) {
+    return AuditReader.of(dataDirectory).files(group + "." + founding);
+  }
+
+  /// Adds what one entry of the log has changed.
+  ///
+  /// @return false when it is there already
+  boolean append(List<AuditEntry> changes) throws IOException {
+    var last = newest == null ? open() : newest;
+    var first = changes.getFirst();
+    // A log that has lost its end begins again below, but later.
+    if (first.getIndex() <= last.index() && first.getTimeMillis() <= last.timeMillis()) {
+      newest = last;
+      return false;
+    }
+    write(last, changes);
+    return true;
+  }
+
+  /// Adds entries from a backup. Unlike [#append], this does not check for duplicates.
+  ///
+  /// @param entries at least one
+  public void restore(List<AuditEntry> entries) throws IOException {
+    write(newest == null ? open() : newest, entries);
+  }
+
+  private void write(Newest end, List<AuditEntry> changes) throws IOException {
+    var last = end;
+    var first = changes.getFirst();
+    if (last.bytes() >= FILE_BYTES_MAX) {
+      last = new Newest(last.number() + 1, 0, last.index(), last.timeMillis());
+      Files.deleteIfExists(file(last.number() - FILES_MAX));
+    }
+    newest = null; // what a failure leaves is looked at again
+    var bytes = new ByteArrayOutputStream();
+    var out = new DataOutputStream(bytes);
+    for (var change : changes) {
+      byte[] entry = change.toByteArray();
+      out.writeInt(entry.length);
+      out.writeInt(sum(entry));
+      out.write(entry);
+    }
+    Files.write(
+        file(last.number()),
+        bytes.toByteArray(),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+    newest =
+        new Newest(
+            last.number(), last.bytes() + bytes.size(), first.getIndex(), first.getTimeMillis());
+  }
+
+  private Path file(int number) {
+    return directory.resolve("%08d".formatted(number));
+  }
+
+  /// Finds the end of what is there.
+  private Newest open() throws IOException {
+    Files.createDirectories(directory);
+    var files = files();
+    if (files.isEmpty()) {
+      return new Newest(0, 0, -1, -1);
+    }
+    var file = files.getLast();
+    var last = new AuditEntry[] {AuditEntry.newBuilder().setIndex(-1).build()};
+    long sound = read(file, entry -> last[0] = entry);
+    try (var channel = Files.newByteChannel(file, StandardOpenOption.WRITE)) {
+      channel.truncate(sound);
+    }
+    if (sound == 0 && files.size() > 1) {
+      read(files.get(files.size() - 2), entry -> last[0] = entry);
+    }
+    int number = Integer.parseInt(file.getFileName().toString());
+    return new Newest(number, sound, last[0].getIndex(), last[0].getTimeMillis());
+  }
+
+  private List<Path> files() throws IOException {
+    try (var all = Files.list(directory)) {
+      return all.filter(file -> file.getFileName().toString().matches("[0-9]{8}"))
+          .sorted()
+          .toList();
+    } catch (NoSuchFileException _) {
+      return List.of();
+    }
+  }
+
+  /// Reads all there is, the oldest first.
+  public void read(Consumer<AuditEntry> reader) throws IOException {
+    for (var file : files()) {
+      try {
+        read(file, reader);
+      } catch (NoSuchFileException _) {
+        // Its time has come meanwhile.
+      }
+    }
+  }
+
+  /// Reads a file up to its end, or to where nothing can be made of it any more. A damaged entry is
+  /// left out.
+  ///
+  /// @return where the last sound entry ends
+  private static long read(Path file, Consumer<AuditEntry> reader) throws IOException {
+    long sound = 0;
+    try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+      long at = 0;
+      while (true) {
+        int length = in.readInt();
+        int sum = in.readInt();
+        byte[] entry = new byte[Math.clamp(length, 0, ENTRY_BYTES_MAX)];
+        in.readFully(entry);
+        at += FRAME_BYTES + entry.length;
+        if (length == entry.length && sum == sum(entry)) {
+          reader.accept(AuditEntry.parseFrom(entry));
+          sound = at;
+        }
+      }
+    } catch (EOFException _) {
+      return sound;
+    }
+  }
+
+  private static int sum(byte[] entry) {
+    var sum = new CRC32C();
+    sum.update(entry);
+    return (int) sum.getValue();
+  }
+}

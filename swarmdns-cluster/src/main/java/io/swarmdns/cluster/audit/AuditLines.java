@@ -1,0 +1,85 @@
+package io.swarmdns.cluster.audit;
+
+import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.proto.AuditedZone;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lines in this node's log about changes that it was asked for: one for each, and above a number
+/// in a second one with how many more there were. Thread-safe.
+public final class AuditLines {
+  static final int LINES_PER_SECOND_MAX = 100;
+  private static final int ZONES_NAMED_MAX = 5;
+  private static final int SETTINGS_NAMED_MAX = 10;
+  private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final Logger LOG = LoggerFactory.getLogger(AuditLines.class);
+
+  private final ScheduledExecutorService timer;
+  private final LongSupplier nanoTime;
+  private long secondBegan;
+  private int lines;
+  private int untold;
+
+  /// @param timer for delays; nothing that blocks runs there
+  /// @param nanoTime as [System#nanoTime]
+  public AuditLines(ScheduledExecutorService timer, LongSupplier nanoTime) {
+    this.timer = timer;
+    this.nanoTime = nanoTime;
+    secondBegan = nanoTime.getAsLong();
+  }
+
+  synchronized void tell(AuditEntry change) {
+    long now = nanoTime.getAsLong();
+    if (now - secondBegan >= SECOND_NANOS) {
+      secondBegan = now;
+      lines = 0;
+    }
+    if (lines < LINES_PER_SECOND_MAX) {
+      lines++;
+      LOG.info("{}", line(change));
+      return;
+    }
+    if (untold++ == 0) {
+      var _ = timer.schedule(this::tellNumber, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  private synchronized void tellNumber() {
+    LOG.info("{} more changes within a second: see swarmctl audit", untold);
+    untold = 0;
+  }
+
+  static String line(AuditEntry change) {
+    var what =
+        Stream.concat(
+                change.getZonesList().stream().limit(ZONES_NAMED_MAX).map(AuditLines::text),
+                change.getSettingsList().stream().limit(SETTINGS_NAMED_MAX))
+            .collect(Collectors.joining(", "));
+    int more = change.getZonesCount() - ZONES_NAMED_MAX;
+    return change.getAuthor()
+        + ": "
+        + what
+        + (more > 0 ? " and " + more + " more zones" : "")
+        + (change.getSettingsCount() > SETTINGS_NAMED_MAX ? " and more: see swarmctl audit" : "")
+        + (change.getComment().isEmpty() ? "" : " (" + change.getComment() + ")");
+  }
+
+  private static String text(AuditedZone zone) {
+    if (zone.getDeleted()) {
+      return zone.getOrigin() + " deleted";
+    }
+    var serial = Integer.toUnsignedString(zone.getSerial());
+    return zone.getCreated()
+        ? zone.getOrigin() + " created with serial " + serial
+        : zone.getOrigin()
+            + " serial "
+            + Integer.toUnsignedString(zone.getSerialBefore())
+            + " -> "
+            + serial;
+  }
+}

@@ -1,0 +1,137 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.placement.Place;
+import io.swarmdns.backup.archive.SwarmPart;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.OwnVault;
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.proto.Role;
+import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/// Those that keep backups, by name: this node, others, and vaults that the configuration names,
+/// which are called by where they are. Thread-safe.
+public final class BackupHolders {
+  private static final RateLimitedLogger LOG =
+      new RateLimitedLogger(LoggerFactory.getLogger(BackupHolders.class));
+
+  private final SwarmParts parts;
+  private final DirectoryVault vault;
+  private final Map<String, VaultPlace> further;
+  private final Map<String, OwnVault> opened = new ConcurrentHashMap<>();
+
+  /// @param vault this node's own
+  /// @param further vaults that are no nodes': every backup goes there
+  public BackupHolders(SwarmParts parts, DirectoryVault vault, Collection<VaultPlace> further) {
+    this.parts = parts;
+    this.vault = vault;
+    this.further =
+        further.stream()
+            .collect(Collectors.toMap(VaultPlace::toString, Function.identity(), (a, _) -> a));
+  }
+
+  /// What a holder keeps them in; empty as long as it cannot be reached.
+  Optional<Vault> vault(String holder) {
+    if (holder.equals(parts.name())) {
+      return Optional.of(vault);
+    }
+    return further.containsKey(holder)
+        ? furtherVault(holder).map(Function.identity())
+        : parts.peers().channel(holder).map(RemoteVault::new);
+  }
+
+  /// The same, without nodes that do not answer now.
+  Optional<Vault> answering(String holder) {
+    return vault(holder)
+        .filter(vault -> !(vault instanceof RemoteVault remote) || remote.answers());
+  }
+
+  private Optional<OwnVault> furtherVault(String name) {
+    var place = further.get(name);
+    if (place == null || !place.isThere()) {
+      return Optional.empty();
+    }
+    var known = opened.get(name);
+    return known == null ? open(name, place) : Optional.of(known);
+  }
+
+  private Optional<OwnVault> open(String name, VaultPlace place) {
+    try {
+      var swarm = BackupSigners.identity(parts.trust().identity().subject().swarm());
+      var vault = SwarmPart.of(place.open(), swarm);
+      opened.put(name, vault);
+      return Optional.of(vault);
+    } catch (IOException e) {
+      LOG.warn("{} cannot be read, and gets no backups: {}", place, e.toString());
+      return Optional.empty();
+    }
+  }
+
+  /// The vaults that are no nodes', as far as they are there.
+  List<OwnVault> furtherVaults() {
+    return further.keySet().stream().flatMap(name -> furtherVault(name).stream()).toList();
+  }
+
+  /// The other nodes' and the further vaults, as far as they can be reached.
+  List<Vault> others() {
+    return List.copyOf(othersByName().values());
+  }
+
+  Map<String, Vault> othersByName() {
+    var others = new TreeMap<String, Vault>();
+    Stream.concat(
+            parts.peers().places().stream()
+                .filter(place -> place.role() != Role.WITNESS && !place.node().equals(parts.name()))
+                .map(Place::node),
+            further.keySet().stream())
+        .forEach(holder -> answering(holder).ifPresent(vault -> others.put(holder, vault)));
+    return others;
+  }
+
+  /// The vaults that are no nodes', as places.
+  private List<Place> further() {
+    return further.values().stream()
+        .map(place -> new Place(place.toString(), Role.BACKUP, place.region(), "", true, false))
+        .toList();
+  }
+
+  /// Where a holder is; empty when it has not been heard of yet.
+  String region(String holder) {
+    return Stream.concat(parts.peers().places().stream(), further().stream())
+        .filter(place -> place.node().equals(holder))
+        .findFirst()
+        .map(Place::region)
+        .orElse("");
+  }
+
+  /// The copies of a group's backup. That of group 0, which tells what the swarm has, is wherever
+  /// any other can be.
+  ///
+  /// @param wanted nodes that should have one
+  Copies copies(int group, int wanted) {
+    return copies(group, wanted, group == 0 ? Copies.Reach.ALL : Copies.Reach.ENOUGH);
+  }
+
+  /// The copies of a node's files.
+  ///
+  /// @param wanted nodes that should have one
+  Copies copiesOfFiles(int wanted) {
+    return copies(0, wanted, Copies.Reach.ENOUGH);
+  }
+
+  private Copies copies(int group, int wanted, Copies.Reach reach) {
+    return new Copies(group, wanted, reach, parts.peers().places(), further(), this::vault);
+  }
+}

@@ -1,0 +1,81 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.DrillOrder;
+import io.swarmdns.proto.DrillStep;
+import io.swarmdns.proto.DrilledGroup;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Restores in a process of its own: with the lowest priority, with little memory, and without harm
+/// to the node when it fails.
+///
+/// @param vault all that this node can read
+public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
+  private static final String HEAP_MAX = "-Xmx256m";
+  private static final int ERROR_BYTES_MAX = 10_000;
+
+  private List<String> command() {
+    var command = new ArrayList<String>();
+    if (Files.isExecutable(Path.of("/usr/bin/nice"))) {
+      command.addAll(List.of("/usr/bin/nice", "-n", "19"));
+    }
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(
+        List.of(
+            HEAP_MAX,
+            "-XX:+UseSerialGC",
+            "--sun-misc-unsafe-memory-access=allow",
+            "--enable-native-access=ALL-UNNAMED",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "io.swarmdns.server.Main",
+            "drill"));
+    return command;
+  }
+
+  @Override
+  public List<DrilledGroup> restore(DrillOrder order) throws IOException, InterruptedException {
+    Path errors = Files.createTempFile("swarmdns-drill", ".txt");
+    try {
+      var process = new ProcessBuilder(command()).redirectError(errors.toFile()).start();
+      try {
+        var restored = new ArrayList<DrilledGroup>();
+        try (var in = process.getOutputStream();
+            var out = process.getInputStream()) {
+          order.writeDelimitedTo(in); // the keys are on no command line, and in no file
+          in.flush();
+          while (restored.size() < order.getGroupsCount()) {
+            var step = DrillStep.parseDelimitedFrom(out);
+            if (step == null) {
+              process.waitFor();
+              throw new IOException(text(errors));
+            }
+            if (step.hasRestored()) {
+              restored.add(step.getRestored());
+            } else {
+              AskedVault.answer(vault, step).writeDelimitedTo(in);
+              in.flush();
+            }
+          }
+        }
+        return restored;
+      } finally {
+        process.destroyForcibly();
+      }
+    } finally {
+      Files.delete(errors);
+    }
+  }
+
+  private static String text(Path errors) throws IOException {
+    try (var in = Files.newInputStream(errors)) {
+      String text = new String(in.readNBytes(ERROR_BYTES_MAX), StandardCharsets.UTF_8).strip();
+      return text.isEmpty() ? "the process that restores has ended" : text;
+    }
+  }
+}

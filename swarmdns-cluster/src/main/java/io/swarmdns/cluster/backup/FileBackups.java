@@ -1,0 +1,205 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.archive.ArchiveWriter;
+import io.swarmdns.backup.archive.FilePoints;
+import io.swarmdns.backup.files.FileSaver;
+import io.swarmdns.backup.files.Included;
+import io.swarmdns.backup.files.Omission;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.BackupSigningGrpc;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SignedPoint;
+import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.proto.Unsaved;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Saves this node's own files, beside what the swarm agrees on: sealed here, signed by a primary,
+/// and copied as other backups are.
+public final class FileBackups {
+  private static final Logger LOG = LoggerFactory.getLogger(FileBackups.class);
+  private static final long LOOK_SECONDS = 5;
+  private static final long SIGN_SECONDS_MAX = 20;
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(10);
+
+  private final SwarmParts parts;
+  private final DirectoryVault vault;
+  private final BackupHolders holders;
+  private final Options options;
+  private final SettingsDoor settings;
+  private final AtomicBoolean saving = new AtomicBoolean();
+  private volatile long notBeforeMillis;
+  private volatile int failedAsked;
+
+  /// Kept here, too: the swarm may not have heard it.
+  private volatile @Nullable List<Unsaved> told;
+
+  /// @param included what is saved
+  /// @param every how old the newest becomes before there is another one
+  /// @param copies how many nodes keep it
+  public record Options(List<Included> included, Duration every, int copies) {}
+
+  /// @param vault this node's own
+  /// @param holders of copies
+  public FileBackups(
+      SwarmParts parts, DirectoryVault vault, BackupHolders holders, Options options) {
+    this.parts = parts;
+    this.vault = vault;
+    this.holders = holders;
+    this.options = options;
+    settings = parts.settings();
+  }
+
+  /// Begins to look after it, until the node ends.
+  public void start() {
+    if (!options.included().isEmpty()) {
+      var _ =
+          parts
+              .timer()
+              .scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  private void look() {
+    if (isDue(parts.state().settings()) && saving.compareAndSet(false, true)) {
+      parts.workers().execute(this::save);
+    }
+  }
+
+  private boolean isDue(Settings now) {
+    long millis = parts.clock().millis();
+    var saved = now.savedFiles(parts.name());
+    return !now.all(Kind.BACKUP_RECIPIENT).isEmpty()
+        && (millis >= notBeforeMillis || now.backupsAsked() > failedAsked)
+        && (saved.isEmpty()
+            || saved.get().getAsked() < now.backupsAsked()
+            || saved.get().getTimeMillis() < Backups.lastRecipientMillis(now)
+            || millis - saved.get().getTimeMillis() >= options.every().toMillis());
+  }
+
+  private void save() {
+    try {
+      var signer = BackupSigners.known(parts);
+      if (signer.isPresent()) { // else the swarm's first backup is to come
+        save(parts.state().settings(), signer.get());
+      }
+    } catch (IOException | RuntimeException e) {
+      failed(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      saving.set(false);
+    }
+  }
+
+  /// The last backup stays what it is.
+  private void failed(Exception failure) {
+    var now = parts.state().settings();
+    failedAsked = now.backupsAsked();
+    notBeforeMillis = parts.clock().millis() + PAUSE_AFTER_FAILURE.toMillis();
+    var why = String.valueOf(failure.getMessage());
+    var last = now.savedFiles(parts.name()).orElse(SavedGroup.getDefaultInstance());
+    var unsaved = unsaved(last, List.of(new Omission("all files", why)));
+    if (!unsaved.equals(last.getUnsavedList())) {
+      try {
+        remember(last.toBuilder().clearUnsaved().addAllUnsaved(unsaved).build());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /// What the swarm is to know of what is not saved. The log has it whenever that changes.
+  private List<Unsaved> unsaved(SavedGroup last, List<Omission> omissions) {
+    var before = told;
+    if (before == null) {
+      before = last.getUnsavedList();
+    }
+    var now = StillUnsaved.files(parts.name(), omissions, before, parts.clock().millis());
+    if (!now.equals(before)) {
+      if (now.isEmpty()) {
+        LOG.info("all files of this node are saved again");
+      } else {
+        LOG.warn("of this node's files these are not saved: {}", StillUnsaved.text(now));
+      }
+    }
+    told = now;
+    return now;
+  }
+
+  private void save(Settings now, SignerKeys signer) throws IOException, InterruptedException {
+    long begunMillis = Math.max(parts.clock().millis(), Backups.lastRecipientMillis(now));
+    long sequence =
+        Math.max(
+            now.savedFiles(parts.name()).map(SavedGroup::getSequence).orElse(0L) + 1,
+            begunMillis / 1000);
+    var recipients = SealingKeys.recipients(now);
+    var epoch = FilePoints.begin(signer.getSwarm(), parts.random());
+    ArchiveWriter.Archive written;
+    List<Omission> omissions;
+    try (var archive = new ArchiveWriter(vault, epoch, parts.random())) {
+      omissions = new FileSaver(archive).save(options.included());
+      written = archive.finish();
+    }
+    var point = FilePoints.describe(parts.name(), sequence, epoch, recipients, written);
+    var name = ObjectName.ofFiles(parts.name(), sequence);
+    vault.put(name, sign(point).toByteArray());
+    var objects = new ArrayList<>(written.objects());
+    objects.add(name);
+    var state =
+        SavedGroup.newBuilder()
+            .setSequence(sequence)
+            .setTimeMillis(begunMillis)
+            .setBytes(written.bytes())
+            .setAsked(now.backupsAsked());
+    var copies = holders.copiesOfFiles(options.copies());
+    copies.describe(copies.complete(vault, objects, List.of(parts.name())), state);
+    var last = now.savedFiles(parts.name()).orElse(SavedGroup.getDefaultInstance());
+    remember(state.addAllUnsaved(unsaved(last, omissions)).build());
+  }
+
+  private SignedPoint sign(BackupPoint point) throws IOException, InterruptedException {
+    var own = BackupSigners.of(parts.trust().identity());
+    if (own.isPresent()) {
+      return FilePoints.sign(own.get(), parts.name(), point);
+    }
+    return parts
+        .peers()
+        .askPrimaries(
+            "a signature of them",
+            primary ->
+                BackupSigningGrpc.newBlockingV2Stub(primary)
+                    .withDeadlineAfter(SIGN_SECONDS_MAX, TimeUnit.SECONDS)
+                    .signFiles(point));
+  }
+
+  private void remember(SavedGroup state) throws InterruptedException {
+    var key = Settings.key(Kind.SAVED_FILES, parts.name());
+    var outcome =
+        settings.attempt(
+            "node " + parts.name(),
+            _ ->
+                Optional.of(
+                    SettingsChange.newBuilder()
+                        .addSet(Setting.newBuilder().setKey(key).setSavedGroup(state))));
+    if (outcome instanceof SettingsDoor.Outcome.NotMade(var _, var why)) {
+      LOG.warn("the swarm was not told how the files of this node are saved: {}", why);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.placement.Place;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.Unsaved;
+import io.swarmdns.cluster.node.HandOver;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Placement groups whose backups are due, and cannot be made by this node, which leads them. It
+/// tells the swarm, and where its disk is full, lets a node lead that has room: whoever leads a
+/// group saves it. Thread-safe.
+final class UnsavedGroups {
+  private static final Logger LOG = LoggerFactory.getLogger(UnsavedGroups.class);
+
+  /// What failed may work again soon, and costs little to try.
+  private static final Duration PAUSE = Duration.ofSeconds(10);
+
+  /// Entries that a node may lack and be given the lead.
+  private static final long LAG_MAX = 1_000;
+
+  private final SwarmParts parts;
+  private final SettingsDoor settings;
+  private final RoomWatch room;
+  private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
+
+  /// @param sequence of the backup that the group had; 0: none
+  /// @param told what the swarm is told
+  private record Failure(long millis, long sequence, Unsaved told) {}
+
+  /// @param room of this node's vault
+  UnsavedGroups(SwarmParts parts, SettingsDoor settings, RoomWatch room) {
+    this.parts = parts;
+    this.room = room;
+    this.settings = settings;
+  }
+
+  /// Whether saving a group has failed a moment ago.
+  boolean isPaused(int group) {
+    var failure = failures.get(group);
+    return failure != null
+        && Math.abs(parts.clock().millis() - failure.millis()) < PAUSE.toMillis();
+  }
+
+  /// A group is saved again.
+  void forget(int group) {
+    failures.remove(group);
+    room.succeeded();
+  }
+
+  /// A group could not be saved.
+  void add(GroupParts group, Exception failure) throws InterruptedException {
+    var status = group.log().status();
+    if (!status.leads()) {
+      return; // another node does it
+    }
+    long now = parts.clock().millis();
+    var swarm = parts.state().settings();
+    long sequence = swarm.savedGroup(group.number()).map(SavedGroup::getSequence).orElse(0L);
+    // The swarm may not have heard of the last failure; and another node may have saved the group.
+    var known =
+        swarm
+            .unsavedGroup(group.number())
+            .or(() ->
+                Optional.ofNullable(failures.get(group.number()))
+                    .filter(last -> last.sequence() == sequence)
+                    .map(Failure::told));
+    String why = failure instanceof IOException ? "" + failure.getMessage() : failure.toString();
+    var next = StillUnsaved.next(known, StillUnsaved.of(parts.name(), "", why, now));
+    failures.put(group.number(), new Failure(now, sequence, next));
+    if (!known.equals(Optional.of(next))) {
+      LOG.error("placement group {} is not saved: {}", group.number(), why);
+    }
+    tell(group.number(), next);
+    if (room.isToBlame(failure)) {
+      HandOver.of(group.log(), status.leader().orElse(""), this::hasRoom, LAG_MAX);
+    }
+  }
+
+  /// Whether another node has room for backups, and may lead.
+  private boolean hasRoom(String node) {
+    return parts.peers().hasBackupRoom(node)
+        && parts.peers().places().stream()
+            .filter(Place::available)
+            .anyMatch(place -> place.node().equals(node) && place.role() == Role.PRIMARY);
+  }
+
+  private void tell(int group, Unsaved next) throws InterruptedException {
+    var key = Settings.key(Kind.UNSAVED_GROUP, Integer.toString(group));
+    var _ =
+        settings.attempt(
+            "node " + parts.name(),
+            now ->
+                now.unsavedGroup(group).equals(Optional.of(next))
+                    ? Optional.empty()
+                    : Optional.of(
+                        SettingsChange.newBuilder()
+                            .addSet(Setting.newBuilder().setKey(key).setUnsavedGroup(next))));
+  }
+}

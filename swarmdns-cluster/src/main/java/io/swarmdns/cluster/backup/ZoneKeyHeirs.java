@@ -1,0 +1,165 @@
+package io.swarmdns.cluster.backup;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.dnssec.KeyVault;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.keys.BackupIdentity;
+import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.gossip.log.LogListener;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.WrappedKey;
+import io.swarmdns.cluster.node.Peers;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lets those who can open backups open the private keys of zones, too, so that a restored swarm
+/// signs on. Once the issuing key was replaced and all living primaries have the next one, it also
+/// replaces what these keys are sealed with. The leader of group 0 does.
+public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneKeyHeirs.class);
+  private static final byte[] CONTEXT = "zone keys".getBytes(StandardCharsets.US_ASCII);
+  private static final Set<Kind> CONCERNED =
+      Set.of(Kind.KEY_SEAL, Kind.BACKUP_RECIPIENT, Kind.ISSUER, Kind.FEATURE_LEVEL);
+
+  /// Nodes get the next issuing key within a minute.
+  private static final int RETRY_SECONDS = 5;
+
+  /// Begins.
+  public void start() {
+    parts
+        .state()
+        .subscribeSettings((_, keys) -> {
+          if (keys.stream().anyMatch(key -> CONCERNED.contains(key.getKind()))) {
+            soon();
+          }
+        });
+    parts
+        .log()
+        .subscribe(
+            new LogListener() {
+              @Override
+              public void leadershipGained(long term) {
+                soon();
+              }
+            });
+  }
+
+  private void soon() {
+    try {
+      parts.workers().execute(this::look);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("the node is closing");
+    }
+  }
+
+  private void later() {
+    try {
+      var _ = parts.timer().schedule(this::soon, RETRY_SECONDS, TimeUnit.SECONDS);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("the node is closing");
+    }
+  }
+
+  private void look() {
+    if (!parts.log().status().leads()) {
+      return;
+    }
+    try {
+      var _ = settings.attempt("node " + parts.name(), this::change);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the node is closing
+    }
+  }
+
+  private Optional<SettingsChange.Builder> change(Settings now) {
+    var seal = now.get(Kind.KEY_SEAL, Settings.ONLY);
+    var wanted = SealingKeys.recipients(now);
+    if (seal.isEmpty()) {
+      return Optional.empty();
+    }
+    var newest = newest(now, seal.get());
+    if (newest.equals(seal)
+        && ids(seal.get().getKeySeal().getRecipientsList()).equals(known(wanted))) {
+      return Optional.empty();
+    }
+    return parts
+        .zoneKeys()
+        .vault()
+        .newest(newest)
+        .map(secret -> {
+          var next = newest.orElseThrow().toBuilder();
+          next.getKeySealBuilder().clearRecipients();
+          wanted.forEach(
+              each -> next.getKeySealBuilder().addRecipients(each.wrap(secret, CONTEXT)));
+          return SettingsChange.newBuilder().addExpected(seal.get()).addSet(next);
+        });
+  }
+
+  /// The seal, or one that whoever had the former issuing key cannot read.
+  private Optional<Setting> newest(Settings now, Setting seal) {
+    var vault = parts.zoneKeys().vault();
+    if (now.issuer().isEmpty() || now.featureLevel() < FeatureLevel.SIGNING_TOGETHER) {
+      return Optional.of(seal);
+    }
+    if (!allIssue(now, now.issuer().get().getName())) {
+      later();
+      return Optional.of(seal);
+    }
+    if (!vault.isOutdated(seal)) {
+      return Optional.of(seal);
+    }
+    LOG.info("private keys of zones are sealed by another secret, as the issuing key is another");
+    return vault.renewed(seal);
+  }
+
+  /// Whether all living primaries have the issuing key of now.
+  private boolean allIssue(Settings now, String issuer) {
+    return now.nodes().entrySet().stream()
+        .filter(node -> node.getValue().getRole() == Role.PRIMARY)
+        .flatMap(node -> parts.peers().heard(node.getKey()).stream())
+        .filter(Peers.Heard::alive)
+        .allMatch(heard -> heard.metadata().getIssuer().equals(issuer));
+  }
+
+  private static Set<ByteString> ids(List<WrappedKey> wrapped) {
+    return wrapped.stream().map(WrappedKey::getRecipient).collect(Collectors.toSet());
+  }
+
+  private static Set<ByteString> known(List<Recipient> recipients) {
+    return recipients.stream().map(Recipient::id).collect(Collectors.toSet());
+  }
+
+  /// A former swarm's setting as its successor can use it.
+  ///
+  /// @param identity who restores the swarm
+  /// @param vault the next swarm's
+  public static Setting inherited(Setting setting, BackupIdentity identity, KeyVault vault) {
+    if (!setting.hasKeySeal()) {
+      return setting;
+    }
+    return identity
+        .unwrap(setting.getKeySeal().getRecipientsList(), CONTEXT)
+        .flatMap(vault::sealed)
+        .map(next -> {
+          var both = next.toBuilder();
+          both.getKeySealBuilder()
+              .addAllRecipients(setting.getKeySeal().getRecipientsList())
+              .addAllFormer(setting.getKeySeal().getFormerList());
+          return both.build();
+        })
+        .orElse(setting);
+  }
+}

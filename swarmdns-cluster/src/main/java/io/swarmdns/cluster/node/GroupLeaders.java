@@ -1,0 +1,64 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.leader.GroupCalls;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.placement.HeardNode;
+import io.swarmdns.proto.PeerGrpc;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/// Brings edits to the leader of any placement group, be it that this node has no part in it.
+/// Thread-safe.
+final class GroupLeaders implements IntFunction<LeaderClient> {
+  private final IntFunction<Optional<GroupParts>> held;
+  private final Peers peers;
+  private final Function<String, Optional<PeerGrpc.PeerStub>> nodes;
+  private final ScheduledExecutorService timer;
+  private final ExecutorService workers;
+  private final Map<Integer, LeaderClient> toOthers = new ConcurrentHashMap<>();
+
+  /// @param held the groups that this node holds
+  /// @param nodes how to reach a node, by name
+  GroupLeaders(
+      IntFunction<Optional<GroupParts>> held,
+      Peers peers,
+      Function<String, Optional<PeerGrpc.PeerStub>> nodes,
+      ScheduledExecutorService timer,
+      ExecutorService workers) {
+    this.held = held;
+    this.peers = peers;
+    this.nodes = nodes;
+    this.timer = timer;
+    this.workers = workers;
+  }
+
+  @Override
+  public LeaderClient apply(int group) {
+    return held.apply(group)
+        .map(GroupParts::leader)
+        .orElseGet(() -> toOthers.computeIfAbsent(group, this::toOthers));
+  }
+
+  private LeaderClient toOthers(int group) {
+    return LeaderClient.toOthers(
+        () -> member(group),
+        node -> nodes.apply(node).map(stub -> GroupCalls.about(group, stub)),
+        timer,
+        workers);
+  }
+
+  /// Anyone who has a part in the group.
+  private Optional<String> member(int group) {
+    var members = peers.alive(group).stream().map(HeardNode::node).toList();
+    return members.isEmpty()
+        ? Optional.empty()
+        : Optional.of(members.get(ThreadLocalRandom.current().nextInt(members.size())));
+  }
+}

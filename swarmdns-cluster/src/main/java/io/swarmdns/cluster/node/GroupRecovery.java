@@ -1,0 +1,172 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.gossip.log.LogMember.Vote;
+import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.gossip.log.ratis.RatisPlanting;
+import io.swarmdns.gossip.log.ratis.RatisRecovery;
+import io.swarmdns.proto.PlacedGroup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// This node's part in recovering placement groups that have lost their quorum.
+///
+/// A recovery is a change of the cluster's settings ([GroupPlacement#recover]). Every holder then
+/// fences its copy of the old log: it moves the copy out of use, and does not delete it. The chosen
+/// node starts the new log from the state of its fenced copy.
+final class GroupRecovery {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
+  private static final Pattern DIRECTORY_NAME = Pattern.compile("([0-9]{1,3})\\.([0-9]{1,9})");
+
+  /// Each new log starts far beyond every index of its predecessors. Backup journals and relayed
+  /// answers refer to changes by index, and must not confuse a lost change with a new one.
+  private static final long INDEXES_PER_FOUNDING = 1L << 36;
+
+  /// A file in a group's directory, left by `swarmdnsd recover`.
+  private static final String REQUEST = "recover";
+
+  private GroupRecovery() {}
+
+  /// A group's directory on this node.
+  record Copy(int group, int founding, Path directory) {
+    Path log() {
+      return directory.resolve("log");
+    }
+
+    UUID logId(String cluster) {
+      return LogPlace.id(cluster, group, founding);
+    }
+  }
+
+  /// The groups that this node has on disk, other than group 0.
+  static List<Copy> copies(SwarmFiles files) throws IOException {
+    if (!Files.isDirectory(files.groups())) {
+      return List.of();
+    }
+    try (var directories = Files.list(files.groups())) {
+      return directories
+          .flatMap(directory -> parse(directory).stream())
+          .sorted(Comparator.comparingInt(Copy::group))
+          .toList();
+    }
+  }
+
+  private static Optional<Copy> parse(Path directory) {
+    var name = DIRECTORY_NAME.matcher(directory.getFileName().toString());
+    return name.matches()
+        ? Optional.of(
+            new Copy(Integer.parseInt(name.group(1)), Integer.parseInt(name.group(2)), directory))
+        : Optional.empty();
+  }
+
+  /// Moves away the copies of logs that have been replaced. They must be closed.
+  static void fence(SwarmFiles files, Settings settings) throws IOException {
+    for (var copy : copies(files)) {
+      if (copy.founding < settings.group(copy.group).getFounding()) {
+        PrivateFiles.makeDirectory(files.fencedGroups());
+        var fenced =
+            Files.move(copy.directory, files.fencedGroups().resolve(copy.directory.getFileName()));
+        LOG.warn(
+            "placement group {} has a new log. This node's copy of the old one is in {}; delete it once you miss no changes",
+            copy.group,
+            fenced);
+      }
+    }
+  }
+
+  /// Creates the group's new log if this node was chosen to, and has not done so yet.
+  static void startLog(HeldGroup.Surroundings around, LogPlace place, PlacedGroup placed)
+      throws IOException {
+    var node = around.shared().name();
+    if (!placed.hasRecovery()
+        || !placed.getNodes(0).equals(node)
+        || Files.exists(place.directory())) {
+      return;
+    }
+    int source = placed.getRecovery().getSourceFounding();
+    var directory = place.directory().getParent();
+    // After a crash the directory is either complete or absent.
+    var partial =
+        Files.createTempDirectory(Files.createDirectories(around.files().groups()), "partial");
+    try (var offline = new OfflineState()) {
+      if (source > 0) {
+        var copy =
+            new Copy(
+                place.group(),
+                source,
+                around.files().fencedGroups().resolve(place.group() + "." + source));
+        RatisRecovery.replay(
+            copy.log(), copy.logId(around.trust().identity().subject().swarm()), offline.state());
+      }
+      var log = partial.resolve(place.directory().getFileName());
+      int beginning =
+          new Beginning(partial.resolve(place.beginning().getFileName()), log, place.id())
+              .next(around.admission().predecessors());
+      var self =
+          new LogMember(
+              PeerIds.of(node, beginning), around.options().host(), place.port(), Vote.VOTER);
+      RatisPlanting.plant(
+          log,
+          place.id(),
+          self,
+          offline.state().snapshotWithoutUploads(),
+          placed.getFounding() * INDEXES_PER_FOUNDING);
+      LOG.warn(
+          "recovered placement group {} with {} zones",
+          place.group(),
+          offline.store().current().size());
+    }
+    Files.move(partial, directory, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /// Has the node recover a group at its next start, unless the group still has a quorum.
+  static void request(Copy copy) throws IOException {
+    PrivateFiles.write(copy.directory.resolve(REQUEST), "");
+  }
+
+  /// Whether [#request] was called for the group in this directory.
+  static boolean isRequested(Path directory) {
+    return Files.exists(directory.resolve(REQUEST));
+  }
+
+  /// Carries out a request once gossip shows how the group stands. Other survivors may be a quorum
+  /// and have newer changes; the group is left to them then. Blocks.
+  ///
+  /// @return whether the request is finished
+  static boolean carryOut(
+      Path directory, GroupQuorum quorum, LogStatus log, String node, SettingsDoor door)
+      throws IOException, InterruptedException {
+    if (CatchUp.hearsLeader(log)) {
+      Files.deleteIfExists(directory.resolve(REQUEST));
+      return true;
+    }
+    if (!quorum.isLeaderless() || quorum.hasMajorityWithout("")) {
+      return false;
+    }
+    var source = quorum.sources().stream().findFirst().map(GroupQuorum.Holder::name).orElse(node);
+    int founding = quorum.placed().getFounding();
+    return door.attempt(
+            "node " + node,
+            settings ->
+                settings.group(quorum.group()).getFounding() == founding
+                    ? Optional.of(
+                        GroupPlacement.recover(settings, quorum.group(), source, founding))
+                    : Optional.empty())
+        instanceof SettingsDoor.Outcome.Made;
+  }
+}

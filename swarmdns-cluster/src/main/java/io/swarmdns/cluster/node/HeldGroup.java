@@ -1,0 +1,386 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.leader.PeerService;
+import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.placement.GroupPlacement;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.dnssec.SwarmSigner;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.log.ratis.RatisPlanting;
+import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.GroupPart;
+import io.swarmdns.proto.PeerGrpc;
+import io.swarmdns.proto.PlacedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.cluster.audit.AuditFiles;
+import io.swarmdns.cluster.audit.AuditLines;
+import io.swarmdns.cluster.audit.AuditTrail;
+import io.swarmdns.zone.store.Freshness;
+import io.swarmdns.zone.store.SerialArithmetic;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A placement group at a node that holds it: its zones, this node's part in its log, and whether
+/// queries are answered from it.
+///
+/// Opened, it has what is on disk; joined and followed, it keeps up with the other nodes that hold
+/// it. Its zones are answered for as soon as they are as new as what the node has answered with
+/// before, or once it has caught up when it had none: until then other nodes are asked.
+/// Thread-safe.
+final class HeldGroup implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HeldGroup.class);
+
+  private final LogPlace place;
+  private final ZoneStore store;
+  private final Surroundings around;
+  private final String node;
+  private final PlacementGroup group;
+  private final LeaderContact contact;
+  private final LeaderNews news;
+  private final ZoneExpiry expiry;
+  private final QuorumMonitor quorum;
+  private final AtomicBoolean telling = new AtomicBoolean();
+
+  /// Whether this node has had a part in the group before, or has caught up with it.
+  private volatile boolean had;
+
+  /// Whether a restored backup is answered from, though the log is still being opened.
+  private boolean isEarly;
+
+  private boolean isServed;
+  private boolean isClosed;
+  private volatile boolean ready;
+  private volatile boolean isJoined;
+  private volatile @Nullable Followed followed;
+
+  /// What exists once the group is followed.
+  private record Followed(Peers peers, SettingsDoor door, LiveWaits waits) {}
+
+  /// What all groups of a node are made with.
+  ///
+  /// @param settings the swarm's
+  record Surroundings(
+      SwarmFiles files,
+      SwarmOptions options,
+      SwarmTrust trust,
+      Admission admission,
+      ServedZones served,
+      Supplier<Settings> settings,
+      AuditLines audit,
+      SwarmSigner signer,
+      PlacementGroup.Shared shared) {
+    /// Whether the swarm counts this node as one of its own.
+    boolean belongs() {
+      return !settings.get().isRevoked(trust.identity().subject().enrolment());
+    }
+  }
+
+  /// @param store empty; of `served`'s kind, and for this group alone
+  HeldGroup(LogPlace place, ZoneStore store, Surroundings around) {
+    this.place = place;
+    this.store = store;
+    this.around = around;
+    node = around.shared().name();
+    group = new PlacementGroup(place.group(), store, around.settings(), around.shared());
+    var kept = AuditFiles.of(around.files().dataDirectory(), place.group(), place.founding());
+    store.serials(last ->
+        around.settings().get().zoneDefaults().getDatedSerials()
+            ? SerialArithmetic.ofDay(LocalDate.now(ZoneOffset.UTC))
+            : last);
+    group.state().audit(new AuditTrail(kept, place.group(), this::tells, around.audit()));
+    store.signBy(around.signer());
+    group.state().signTextsBy(text -> around.signer().sign(text, around.shared().workers()));
+    contact = new LeaderContact(place.contact(), around.shared().clock(), System::nanoTime);
+    expiry = new ZoneExpiry(store, contact);
+    quorum = new QuorumMonitor(place, group, around);
+    news = new LeaderNews(number(), System::nanoTime);
+    // A node that is alone answers from zone files before it knows of anything else.
+    isServed = around.options().isAlone() && number() == 0;
+  }
+
+  /// Whether queries can be taken while [#open] reads: each zone is answered for as soon as it is
+  /// there. So it is where a backup was restored, and no edit has come after it.
+  boolean answersEarly() throws IOException {
+    if (!RatisPlanting.isUntouched(place.directory(), place.id())) {
+      return false;
+    }
+    isEarly = true;
+    around.served().incomplete(true); // until it has read which zones there are
+    serve();
+    group.state().answerEarly(around.served());
+    return true;
+  }
+
+  /// Reads what the node has of the group.
+  ///
+  /// @throws IOException when it cannot go on, with what to do
+  void open() throws IOException {
+    Files.createDirectories(place.beginning().getParent());
+    boolean hasBegun = place.begun().read() > 0;
+    if (RatisPlanting.isUntouched(place.directory(), place.id())) {
+      RatisPlanting.restore(place.directory(), place.id(), group.state());
+    }
+    group.open(
+        new LogOpening(
+            place, around.options(), around.trust(), around.admission(), node, group.state()));
+    // Whoever has lost its log, and has no snapshot of it, is given everything anew, and has had
+    // nothing until that is all there.
+    boolean hasLog = !group.status().members().isEmpty();
+    had = hasBegun && (hasLog || group.state().position().index() >= 0);
+    if (isEarly) {
+      around.served().incomplete(false); // the backup is there, and nothing else
+    }
+    freshness();
+    lookForLeader();
+  }
+
+  /// Whether this node's log tells of changes that the node of this name was asked for. One that
+  /// does not hold the group does not hear what came of them: whoever leads tells for it.
+  private boolean tells(String asked) {
+    return asked.equals(node)
+        || (!roster().containsKey(asked) && followed != null && group.status().leads());
+  }
+
+  /// The nodes that hold the group.
+  private Map<String, EnrolledNode> roster() {
+    return Roster.of(around.settings().get(), number()).nodes();
+  }
+
+  LogPlace place() {
+    return place;
+  }
+
+  int number() {
+    return place.group();
+  }
+
+  /// Whether this is the group as the settings mean it: one that was begun anew is another.
+  boolean is(PlacedGroup placed) {
+    return placed.getFounding() == place.founding();
+  }
+
+  /// How the zones stand that this node answers for, or has answered for, against what others have.
+  /// Answers for them from now on if it can.
+  Freshness freshness() {
+    var freshness = group.freshness();
+    if (around.options().isAlone()) {
+      ready = followed != null; // nobody has anything newer
+      serve();
+      return Freshness.CURRENT;
+    }
+    if (freshness != Freshness.CURRENT) {
+      ready = false;
+    } else if (followed != null && group.hasCaughtUp()) {
+      ready = true;
+      had = true;
+    }
+    // A node that has yet to be given its first zones would deny them all.
+    boolean hasAny = ready || group.state().position().index() >= 0;
+    isEarly &= freshness == Freshness.STARTING;
+    if (had && hasAny && (isEarly || freshness != Freshness.STARTING)) {
+      serve();
+    } else {
+      withdraw();
+    }
+    return had ? freshness : Freshness.CURRENT;
+  }
+
+  private synchronized void serve() {
+    if (!isServed && !isClosed) {
+      isServed = true;
+      around.served().add(number(), store);
+    }
+  }
+
+  /// The zones are others' from now on, as far as queries see.
+  private synchronized void withdraw() {
+    if (isServed) {
+      isServed = false;
+      around.served().remove(number());
+    }
+  }
+
+  /// Whether queries are answered from the group's zones.
+  synchronized boolean isServed() {
+    return isServed;
+  }
+
+  /// Whether this node has caught up with the others, and nothing has come between since.
+  boolean isReady() {
+    return ready;
+  }
+
+  /// Makes what talks to the other nodes.
+  ///
+  /// @param nodes how to reach a node, by name
+  /// @param authority empty where this node has no issuer's key
+  void join(
+      Function<String, Optional<PeerGrpc.PeerStub>> nodes,
+      Supplier<Optional<SwarmAuthority>> authority) {
+    group.join(nodes, authority);
+    isJoined = true;
+  }
+
+  /// Answers other nodes; empty before it has joined.
+  Optional<PeerService> service() {
+    return isJoined ? Optional.of(group.service()) : Optional.empty();
+  }
+
+  /// Begins to keep up with the others. Comes after [#join].
+  ///
+  /// @param door changes the swarm's settings
+  /// @param begunAnew is told that this node is another peer of the log from now on
+  void follow(Peers peers, SettingsDoor door, Runnable begunAnew) {
+    group.follow(
+        peers,
+        around.files().lostChanges(),
+        () -> around.belongs() && (number() == 0 || roster().containsKey(node)),
+        () -> {
+          ready = false;
+          begunAnew.run();
+        });
+    followed =
+        new Followed(peers, door, new LiveWaits(group.board(), () -> peers.liveNodes(number())));
+  }
+
+  /// Does what is due. Called by one thread, a few times a second.
+  void tick() {
+    var now = followed;
+    if (now == null) {
+      return;
+    }
+    group.tick();
+    quorum.tick(now.peers(), now.door());
+    lookForLeader();
+    if (!around.options().isAlone()) {
+      tellLeader(now.peers());
+    }
+    if (settled(now.peers()).isPresent() && telling.compareAndSet(false, true)) {
+      around.shared().workers().execute(() -> tellSettled(now));
+    }
+  }
+
+  /// What is answered with is current while a leader is heard, and this node has caught up. The
+  /// only node that holds a group has nobody whose edits it could miss.
+  private void lookForLeader() {
+    expiry.look(
+        roster().keySet().equals(Set.of(node)) || (ready && CatchUp.hearsLeader(group.status())));
+  }
+
+  private void tellLeader(Peers peers) {
+    var status = group.status();
+    var voters = PeerIds.voters(status);
+    var heard = CatchUp.hearsLeader(status) ? status.leader() : Optional.<String>empty();
+    news.look(
+        heard.map(PeerIds::node),
+        voters,
+        name -> name.equals(node) || peers.isAlive(name),
+        peers::whyNotLeading);
+  }
+
+  private Optional<PlacedGroup> settled(Peers peers) {
+    return settled(around.settings().get(), peers);
+  }
+
+  private Optional<PlacedGroup> settled(Settings swarm, Peers peers) {
+    return GroupPlacement.settled(swarm.group(number()), group.status(), peers::isAlive);
+  }
+
+  /// The group's leader knows best when it has got its log, and when a node may leave it.
+  private void tellSettled(Followed now) {
+    try {
+      var key = Settings.key(Kind.PLACED_GROUP, Integer.toString(number()));
+      var outcome =
+          now.door()
+              .attempt(
+                  "node " + node,
+                  swarm ->
+                      settled(swarm, now.peers())
+                          .map(placed ->
+                              SettingsChange.newBuilder()
+                                  .addExpected(
+                                      swarm.get(Kind.PLACED_GROUP, key.getName()).orElseThrow())
+                                  .addSet(
+                                      Setting.newBuilder().setKey(key).setPlacedGroup(placed))));
+      LOG.debug("placement group {} has settled: {}", number(), outcome);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      telling.set(false); // and once more at the next look, if it was in vain
+    }
+  }
+
+  /// What this node says of it in gossip; empty before it follows.
+  Optional<GroupPart> part() {
+    return followed == null
+        ? Optional.empty()
+        : Optional.of(
+            GroupPart.newBuilder()
+                .setGroup(number())
+                .setBeginning(PeerIds.beginning(group.peerId()))
+                .setReady(ready)
+                .setQuorum(quorum.report())
+                .build());
+  }
+
+  /// This node's part in the group.
+  PlacementGroup group() {
+    return group;
+  }
+
+  /// How long no leader has been heard.
+  LeaderContact contact() {
+    return contact;
+  }
+
+  /// How many zones have expired meanwhile.
+  int expired() {
+    return store.expired().size();
+  }
+
+  /// What services need of it; empty before it follows.
+  Optional<GroupParts> parts() {
+    return waits().map(live -> group.parts(live));
+  }
+
+  /// Waits for edits to be live; empty before it follows.
+  Optional<LiveWaits> waits() {
+    return Optional.ofNullable(followed).map(Followed::waits);
+  }
+
+  /// Frees what the group's zones take. Comes after [#close].
+  void clear() {
+    group.state().clear();
+  }
+
+  /// Ends this node's part.
+  @Override
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+      withdraw();
+    }
+    group.close();
+  }
+}

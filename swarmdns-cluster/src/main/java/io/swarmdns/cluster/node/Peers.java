@@ -1,0 +1,373 @@
+package io.swarmdns.cluster.node;
+
+import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.HeardNode;
+import io.swarmdns.authority.placement.NodeGroups;
+import io.swarmdns.authority.placement.Place;
+import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.gossip.membership.Member;
+import io.swarmdns.gossip.membership.Membership;
+import io.swarmdns.gossip.membership.MembershipListener;
+import io.swarmdns.gossip.membership.MembershipListener.Departure;
+import io.swarmdns.gossip.relay.RelayPeer;
+import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.GroupPart;
+import io.swarmdns.proto.NodeMetadata;
+import io.swarmdns.proto.NodeTrouble;
+import io.swarmdns.proto.PeerGrpc;
+import io.swarmdns.proto.Phase;
+import io.swarmdns.proto.Role;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/// The other nodes as gossip knows them, in the terms of each part that needs them. Thread-safe.
+public final class Peers {
+  /// How long queries are still relayed to a node that gossip has lost, if the link to it works.
+  private static final Duration MISSED_MAX = Duration.ofMinutes(10);
+
+  /// Gossip takes 8 KiB, and the rest may grow.
+  private static final int METADATA_WITH_TROUBLES_MAX_BYTES = 5 << 10;
+
+  private final Membership membership;
+  private final PeerChannels channels;
+  private final Supplier<Settings> settings;
+  private final long startedMillis;
+  private final Map<String, Heard> lastHeard = new ConcurrentHashMap<>();
+  private final InstantSource clock;
+
+  /// What a node said last, and when it was alive last.
+  ///
+  /// @param aliveMillis by this node's clock
+  public record Heard(NodeMetadata metadata, boolean alive, long aliveMillis) {}
+
+  Peers(
+      Membership membership,
+      PeerChannels channels,
+      Supplier<Settings> settings,
+      InstantSource clock) {
+    this.membership = membership;
+    this.channels = channels;
+    this.settings = settings;
+    this.clock = clock;
+    startedMillis = clock.millis();
+    membership.subscribe(
+        new MembershipListener() {
+          @Override
+          public void joined(Member member) {
+            hear(member, true);
+          }
+
+          @Override
+          public void updated(Member before, Member now) {
+            if (!before.address().equals(now.address())) {
+              channels.forget(Optional.of(before.name()), before.address());
+            }
+            hear(now, true);
+          }
+
+          @Override
+          public void left(Member member, Departure why) {
+            hear(member, false);
+          }
+        });
+  }
+
+  private void hear(Member member, boolean alive) {
+    lastHeard.put(member.name(), new Heard(member.metadata(), alive, clock.millis()));
+  }
+
+  /// What is known of a node: of this one as it is, of others as last heard.
+  public Optional<Heard> heard(String node) {
+    if (node.equals(membership.self().getName())) {
+      return Optional.of(new Heard(membership.self(), true, clock.millis()));
+    }
+    return Optional.ofNullable(lastHeard.get(node))
+        .map(heard -> heard.alive() ? new Heard(heard.metadata(), true, clock.millis()) : heard);
+  }
+
+  /// Where placement groups can be put, as far as is known: all enrolled nodes.
+  public Collection<Place> places() {
+    var places = new ArrayList<Place>();
+    settings.get().nodes().forEach((name, enrolled) -> places.add(place(name, enrolled)));
+    return places;
+  }
+
+  private Place place(String node, EnrolledNode enrolled) {
+    var heard = heard(node);
+    long aliveMillis = heard.map(Heard::aliveMillis).orElse(startedMillis);
+    var metadata = heard.map(Heard::metadata).orElse(NodeMetadata.getDefaultInstance());
+    return new Place(
+        node,
+        enrolled.getRole(),
+        metadata.getRegion(),
+        metadata.getZoneLabel(),
+        isAlive(node) && metadata.getPhase() == Phase.READY && !enrolled.getDraining(),
+        clock.millis() - aliveMillis > Place.GONE_AFTER_MILLIS);
+  }
+
+  /// Whether a node is alive, as gossip knows.
+  public boolean isAlive(String node) {
+    return heard(node).map(Heard::alive).orElse(false);
+  }
+
+  /// The highest feature level that a node knows; the first one for a node that is away.
+  int featureLevel(String node) {
+    return heard(node)
+        .filter(Heard::alive)
+        .map(heard -> FeatureLevel.of(heard.metadata().getFeatureLevel()))
+        .orElse(FeatureLevel.FIRST);
+  }
+
+  /// Whether a node can take edits, as far as is known: its disk is not full.
+  boolean hasRoom(String node) {
+    return heard(node).map(heard -> !heard.metadata().getDiskFull()).orElse(true);
+  }
+
+  /// Whether a node is alive and can use the keys of a placement group's zones in a device, as far
+  /// as is known.
+  boolean signs(String node, int group) {
+    return heard(node)
+        .filter(heard -> heard.alive() && heard.metadata().getDeviceGroupsList().contains(group))
+        .isPresent();
+  }
+
+  /// Whether a node is alive and can keep more backups, as far as is known.
+  public boolean hasBackupRoom(String node) {
+    return heard(node)
+        .filter(heard -> heard.alive() && !heard.metadata().getNoBackupRoom())
+        .isPresent();
+  }
+
+  /// Tells the other nodes whether this one can keep more backups.
+  public void tellBackupRoom(boolean room) {
+    if (membership.self().getNoBackupRoom() == room) {
+      membership.update(metadata -> metadata.toBuilder().setNoBackupRoom(!room).build());
+    }
+  }
+
+  /// Tells the other nodes what is wrong here.
+  public void tellTroubles(List<NodeTrouble> troubles) {
+    membership.update(metadata -> {
+      var told = metadata.toBuilder().clearTroubles();
+      for (var trouble : troubles) {
+        if (told.build().getSerializedSize() + trouble.getSerializedSize()
+            < METADATA_WITH_TROUBLES_MAX_BYTES) {
+          told.addTroubles(trouble);
+        }
+      }
+      return told.build();
+    });
+  }
+
+  /// Why a node has ceased to lead, as far as it has said anything.
+  String whyNotLeading(String node) {
+    if (!settings.get().nodes().containsKey(node)) {
+      return "was removed";
+    }
+    var said = heard(node).map(Heard::metadata).orElse(NodeMetadata.getDefaultInstance());
+    if (said.getPhase() == Phase.DRAINING) {
+      return "is being stopped or drained";
+    }
+    if (!isAlive(node)) {
+      return "is silent";
+    }
+    return said.getDiskFull()
+        ? "has a full disk"
+        : "was not heard in time, unless its log says that it handed over";
+  }
+
+  /// How to call another node that is alive.
+  Optional<PeerGrpc.PeerStub> stub(String node) {
+    return channel(node).map(PeerGrpc::newStub);
+  }
+
+  /// The connection to another node that is alive.
+  public Optional<Channel> channel(String node) {
+    return address(node).map(address -> channels.toNode(node, address));
+  }
+
+  /// The peer port of another node that is alive.
+  Optional<HostPort> address(String node) {
+    return membership.members().stream()
+        .filter(member -> member.name().equals(node))
+        .map(Member::address)
+        .findFirst();
+  }
+
+  /// A holder of a placement group, for [GroupQuorum].
+  GroupQuorum.Holder holder(String node, Role role) {
+    return new GroupQuorum.Holder(node, role, isAlive(node), heard(node).map(Heard::metadata));
+  }
+
+  /// Asks a node for something.
+  @FunctionalInterface
+  public interface Question<T> {
+    T ask(Channel node) throws StatusException, GeneralSecurityException;
+  }
+
+  /// Asks one primary after the other, until one gives what is wanted. Blocks.
+  ///
+  /// @param wanted for the message
+  /// @throws IOException when none gives it, with what each has said
+  public <T> T askPrimaries(String wanted, Question<T> question) throws IOException {
+    var failures = new ArrayList<String>();
+    for (var node : settings.get().nodes().entrySet()) {
+      var channel = channel(node.getKey());
+      if (node.getValue().getRole() == Role.PRIMARY && channel.isPresent()) {
+        try {
+          return question.ask(channel.get());
+        } catch (StatusException e) {
+          failures.add(node.getKey() + ": " + e.getStatus().getDescription());
+        } catch (GeneralSecurityException e) {
+          failures.add(node.getKey() + ": " + e.getMessage());
+        }
+      }
+    }
+    throw new IOException(
+        "no primary gives this node "
+            + wanted
+            + (failures.isEmpty() ? ": none is reachable" : ": " + String.join("; ", failures)));
+  }
+
+  /// The control ports of [#holders].
+  public List<Channel> control(int group) {
+    // The control port comes before that for peers.
+    return holders(group, address -> new HostPort(address.host(), address.port() - 1));
+  }
+
+  /// The other living nodes that hold a placement group and have caught up with it; those that are
+  /// READY first.
+  public List<Channel> holders(int group) {
+    return holders(group, address -> address);
+  }
+
+  private List<Channel> holders(int group, UnaryOperator<HostPort> port) {
+    return membership.members().stream()
+        .filter(member -> NodeGroups.answersFor(member.metadata(), group))
+        .sorted(
+            Comparator.comparing((Member member) -> member.metadata().getPhase() != Phase.READY))
+        .<Channel>map(member -> channels.toNode(member.name(), port.apply(member.address())))
+        .toList();
+  }
+
+  /// The other nodes that queries can be relayed to: those that answer for anything, as they said
+  /// last. Silent ones too, for a while: whether a node answers shows on the link to it, and that
+  /// works before gossip hears of the node again, or while it takes a busy one for dead.
+  List<RelayPeer> relays() {
+    var relays = new TreeMap<String, RelayPeer>();
+    for (var enrolled : settings.get().nodes().keySet()) {
+      var heard = lastHeard.get(enrolled);
+      if (heard != null && isMissed(heard)) {
+        var said = heard.metadata();
+        relays.put(enrolled, relay(new HostPort(said.getSwarmHost(), said.getPeerPort()), said));
+      }
+    }
+    for (var member : membership.members()) {
+      relays.put(member.name(), relay(member.address(), member.metadata()));
+    }
+    return relays.values().stream().filter(peer -> !peer.groups().isEmpty()).toList();
+  }
+
+  private boolean isMissed(Heard heard) {
+    return clock.millis() - heard.aliveMillis() < MISSED_MAX.toMillis();
+  }
+
+  private static RelayPeer relay(HostPort address, NodeMetadata node) {
+    return new RelayPeer(
+        node.getName(),
+        address,
+        Math.max(1, node.getCores()),
+        node.getRole() == Role.WITNESS ? Set.of() : groups(node));
+  }
+
+  /// As the node says itself: this one's settings may be old, or be read anew at this moment.
+  private static Set<Integer> groups(NodeMetadata node) {
+    var groups = new TreeSet<Integer>();
+    if (NodeGroups.answersFor(node, 0)) {
+      groups.add(0);
+    }
+    node.getGroupsList().stream()
+        .filter(GroupPart::getReady)
+        .map(GroupPart::getGroup)
+        .forEach(groups::add);
+    return groups;
+  }
+
+  /// The nodes that are alive and have a part in the log of a placement group, this one among them.
+  Collection<HeardNode> alive(int group) {
+    var alive = new ArrayList<HeardNode>();
+    alive.add(heardNode(membership.self(), group, startedMillis));
+    membership
+        .members()
+        .forEach(member ->
+            alive.add(heardNode(member.metadata(), group, member.aliveSince().toEpochMilli())));
+    alive.removeIf(node -> node.peerId().isEmpty());
+    return alive;
+  }
+
+  private static HeardNode heardNode(NodeMetadata metadata, int group, long aliveSinceMillis) {
+    return new HeardNode(
+        metadata.getName(),
+        NodeGroups.peerId(metadata, group),
+        metadata.getSwarmHost(),
+        metadata.getLogPort() + group,
+        metadata.getRegion(),
+        aliveSinceMillis);
+  }
+
+  /// Which nodes an edit of a group's zones has to be live on: see [LiveNodes].
+  Map<String, String> liveNodes(int group) {
+    var nodes = new LinkedHashMap<String, String>();
+    new TreeMap<>(Roster.of(settings.get(), group).nodes())
+        .forEach((name, enrolled) -> {
+          if (enrolled.getRole() != Role.WITNESS) {
+            nodes.put(name, excuse(name, group));
+          }
+        });
+    return nodes;
+  }
+
+  private String excuse(String node, int group) {
+    var ofNode = excuse(node);
+    boolean ready =
+        heard(node).filter(heard -> NodeGroups.answersFor(heard.metadata(), group)).isPresent();
+    return ofNode.isEmpty() && !ready ? "it has not got the zone's group yet" : ofNode;
+  }
+
+  private String excuse(String node) {
+    var heard = heard(node);
+    if (heard.isEmpty()) {
+      return "not heard of since this node started";
+    }
+    if (!heard.get().alive()) {
+      return "dead";
+    }
+    return switch (heard.get().metadata().getPhase()) {
+      case READY -> "";
+      case DRAINING -> "draining";
+      case PHASE_UNSPECIFIED, SETUP, CONFIGURE, INITIALIZE, UNRECOGNIZED ->
+          "starting: it has not caught up yet";
+    };
+  }
+}

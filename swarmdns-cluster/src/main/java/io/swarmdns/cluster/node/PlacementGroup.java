@@ -1,0 +1,465 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.edit.EditPreview;
+import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.edit.StallDetector;
+import io.swarmdns.authority.leader.GroupCalls;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.leader.PeerService;
+import io.swarmdns.authority.leader.ProgressExchange;
+import io.swarmdns.authority.leader.Uploader;
+import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.placement.MemberKeeper;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.log.CurrentLog;
+import io.swarmdns.gossip.log.LogRole;
+import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.gossip.log.ratis.RatisLog;
+import io.swarmdns.proto.PeerGrpc;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.store.Freshness;
+import io.swarmdns.zone.store.ZoneStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A placement group at this node: what its nodes agree on, this node's part in the log that leads
+/// to it, and what brings edits into that log.
+///
+/// Life cycle, each step by the thread that starts the node: constructed (empty), opened (it has
+/// what is on disk), joined (it hears the other nodes, once there is a way to reach them), followed
+/// (it keeps up by itself), closed. Thread-safe otherwise.
+final class PlacementGroup implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PlacementGroup.class);
+
+  /// Beside the log: what is too large for the heap while it is on its way there, or out of it.
+  private static final String UPLOADS = "uploads";
+
+  /// Beside the log, too: how zones became what they are, further back than snapshots say.
+  private static final String EARLIER_STEPS = "earlier-steps";
+
+  /// Beside the log, too: see [CatchUp#isOutrun].
+  private static final String OUTRUN = "outrun";
+
+  /// For how long a node that ends waits for an edit that it has seen elsewhere.
+  private static final Duration SEEN_WAIT = Duration.ofSeconds(2);
+
+  private static final long SEEN_LOOK_MILLIS = 10;
+
+  private final int number;
+  private final ZoneStore store;
+  private final Shared shared;
+  private final Supplier<Settings> settings;
+  private final OwnEntries own;
+  private final GroupState state;
+  private final ChangesetParser parser;
+  private final ProgressBoard board = new ProgressBoard();
+  private final CatchUp catchUp = new CatchUp(System::nanoTime);
+  private final ExecutorService editing;
+
+  /// Sends edits to the leader, and the leader's replies: what has come while it was busy goes
+  /// together.
+  private final ExecutorService sending;
+
+  private volatile boolean marked;
+  private volatile @Nullable Opened opened;
+  private volatile @Nullable Joined joined;
+  private volatile @Nullable Followed followed;
+
+  /// Whether the zones differ from the others', and are to be had anew.
+  private volatile boolean isWrong;
+
+  /// Of the log's members; another one when this node is another peer of the log.
+  private volatile @Nullable MemberKeeper keeper;
+
+  /// What exists once the group is open.
+  ///
+  /// @param first the log that was opened first
+  /// @param mark a file that is there while clients may have seen more than the log has
+  private record Opened(LogOpening way, RatisLog first, Path mark) {}
+
+  /// What exists once the group is joined.
+  ///
+  /// @param log this node's part in the replicated log, whichever it has now
+  private record Joined(
+      Opened opened,
+      CurrentLog log,
+      Editor editor,
+      EditorMonitor monitor,
+      ProgressExchange progress,
+      PeerService service,
+      LeaderClient leader) {}
+
+  /// What exists once the group is followed.
+  private record Followed(
+      Peers peers, LogCare care, LogComparison comparison, DivergenceWatch divergence) {}
+
+  /// What the parts of a node share.
+  ///
+  /// @param name the node's
+  /// @param timer for delays; nothing that blocks runs there
+  /// @param workers run what blocks
+  /// @param news is told when a node has got an edit
+  /// @param seenElsewhere the last edit of a group that other nodes have answered this one's
+  ///   clients with; -1 when nothing is known
+  record Shared(
+      String name,
+      InstantSource clock,
+      SecureRandom random,
+      ScheduledExecutorService timer,
+      ExecutorService workers,
+      Runnable news,
+      IntToLongFunction seenElsewhere) {}
+
+  /// @param store nobody else changes its zones
+  /// @param settings the swarm's, which group 0 has beside zones
+  PlacementGroup(int number, ZoneStore store, Supplier<Settings> settings, Shared shared) {
+    this.number = number;
+    this.store = store;
+    this.settings = settings;
+    this.shared = shared;
+    own = new OwnEntries(store);
+    state = new GroupState(store, own);
+    state.belongTo(settings);
+    parser =
+        new ChangesetParser(
+            new ZoneTextLoader(store.hasher(), shared.clock()),
+            state::deletedZone,
+            store::serialAfter);
+    editing = oneThread("swarm-editor-");
+    sending = oneThread("swarm-sender-");
+    board.subscribe(shared.news());
+  }
+
+  /// Started at once: else it inherits the priority of whoever brings the first edit.
+  private ExecutorService oneThread(String name) {
+    var thread =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name(name + number).daemon().factory());
+    thread.execute(() -> {});
+    return thread;
+  }
+
+  /// What all nodes agree on.
+  GroupState state() {
+    return state;
+  }
+
+  /// How far each node is, as this one knows.
+  ProgressBoard board() {
+    return board;
+  }
+
+  /// Reads what this node has on disk.
+  ///
+  /// @throws IOException when it cannot go on, with what to do
+  void open(LogOpening way) throws IOException {
+    state.keepUploadsIn(way.directory().resolveSibling(UPLOADS));
+    state.keepEarlierStepsIn(way.directory().resolveSibling(EARLIER_STEPS));
+    var log = way.open();
+    var mark = way.directory().resolveSibling(OUTRUN);
+    marked = Files.exists(mark);
+    catchUp.opened(log.status(), marked);
+    opened = new Opened(way, log, mark);
+  }
+
+  /// Makes what talks to the other nodes.
+  ///
+  /// @param nodes how to reach a node, by name; empty as long as it is not known
+  /// @param authority empty where this node has no issuer's key
+  void join(
+      Function<String, Optional<PeerGrpc.PeerStub>> nodes,
+      Supplier<Optional<SwarmAuthority>> authority) {
+    Function<String, Optional<PeerGrpc.PeerStub>> stubs =
+        node -> nodes.apply(node).map(stub -> GroupCalls.about(number, stub));
+    var open = opened();
+    var log = new CurrentLog(open.first);
+    var editor =
+        new Editor(
+            state,
+            own,
+            log,
+            editing,
+            shared.clock(),
+            shared.random()::nextLong,
+            () -> settings.get().featureLevel());
+    var uploader = new Uploader(editor, parser, state, store.hasher(), shared.workers());
+    var progress = new ProgressExchange(shared.name(), log, state, board, stubs);
+    var service =
+        new PeerService(editor, parser, uploader, log, progress, settings, authority, sending);
+    var leader =
+        new LeaderClient(shared.name(), log, service, uploader, stubs, shared.timer(), sending);
+    var monitor =
+        new EditorMonitor(
+            new StallDetector(editor, System::nanoTime), log, this::peerId, shared.workers());
+    joined = new Joined(open, log, editor, monitor, progress, service, leader);
+  }
+
+  private Opened opened() {
+    return Objects.requireNonNull(opened, "the group is not open");
+  }
+
+  private Joined joined() {
+    var now = joined;
+    if (now == null) {
+      throw new IllegalStateException("the node has not joined its swarm yet");
+    }
+    return now;
+  }
+
+  /// This node's part in the replicated log, whichever it has now.
+  ReplicatedLog log() {
+    return joined().log;
+  }
+
+  /// Takes edits where this node leads.
+  Editor editor() {
+    return joined().editor;
+  }
+
+  /// Answers other nodes.
+  PeerService service() {
+    return joined().service;
+  }
+
+  /// Brings edits to whoever leads.
+  LeaderClient leader() {
+    return joined().leader;
+  }
+
+  /// What services need of it.
+  GroupParts parts(LiveWaits waits) {
+    var preview = new EditPreview(parser, state, store);
+    return new GroupParts(
+        number, store, state, log(), leader(), waits, board, preview, joined().monitor::isStalled);
+  }
+
+  /// Who this node is in the log.
+  String peerId() {
+    return opened().way.peerId();
+  }
+
+  /// How the log is, be it that the group is not joined yet.
+  LogStatus status() {
+    var now = joined;
+    return now == null ? opened().first.status() : now.log.status();
+  }
+
+  /// Begins to keep up: with who belongs to the log, with its health, with what the others have.
+  ///
+  /// @param belongs whether the swarm still counts this node as one of its own
+  /// @param begunAnew is told that this node is another peer of the log from now on
+  /// @param lostChanges the directory for reports of changes that the leader lacks
+  void follow(Peers peers, Path lostChanges, BooleanSupplier belongs, Runnable begunAnew) {
+    var now = joined();
+    var care =
+        new LogCare(
+            now.opened.way,
+            now.opened.first,
+            now.log,
+            belongs,
+            () -> beginAnew(peers, begunAnew),
+            shared.timer(),
+            shared.workers());
+    var comparison =
+        new LogComparison(
+            now.opened.way, now.log, state, peers, shared.workers(), care::rejoinAfter);
+    var divergence =
+        new DivergenceWatch(
+            shared.name(),
+            now.log::status,
+            board,
+            peers::isAlive,
+            comparison::conflicts,
+            why ->
+                shared
+                    .workers()
+                    .execute(() -> {
+                      export(comparison, lostChanges);
+                      isWrong = true;
+                      care.giveUp(why);
+                    }));
+    followed = new Followed(peers, care, comparison, divergence);
+    keeper = now.opened.way.isAlone() ? null : keeper(peers);
+    care.start();
+    now.log.subscribe(
+        new LeaderRoom(now.log, this::peerId, peers::hasRoom, shared.timer(), shared.workers()));
+  }
+
+  private void export(LogComparison comparison, Path directory) {
+    try {
+      LostChanges.export(directory, number, state, store, comparison::readMissing);
+    } catch (IOException | RuntimeException e) {
+      LOG.error(
+          "cannot list the changes that the leader lacks: {}. They remain in the old log, which is kept",
+          e.toString());
+    }
+  }
+
+  private MemberKeeper keeper(Peers peers) {
+    return new MemberKeeper(
+        log(),
+        () -> Roster.of(settings.get(), number),
+        () -> peers.alive(number),
+        peerId(),
+        shared.clock());
+  }
+
+  /// This node has to catch up before it is waited for again.
+  private void beginAnew(Peers peers, Runnable begunAnew) {
+    if (isWrong) {
+      isWrong = false;
+      catchUp.giveUp();
+    }
+    board.beginAnew();
+    keeper = keeper(peers);
+    begunAnew.run();
+  }
+
+  /// Does what is due. To be called a few times a second, by one thread.
+  void tick() {
+    var now = followed;
+    if (now != null) {
+      joined().monitor.check(now.peers::hasRoom);
+    }
+    var members = keeper;
+    if (now != null && members != null) {
+      members.tick();
+      now.comparison.tick();
+      now.divergence.tick();
+      if (isReplayed() && settings.get().featureLevel() < FeatureLevel.RECOVERY) {
+        now.care.rejoinIfMoved();
+      }
+    }
+  }
+
+  /// Whether the settings are at least those with which the node stopped.
+  private boolean isReplayed() {
+    var status = status();
+    return number != 0 || status.appliedIndex() >= status.committedIndex();
+  }
+
+  /// Whether this node has what was committed when it asked.
+  boolean hasCaughtUp() {
+    var now = joined();
+    var status = now.log.status();
+    if (status.role() == LogRole.LEADER) {
+      return true;
+    }
+    long committed = now.progress.committedAtLeader();
+    return committed >= 0 && status.appliedIndex() >= committed;
+  }
+
+  /// How what this node has stands against what it has answered with, and what the others have.
+  Freshness freshness() {
+    var now = joined;
+    var open = opened;
+    if (open == null) {
+      return Freshness.STARTING;
+    }
+    var status = status();
+    long atLeader = status.leader().map(PeerIds::node).map(board::index).orElse(-1L);
+    long here = state.position().index();
+    boolean caughtUp = now != null && hasCaughtUp() && hasSeen();
+    var others = followed;
+    boolean inCompany = others != null && others.peers.alive(number).size() > 1;
+    var freshness = catchUp.look(status, caughtUp, here, atLeader, inCompany);
+    if (marked != catchUp.isOutrun()) {
+      shared.workers().execute(() -> mark(open.mark));
+    }
+    return freshness;
+  }
+
+  /// A node that ends by itself must not forget that others knew more than its log does.
+  private synchronized void mark(Path file) {
+    boolean outrun = catchUp.isOutrun();
+    try {
+      if (outrun) {
+        PrivateFiles.write(file, "");
+      } else {
+        Files.deleteIfExists(file);
+      }
+      marked = outrun;
+    } catch (IOException e) {
+      LOG.debug("{}: {}", file, e.getMessage()); // and once more at the next look
+    }
+  }
+
+  /// Hands leadership over, as long as the other nodes can be reached.
+  void handOver() {
+    handOver(_ -> true);
+  }
+
+  /// The same, to one of those that suit.
+  void handOver(Predicate<String> suits) {
+    HandOver.of(log(), peerId(), suits);
+  }
+
+  /// Tells nobody any more how far this node is.
+  void endProgress() {
+    var now = joined;
+    if (now != null) {
+      now.progress.close();
+    }
+  }
+
+  /// Waits for what others have answered this node's clients with.
+  private void awaitSeen() {
+    long until = System.nanoTime() + SEEN_WAIT.toNanos();
+    try {
+      while (!hasSeen() && CatchUp.hearsLeader(log().status()) && System.nanoTime() - until < 0) {
+        TimeUnit.MILLISECONDS.sleep(SEEN_LOOK_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean hasSeen() {
+    return state.position().index() >= shared.seenElsewhere().applyAsLong(number);
+  }
+
+  /// Closes the log, once it has what was answered with.
+  @Override
+  public void close() {
+    endProgress();
+    var now = followed;
+    var open = opened;
+    if (now != null) {
+      awaitSeen();
+      now.care.close();
+    } else if (open != null) {
+      open.first.close();
+    }
+    editing.shutdown();
+    sending.shutdown();
+  }
+}

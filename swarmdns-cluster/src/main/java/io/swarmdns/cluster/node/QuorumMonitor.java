@@ -1,0 +1,96 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.gossip.log.LogRole;
+import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.proto.QuorumReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reports this node's view of a placement group's quorum, and carries out a recovery that
+/// `swarmdnsd recover` has requested. One thread calls [#tick].
+final class QuorumMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(QuorumMonitor.class);
+
+  /// Longer than an election takes.
+  private static final Duration LEADERLESS_AFTER = Duration.ofSeconds(3);
+
+  /// Gossip needs this long after a start to find the other survivors.
+  private static final Duration RECOVER_AFTER = Duration.ofSeconds(6);
+
+  private final LogPlace place;
+  private final PlacementGroup group;
+  private final HeldGroup.Surroundings around;
+  private final Path directory;
+  private final AtomicBoolean recovering = new AtomicBoolean();
+  private final long startNanos = System.nanoTime();
+  private volatile long leaderNanos = startNanos;
+  private volatile boolean requested;
+
+  QuorumMonitor(LogPlace place, PlacementGroup group, HeldGroup.Surroundings around) {
+    this.place = place;
+    this.group = group;
+    this.around = around;
+    directory = around.files().group(place.group(), place.founding());
+    requested = GroupRecovery.isRequested(directory);
+  }
+
+  void tick(Peers peers, SettingsDoor door) {
+    if (hasLeader(group.status())) {
+      leaderNanos = System.nanoTime();
+    }
+    if (requested
+        && System.nanoTime() - startNanos > RECOVER_AFTER.toNanos()
+        && recovering.compareAndSet(false, true)) {
+      around.shared().workers().execute(() -> recover(peers, door));
+    }
+  }
+
+  /// A leader that cannot commit the first entry of its term does not count.
+  private static boolean hasLeader(LogStatus status) {
+    return CatchUp.hearsLeader(status) && status.role() != LogRole.NEW_LEADER;
+  }
+
+  private void recover(Peers peers, SettingsDoor door) {
+    try {
+      var quorum = GroupQuorum.of(around.settings().get(), place.group(), peers::holder);
+      requested =
+          quorum.placed().getFounding() == place.founding()
+              && !GroupRecovery.carryOut(
+                  directory, quorum, group.status(), around.shared().name(), door);
+    } catch (IOException e) {
+      LOG.debug("cannot finish the recovery of placement group {}, retrying", place.group(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      recovering.set(false);
+    }
+  }
+
+  QuorumReport report() {
+    var status = group.status();
+    var voters =
+        status.members().stream()
+            .filter(member -> member.vote().counts())
+            .map(LogMember::peerId)
+            .toList();
+    var report =
+        QuorumReport.newBuilder()
+            .setVoters(voters.size())
+            .setVotes(voters.contains(group.peerId()));
+    if (!hasLeader(status) && System.nanoTime() - leaderNanos > LEADERLESS_AFTER.toNanos()) {
+      var position = group.state().position();
+      report
+          .setLeaderless(true)
+          .setLastIndex(Math.max(0, position.index()))
+          .setLastTimeMillis(position.timeMillis());
+    }
+    return report.build();
+  }
+}

@@ -1,0 +1,114 @@
+package io.swarmdns.cluster.node;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.log.LogMember;
+import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.proto.FindMissingReply;
+import io.swarmdns.proto.FindMissingRequest;
+import io.swarmdns.proto.FindPeerIdReply;
+import io.swarmdns.proto.GroupLog;
+import io.swarmdns.proto.IdentifyReply;
+import io.swarmdns.proto.IdentifyRequest;
+import io.swarmdns.proto.RecoveryGrpc;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.concurrent.Executor;
+
+/// Serves the calls with which other nodes detect cloned and rolled-back disks. Thread-safe.
+final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
+  private final HeldGroups groups;
+  private final DuplicateGuard guard;
+  private final Executor workers;
+
+  RecoveryService(HeldGroups groups, DuplicateGuard guard, Executor workers) {
+    this.groups = groups;
+    this.guard = guard;
+    this.workers = workers;
+  }
+
+  @Override
+  public void identify(IdentifyRequest request, StreamObserver<IdentifyReply> observer) {
+    answer(observer, caller -> guard.identify(caller, request));
+  }
+
+  @Override
+  public void findMissing(FindMissingRequest request, StreamObserver<FindMissingReply> observer) {
+    answer(
+        observer,
+        _ -> {
+          var log = log(request.getLog());
+          var status = log.status();
+          // Only such a leader is certain to have every entry that the caller has seen committed.
+          if (!status.leads() || status.term() < request.getTerm()) {
+            throw CallFailure.of(Status.FAILED_PRECONDITION, "this node is not the current leader");
+          }
+          if (request.getEntriesCount() > LogComparison.ENTRIES_PER_CALL_MAX) {
+            throw CallFailure.of(Status.INVALID_ARGUMENT, "too many entries");
+          }
+          var reply = FindMissingReply.newBuilder();
+          for (var id : request.getEntriesList()) {
+            if (LogComparison.isMissing(log, status.committedIndex(), id)) {
+              reply.addIndexes(id.getIndex());
+            }
+          }
+          return reply.build();
+        });
+  }
+
+  @Override
+  public void findPeerId(GroupLog request, StreamObserver<FindPeerIdReply> observer) {
+    answer(
+        observer,
+        caller -> {
+          var status = log(request).status();
+          if (!CatchUp.hearsLeader(status)) {
+            throw CallFailure.of(Status.UNAVAILABLE, "this node has no leader");
+          }
+          var newest =
+              status.members().stream()
+                  .map(LogMember::peerId)
+                  .filter(peerId -> PeerIds.node(peerId).equals(caller))
+                  .max(Comparator.comparingInt(PeerIds::beginning));
+          return FindPeerIdReply.newBuilder().setPeerId(newest.orElse("")).build();
+        });
+  }
+
+  private ReplicatedLog log(GroupLog wanted) {
+    return groups
+        .get(wanted.getGroup())
+        .filter(group -> group.place().groupLog().equals(wanted))
+        .flatMap(HeldGroup::parts)
+        .map(GroupParts::log)
+        .orElseThrow(
+            () -> CallFailure.of(Status.FAILED_PRECONDITION, "this node does not hold that log"));
+  }
+
+  @FunctionalInterface
+  private interface Handler<T> {
+    T handle(String caller) throws IOException;
+  }
+
+  /// Handlers may read the disk, which the connection's thread must not do.
+  private <T> void answer(StreamObserver<T> observer, Handler<T> handler) {
+    var caller =
+        Caller.currentNode()
+            .orElseThrow(() -> CallFailure.of(Status.PERMISSION_DENIED, "this call is for nodes"))
+            .name();
+    workers.execute(() -> {
+      try {
+        observer.onNext(handler.handle(caller));
+        observer.onCompleted();
+      } catch (StatusRuntimeException e) {
+        observer.onError(e);
+      } catch (IOException | RuntimeException e) {
+        observer.onError(CallFailure.of(Status.INTERNAL, e.toString()));
+      }
+    });
+  }
+}

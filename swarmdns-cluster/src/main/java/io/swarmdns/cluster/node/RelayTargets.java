@@ -1,0 +1,64 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.gossip.relay.RelayPeer;
+import io.swarmdns.proto.EnrolledNode;
+import io.swarmdns.proto.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Selects the peers that queries are relayed to: those that gossip reports and, until the node is
+/// ready for the first time, those that it knew when it stopped. Thread-safe.
+final class RelayTargets {
+  private final Consumer<List<RelayPeer>> relay;
+  private Map<String, HostPort> remembered;
+  private Map<String, EnrolledNode> enrolled = Map.of();
+  private List<RelayPeer> gossiped = List.of();
+  private List<RelayPeer> published = List.of();
+
+  /// @param remembered the peer ports of the other nodes when this one stopped, by name
+  /// @param relay receives the peers whenever they change
+  RelayTargets(Map<String, HostPort> remembered, Consumer<List<RelayPeer>> relay) {
+    this.remembered = remembered;
+    this.relay = relay;
+  }
+
+  /// Updates the enrolled nodes. A remembered node is used only if it is enrolled and not a
+  /// witness.
+  synchronized void enrolled(Map<String, EnrolledNode> nodes) {
+    enrolled = nodes;
+    publish();
+  }
+
+  /// @param peers evaluated under the lock, so that an older list never replaces a newer one
+  synchronized void gossiped(Supplier<List<RelayPeer>> peers) {
+    gossiped = peers.get();
+    publish();
+  }
+
+  /// The node is ready, and relies on gossip alone from its next report on.
+  synchronized void started() {
+    remembered = Map.of();
+  }
+
+  private void publish() {
+    var peers = new TreeMap<String, RelayPeer>();
+    int assumedCores = Runtime.getRuntime().availableProcessors();
+    remembered.forEach((name, address) -> {
+      var node = enrolled.get(name);
+      if (node != null && node.getRole() != Role.WITNESS) {
+        peers.put(name, new RelayPeer(name, address, assumedCores, Set.of()));
+      }
+    });
+    gossiped.forEach(peer -> peers.put(peer.name(), peer));
+    var next = List.copyOf(peers.values());
+    if (!next.equals(published)) {
+      published = next;
+      relay.accept(next);
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package io.swarmdns.cluster.relay;
+
+import io.swarmdns.gossip.relay.Answering;
+import io.swarmdns.gossip.relay.ClientQuery;
+import io.swarmdns.zone.answer.Batch;
+import io.swarmdns.zone.answer.Batch.Transport;
+import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.memory.Memory;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Answers the queries that other nodes relay here, as they would answer them: the engine is that
+/// of frontends, and is told each query's client and the way it came. What this node has not got it
+/// does not ask others for in turn.
+///
+/// One engine for all that call, which take turns: what others' queries may take of this node is
+/// less than a core anyhow. Thread-safe.
+public final class GuestQueries implements Answering, AutoCloseable {
+  /// As many as an engine takes through its stages together.
+  private static final int SLOTS = 32;
+
+  private static final int UDP_ANSWER_BYTES = 4096;
+  private static final int STREAM_ANSWER_BYTES = 0xffff;
+  private static final int ALIGNMENT_BYTES = 64;
+
+  private final Responder engine;
+  private final Consumer<Batch> access;
+  private final Desk udp = new Desk(Transport.UDP, SLOTS, UDP_ANSWER_BYTES);
+
+  // Answers by streams may be large: one at a time takes less memory, and there are few.
+  private final Desk tcp = new Desk(Transport.TCP, 1, STREAM_ANSWER_BYTES);
+  private final Desk tls = new Desk(Transport.TLS, 1, STREAM_ANSWER_BYTES);
+
+  /// For queries that have passed the ACL of restricted zones.
+  ///
+  /// @param engine nobody else uses it
+  public GuestQueries(Responder engine) {
+    this(engine, Batch::permit);
+  }
+
+  private GuestQueries(Responder engine, Consumer<Batch> access) {
+    this.engine = engine;
+    this.access = access;
+  }
+
+  /// For queries that peers relay. Restricted zones are refused: a peer relays such a query only if
+  /// it does not know of the restriction yet, so it has not checked the ACL.
+  static GuestQueries ofPeers(Responder engine) {
+    return new GuestQueries(engine, _ -> {});
+  }
+
+  @Override
+  public synchronized List<Outcome> answer(List<ClientQuery> queries) {
+    var outcomes = new ArrayList<Outcome>(queries.size());
+    int from = 0;
+    while (from < queries.size()) {
+      var desk = desk(queries.get(from));
+      int taken = desk.load(queries, from);
+      access.accept(desk.batch);
+      engine.answer(desk.batch);
+      desk.outcomes(outcomes);
+      from += taken;
+    }
+    return outcomes;
+  }
+
+  private Desk desk(ClientQuery query) {
+    return switch (query.way()) {
+      case UDP -> udp;
+      case TCP -> tcp;
+      case TLS -> tls;
+    };
+  }
+
+  @Override
+  public synchronized void close() {
+    engine.close();
+  }
+
+  /// A batch with memory for its queries and answers.
+  private static final class Desk {
+    final Batch batch;
+    private final int answerBytes;
+    private final long answerStride;
+    private final MemorySegment queries;
+    private final MemorySegment answers;
+
+    Desk(Transport transport, int slots, int answerBytes) {
+      this.batch = new Batch(transport, slots);
+      this.answerBytes = answerBytes;
+      this.answerStride = stride(answerBytes);
+      var arena = Arena.ofAuto();
+      queries = arena.allocate(stride(0xffff), ALIGNMENT_BYTES);
+      answers = arena.allocate(answerStride * slots, ALIGNMENT_BYTES);
+    }
+
+    private static long stride(int bytes) {
+      return ((long) bytes + Memory.SLACK_BYTES + ALIGNMENT_BYTES - 1) & -ALIGNMENT_BYTES;
+    }
+
+    /// Takes queries that came the same way, from the first one on, as many as there is room for.
+    ///
+    /// @return how many, at least one
+    int load(List<ClientQuery> all, int from) {
+      batch.clear();
+      batch.offer(Integer.MAX_VALUE); // not to be relayed, but to be told apart
+      batch.preferLocalAnswers();
+      long end = 0;
+      int at = from;
+      while (at < all.size() && batch.size() < batch.capacity()) {
+        var query = all.get(at);
+        int length = query.message().length;
+        if (query.way() != all.get(from).way() || end + stride(length) > queries.byteSize()) {
+          break;
+        }
+        Memory.copyFromArray(query.message(), 0, queries.address() + end, length);
+        batch.add(
+            queries.address() + end,
+            length,
+            answers.address() + batch.size() * answerStride,
+            answerBytes,
+            query.clientHigh(),
+            query.clientLow(),
+            query.clientPort());
+        end += stride(length);
+        at++;
+      }
+      return at - from;
+    }
+
+    void outcomes(List<Outcome> to) {
+      for (int slot = 0; slot < batch.size(); slot++) {
+        int length = batch.answerLength(slot);
+        if (batch.relayedTo(slot) != Batch.NOT_RELAYED) {
+          to.add(new Outcome.NotHere());
+        } else if (length == 0) {
+          to.add(new Outcome.NoneDue());
+        } else {
+          byte[] message = new byte[length];
+          MemorySegment.copy(
+              answers, ValueLayout.JAVA_BYTE, slot * answerStride, message, 0, length);
+          to.add(new Outcome.Answer(message));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.swarmdns.cluster.request;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.proto.DetourBytes;
+import io.swarmdns.proto.DetourQuestion;
+import io.swarmdns.proto.PrimaryDetourGrpc;
+import io.swarmdns.gossip.channel.Outlet;
+import java.io.IOException;
+import java.util.function.Supplier;
+
+/// Asks a primary for a leader that cannot reach it, and passes on what it sends.
+public final class DetourService extends PrimaryDetourGrpc.PrimaryDetourImplBase {
+  private static final int PIECE_BYTES = 64 << 10;
+
+  private final Supplier<Settings> settings;
+  private final PrimaryLine line;
+
+  public DetourService(Supplier<Settings> settings, PrimaryLine line) {
+    this.settings = settings;
+    this.line = line;
+  }
+
+  @Override
+  public void ask(DetourQuestion question, StreamObserver<DetourBytes> observer) {
+    var outlet = new Outlet<>(observer);
+    // Primaries may trust this node's address, which is not lent to witnesses and backup nodes.
+    if (Caller.currentNode()
+        .filter(node -> !NodeRights.isBound(settings.get(), node.name()))
+        .isEmpty()) {
+      outlet.fail(Status.PERMISSION_DENIED.withDescription("this is for primary nodes"));
+      return;
+    }
+    Thread.ofVirtual().name("detour").start(() -> passOn(question, outlet));
+  }
+
+  private void passOn(DetourQuestion question, Outlet<DetourBytes> outlet) {
+    try (var answer = line.send(question)) {
+      outlet.whenGone(answer::close);
+      int waitMillis = Math.toIntExact(line.limits().answer().toMillis());
+      byte[] piece = new byte[PIECE_BYTES];
+      int count;
+      while ((count = answer.read(piece, 0, piece.length, waitMillis)) >= 0) {
+        outlet.sendPatiently(
+            DetourBytes.newBuilder().setBytes(ByteString.copyFrom(piece, 0, count)).build());
+      }
+      outlet.end();
+    } catch (IOException | RuntimeException e) {
+      outlet.fail(Status.UNAVAILABLE.withDescription(e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      outlet.fail(Status.CANCELLED);
+    }
+  }
+}

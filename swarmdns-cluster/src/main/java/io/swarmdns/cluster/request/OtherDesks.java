@@ -1,0 +1,80 @@
+package io.swarmdns.cluster.request;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import io.swarmdns.authority.xfrout.AnswerSink;
+import io.swarmdns.proto.RelayedQuery;
+import io.swarmdns.proto.RequestsGrpc;
+import io.swarmdns.transport.core.Client;
+import io.swarmdns.cluster.request.RequestDesk.End;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.Freshness;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.Zone;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/// Brings requests to nodes that hold what this one does not.
+///
+/// @param zones that this node knows of
+/// @param holders the other living nodes that hold a placement group, the best first
+public record OtherDesks(ServedZones zones, IntFunction<List<Channel>> holders) {
+
+  /// The nodes that can answer a request better than this one; none when this one is as good.
+  List<Channel> better(byte[] message) {
+    return Request.of(message)
+        .flatMap(request -> closest(request.name()))
+        .filter(zone ->
+            zone.held() == null
+                || zones.freshness() != Freshness.CURRENT
+                || zones.outdated().affects(zone.group()))
+        .map(zone -> holders.apply(zone.group()))
+        .orElse(List.of());
+  }
+
+  private Optional<Zone> closest(DomainName name) {
+    var table = zones.current();
+    return name.upwards().flatMap(zone -> Stream.ofNullable(table.get(zone))).findFirst();
+  }
+
+  /// Has a node answer. Blocks.
+  ///
+  /// @return empty when it has not said anything, and another one can be asked
+  static Optional<End> ask(Channel node, byte[] message, Client client, AnswerSink sink)
+      throws InterruptedException {
+    var query =
+        RelayedQuery.newBuilder()
+            .setMessage(UnsafeByteOperations.unsafeWrap(message))
+            .setClientHigh(client.high())
+            .setClientLow(client.low())
+            .setClientPort(client.port())
+            .setWay(RelayedQuery.Way.valueOf(client.transport().name()))
+            .build();
+    boolean answered = false;
+    var call = Context.current().withCancellation();
+    var outside = call.attach();
+    try {
+      var answers =
+          ClientCalls.blockingServerStreamingCall(
+              node, RequestsGrpc.getAnswerMethod(), CallOptions.DEFAULT, query);
+      while (answers.hasNext()) {
+        answered = true;
+        if (!sink.send(answers.next().getMessage().toByteArray())) {
+          break;
+        }
+      }
+      return Optional.of(answered ? End.ANSWERED : End.UNANSWERED);
+    } catch (StatusRuntimeException e) {
+      return answered ? Optional.of(End.FAILED) : Optional.empty();
+    } finally {
+      call.detach(outside);
+      call.cancel(null);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.swarmdns.cluster.request;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.proto.RelayedQuery;
+import io.swarmdns.proto.RequestAnswer;
+import io.swarmdns.proto.RequestsGrpc;
+import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.transport.core.Client;
+import io.swarmdns.cluster.request.RequestDesk.End;
+import io.swarmdns.zone.answer.Batch.Transport;
+import java.util.function.Supplier;
+
+/// Answers requests of other nodes' clients.
+public final class RequestService extends RequestsGrpc.RequestsImplBase {
+  private final Supplier<Settings> settings;
+  private final Supplier<RequestDesk> desk;
+
+  public RequestService(Supplier<Settings> settings, Supplier<RequestDesk> desk) {
+    this.settings = settings;
+    this.desk = desk;
+  }
+
+  @Override
+  public void answer(RelayedQuery query, StreamObserver<RequestAnswer> observer) {
+    var outlet = new Outlet<>(observer);
+    var node = Caller.currentNode().map(CertifiedSubject::name).orElse("");
+    if (node.isEmpty()) {
+      outlet.fail(Status.PERMISSION_DENIED.withDescription("only nodes bring requests"));
+      return;
+    }
+    var client = client(query, node);
+    Thread.ofVirtual().name("request of " + node).start(() -> answer(query, client, outlet));
+  }
+
+  /// Whoever is root at a backup node could name any client, and so get any zone: only signatures
+  /// count there, and no grant fits the address `::`.
+  private Client client(RelayedQuery query, String node) {
+    boolean isBelieved = !NodeRights.isBound(settings.get(), node);
+    return new Client(
+        Transport.valueOf(query.getWay().name()),
+        isBelieved ? query.getClientHigh() : 0,
+        isBelieved ? query.getClientLow() : 0,
+        query.getClientPort());
+  }
+
+  private void answer(RelayedQuery query, Client client, Outlet<RequestAnswer> outlet) {
+    try {
+      var end =
+          desk.get()
+              .answer(
+                  query.getMessage().toByteArray(),
+                  client,
+                  message -> {
+                    outlet.sendPatiently(
+                        RequestAnswer.newBuilder()
+                            .setMessage(UnsafeByteOperations.unsafeWrap(message))
+                            .build());
+                    return true;
+                  });
+      if (end == End.FAILED) {
+        outlet.fail(Status.UNAVAILABLE);
+      } else {
+        outlet.end();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      outlet.fail(Status.CANCELLED);
+    } catch (RuntimeException e) {
+      outlet.fail(Status.fromThrowable(e));
+    }
+  }
+}

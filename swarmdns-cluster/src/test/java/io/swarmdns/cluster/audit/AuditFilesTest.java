@@ -1,0 +1,99 @@
+package io.swarmdns.cluster.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.proto.AuditEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AuditFilesTest {
+  @TempDir Path directory;
+
+  private static AuditEntry entry(long index) {
+    return AuditEntry.newBuilder()
+        .setIndex(index)
+        .setTimeMillis(1_000 + index)
+        .setAuthor("alice")
+        .build();
+  }
+
+  private List<Long> kept() throws IOException {
+    var indexes = new ArrayList<Long>();
+    new AuditFiles(directory).read(entry -> indexes.add(entry.getIndex()));
+    return indexes;
+  }
+
+  @Test
+  void whatANodeReadsAgainIsKeptOnce() throws IOException {
+    var files = new AuditFiles(directory);
+    assertTrue(files.append(List.of(entry(1))));
+    assertTrue(files.append(List.of(entry(5))));
+    var restarted = new AuditFiles(directory);
+    assertFalse(restarted.append(List.of(entry(1))));
+    assertFalse(restarted.append(List.of(entry(5))));
+    assertTrue(restarted.append(List.of(entry(6))));
+    assertEquals(List.of(1L, 5L, 6L), kept());
+    // After swarmdnsd recover the log may go on from an earlier entry, at a later time.
+    assertTrue(restarted.append(List.of(entry(4).toBuilder().setTimeMillis(9_000).build())));
+  }
+
+  @Test
+  void theOldestFilesAreDeleted() throws IOException {
+    var files = new AuditFiles(directory);
+    var comment = "x".repeat(1 << 20);
+    int count = 4 * (AuditFiles.FILES_MAX + 3);
+    for (int i = 0; i < count; i++) {
+      files.append(List.of(entry(i).toBuilder().setComment(comment).build()));
+    }
+    try (var all = Files.list(directory)) {
+      assertEquals(AuditFiles.FILES_MAX, all.count());
+    }
+    assertEquals(count - 1L, kept().getLast());
+    assertTrue(kept().getFirst() > 0);
+  }
+
+  /// After a crash, a power cut, or a damage of the disk.
+  @Test
+  void whateverIsLeftOfTheNewestFileItGoesOn() throws IOException {
+    var files = new AuditFiles(directory);
+    for (int i = 0; i < 20; i++) {
+      files.append(List.of(entry(i)));
+    }
+    var file = directory.resolve("00000000");
+    byte[] whole = Files.readAllBytes(file);
+    var random = new SplittableRandom(7);
+    for (int round = 0; round < 200; round++) {
+      byte[] left = java.util.Arrays.copyOf(whole, random.nextInt(whole.length + 1));
+      if (round % 2 == 0 && left.length > 0) {
+        left[random.nextInt(left.length)] ^= (byte) (1 << random.nextInt(8));
+      }
+      Files.write(file, left);
+      assertTrue(new AuditFiles(directory).append(List.of(entry(1L << 40))), "round " + round);
+      assertEquals(1L << 40, kept().getLast(), "round " + round);
+    }
+  }
+
+  @Test
+  void theNewestOfAllGroupsAreRead() throws IOException {
+    for (int group = 0; group < 3; group++) {
+      var files = AuditFiles.of(directory, group, 1);
+      for (long index = group; index < 30; index += 3) {
+        files.append(List.of(entry(index)));
+      }
+    }
+    var newest = AuditReader.of(directory).newest(5, entry -> entry.getIndex() != 28);
+    assertEquals(
+        LongStream.of(29, 27, 26, 25, 24).boxed().toList(),
+        newest.stream().map(AuditEntry::getIndex).toList());
+    assertEquals(List.of(), AuditReader.of(directory.resolve("nothing")).newest(5, entry -> true));
+  }
+}

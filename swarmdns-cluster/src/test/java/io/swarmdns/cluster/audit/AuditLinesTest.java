@@ -1,0 +1,67 @@
+package io.swarmdns.cluster.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.swarmdns.proto.AuditEntry;
+import io.swarmdns.proto.AuditedZone;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class AuditLinesTest {
+  private static final AuditEntry CHANGE =
+      AuditEntry.newBuilder()
+          .setAuthor("alice")
+          .setComment("new mail server")
+          .addZones(
+              AuditedZone.newBuilder().setOrigin("example.org.").setSerialBefore(7).setSerial(8))
+          .addZones(AuditedZone.newBuilder().setOrigin("example.net.").setDeleted(true))
+          .build();
+
+  @Test
+  void aLineSaysWhoDidWhatAndWhy() {
+    assertEquals(
+        "alice: example.org. serial 7 -> 8, example.net. deleted (new mail server)",
+        AuditLines.line(CHANGE));
+    assertEquals(
+        "local: node n3 removed",
+        AuditLines.line(
+            AuditEntry.newBuilder().setAuthor("local").addSettings("node n3 removed").build()));
+  }
+
+  @Test
+  void manyChangesWithinASecondAreToldByTheirNumber() throws Exception {
+    var log = (Logger) LoggerFactory.getLogger(AuditLines.class);
+    var told = new ListAppender<ILoggingEvent>();
+    told.start();
+    log.addAppender(told);
+    var before = log.getLevel();
+    log.setLevel(Level.INFO);
+    try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+      var now = new AtomicLong();
+      var lines = new AuditLines(timer, now::get);
+      for (int i = 0; i < 250; i++) {
+        lines.tell(CHANGE);
+      }
+      timer.shutdown(); // what is planned is still done
+      assertTrue(timer.awaitTermination(30, TimeUnit.SECONDS));
+      assertEquals(101, told.list.size());
+      assertEquals(
+          "150 more changes within a second: see swarmctl audit",
+          told.list.getLast().getFormattedMessage());
+      now.addAndGet(TimeUnit.SECONDS.toNanos(1));
+      lines.tell(CHANGE);
+      assertEquals(102, told.list.size());
+    } finally {
+      log.detachAppender(told);
+      log.setLevel(before);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.swarmdns.cluster.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.backup.keys.IdentityFile;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/// A backup that version 0.1.0 has made, as every later version must restore it. How it was made
+/// stands beside it.
+class ReleasedBackupTest {
+  private static final String RELEASED = "/released/0.1.0";
+  private static final String PASSPHRASE = "golden files";
+
+  /// Some time after the backup: restored serials are above those that it could have published.
+  private static final long LATER_MILLIS = 1_800_000_000_000L;
+
+  private Path released() throws URISyntaxException {
+    return Path.of(Objects.requireNonNull(getClass().getResource(RELEASED)).toURI());
+  }
+
+  @Test
+  void aReleasedBackupIsRestored() throws Exception {
+    var identity =
+        IdentityFile.read(
+            Files.readString(released().resolve("golden.key")), PASSPHRASE.toCharArray());
+    var refused = new ArrayList<String>();
+    var snapshot = new ByteArrayOutputStream();
+    try (var backup =
+        Restoration.open(
+            new DirectoryVault(released().resolve("backup")),
+            identity,
+            Long.MAX_VALUE,
+            LATER_MILLIS,
+            refused)) {
+      backup.writeTo(snapshot);
+      assertEquals(List.of(DomainName.parse("signed.test.")), backup.signed());
+    }
+    assertEquals(List.of(), refused);
+    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var state = new GroupState(store, new OwnEntries(store));
+    state.restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
+    var records = new TreeMap<String, Integer>();
+    for (var zone : store.current().zones()) {
+      records.put(zone.origin().toString(), zone.current().recordCount());
+    }
+    // The last of second.test's was added after the point, and is from the journal.
+    assertEquals(Map.of("plain.test.", 8, "second.test.", 6, "signed.test.", 20), records);
+    assertTrue(state.history(DomainName.parse("plain.test.")).orElseThrow().size() >= 5);
+    state.clear();
+    store.epochs().collect();
+  }
+}

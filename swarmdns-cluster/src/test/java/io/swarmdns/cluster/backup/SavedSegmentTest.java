@@ -1,0 +1,49 @@
+package io.swarmdns.cluster.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.ObjectName.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SavedSegmentTest {
+  private final List<SavedSegment> segments = new ArrayList<>();
+
+  /// Ten entries each.
+  private void add(int count, long plainBytes) {
+    for (int i = 0; i < count; i++) {
+      long after = 10L * segments.size();
+      segments.add(
+          new SavedSegment(
+              ObjectName.ofJournal(0, 1, after, after + 10),
+              ObjectName.ofKey(ByteString.copyFrom(new byte[16])),
+              new Span(after, after + 10),
+              1,
+              2,
+              plainBytes,
+              4000));
+    }
+  }
+
+  @Test
+  void manySmallOnesAreACrowd() {
+    add(SavedSegment.CROWD - 1, 200);
+    assertEquals(Optional.empty(), SavedSegment.crowd(segments));
+    add(1, 200);
+    assertEquals(Optional.of(new Span(0, 1000)), SavedSegment.crowd(segments));
+  }
+
+  @Test
+  void thoseBeforeALargeOneAreLeftAlone() {
+    add(70, 200);
+    add(1, SavedSegment.SMALL_BYTES_MAX + 1);
+    add(70, 200);
+    assertEquals(Optional.empty(), SavedSegment.crowd(segments));
+    add(30, 200);
+    assertEquals(Optional.of(new Span(710, 1710)), SavedSegment.crowd(segments));
+  }
+}

@@ -1,0 +1,68 @@
+package io.swarmdns.cluster.relay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.swarmdns.gossip.relay.Answering.Outcome;
+import io.swarmdns.gossip.relay.ClientQuery;
+import io.swarmdns.zone.answer.QueryCounters;
+import io.swarmdns.zone.answer.QueryTap;
+import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.answer.ResponderSettings;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.Freshness;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
+
+class GuestQueriesTest {
+  private static final String ZONE = "catalog.example.";
+
+  private final ServedZones served =
+      new ServedZones(new ZoneStore(new NameHash(5), ZoneValidator.NONE));
+
+  private Responder engine() {
+    return new Responder(served, ResponderSettings.DEFAULT, new QueryCounters(), QueryTap.NONE);
+  }
+
+  private static Outcome query(GuestQueries guests) throws IOException {
+    var message = Message.newQuery(Record.newRecord(Name.fromString(ZONE), Type.SOA, DClass.IN));
+    var query = new ClientQuery(message.toWire(), 0, 1, 53, ClientQuery.Way.UDP);
+    return guests.answer(List.of(query)).getFirst();
+  }
+
+  private static int rcode(Outcome outcome) throws IOException {
+    return new Message(assertInstanceOf(Outcome.Answer.class, outcome).message()).getRcode();
+  }
+
+  @Test
+  void aPeerCannotRelayAQueryForARestrictedZone() throws IOException {
+    served.placed(Map.of(DomainName.parse(ZONE), 1));
+    served.restrict(Set.of(DomainName.parse(ZONE)));
+    try (var ofPeers = GuestQueries.ofPeers(engine());
+        var checked = new GuestQueries(engine())) {
+      assertEquals(Rcode.REFUSED, rcode(query(ofPeers)));
+      assertInstanceOf(Outcome.NotHere.class, query(checked), "it reached the zone lookup");
+    }
+  }
+
+  @Test
+  void aNodeThatIsBehindStillAnswers() throws IOException {
+    served.freshness(Freshness.BEHIND);
+    try (var guests = new GuestQueries(engine())) {
+      assertEquals(Rcode.REFUSED, rcode(query(guests)));
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.swarmdns.cluster.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.authority.xfrin.Fetched;
+import io.swarmdns.gossip.membership.DropReason;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Label values are a released interface, whatever the constants are called.
+class MetricLabelsTest {
+  private static <E> String labels(E[] constants, Function<E, String> label) {
+    return Stream.of(constants).map(label).collect(Collectors.joining(" "));
+  }
+
+  @Test
+  void requestOutcomesKeepTheirLabels() {
+    assertEquals(
+        "whole_zone differences serial cut_off refused updated not_updated forwarded overloaded",
+        labels(RequestCounts.Outcome.values(), RequestCounts.Outcome::label));
+  }
+
+  @Test
+  void refreshResultsKeepTheirLabels() {
+    assertEquals(
+        "nothing_new differences whole_zone failed", labels(Fetched.values(), Fetched::label));
+  }
+
+  @Test
+  void gossipDropReasonsKeepTheirLabels() {
+    assertEquals(
+        "oversize malformed unknown_qualifier not_its_own unknown_target unsolicited too_many"
+            + " hearsay revoked duplicate",
+        labels(DropReason.values(), DropReason::label));
+  }
+}

@@ -1,0 +1,40 @@
+package io.swarmdns.cluster.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.PlacedZone;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Rcode;
+
+class UpdateDeskTest {
+  @Test
+  void anUpdateOfAZoneWhoseHoldersAreUnreachableFailsTemporarily() {
+    var store = new ZoneStore(new NameHash(5), ZoneValidator.NONE);
+    var state = new GroupState(store, new OwnEntries(store));
+    var placed =
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.PLACED_ZONE, "placed.example."))
+            .setPlacedZone(PlacedZone.newBuilder().setGroup(1));
+    var entry =
+        LogEntry.newBuilder()
+            .setFormat(FeatureLevel.FIRST)
+            .setSettings(SettingsChange.newBuilder().addSet(placed));
+    state.apply(1, 0, entry.build().toByteArray());
+    var updates = new UpdateDesk(state::settings, _ -> Optional.empty());
+    assertEquals(Rcode.SERVFAIL, updates.notHeld(DomainName.parse("placed.example.")).rcode());
+    assertEquals(Rcode.NOTAUTH, updates.notHeld(DomainName.parse("other.example.")).rcode());
+  }
+}

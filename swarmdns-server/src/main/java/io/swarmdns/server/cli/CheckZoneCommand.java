@@ -1,0 +1,130 @@
+package io.swarmdns.server.cli;
+
+import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.config.ConfigurationException;
+import io.swarmdns.server.zones.ZoneFiles;
+import io.swarmdns.zone.check.LoadedZone;
+import io.swarmdns.zone.check.ZoneFileLoader;
+import io.swarmdns.zone.name.AsciiNames;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ZoneFileReader;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `swarmdnsd check-zone`: loads a zone file as a node would, and says what is wrong with it.
+@Command(
+    name = "check-zone",
+    description = {
+      "Checks a zone file, and what it includes, as the node of this machine would.",
+      "Files elsewhere than in its zone directory may include others of their directory or those",
+      "above it."
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {
+      "",
+      "Exit codes: 0 the zone can be served, with or without warnings; 1 it cannot. Each problem is",
+      "on a line of its own: file:line: error or warning: what is wrong (what to do).",
+      "",
+      "Examples:",
+      "  swarmdnsd check-zone /etc/swarmdns/zones/example.test.zone",
+      "  swarmdnsd check-zone example.test db.example.new"
+    })
+public final class CheckZoneCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private ConfigOption config = new ConfigOption();
+
+  @Parameters(
+      arity = "1..2",
+      paramLabel = "[ORIGIN] FILE",
+      hideParamSyntax = true,
+      description = "The zone's name, unless the file is called after it, and the zone file.")
+  private List<String> arguments = List.of();
+
+  @Override
+  public Integer call() {
+    Path file = Path.of(arguments.getLast());
+    var origin = origin(file);
+    var loaded = load(file.toAbsolutePath(), origin);
+    loaded.problems().list().forEach(spec.commandLine().getErr()::println);
+    return conclude(
+        origin, loaded.version(), loaded.problems().errors(), loaded.problems().warnings());
+  }
+
+  private DomainName origin(Path file) {
+    boolean isNamed = arguments.size() > 1;
+    try {
+      return isNamed
+          ? DomainName.parse(AsciiNames.of(arguments.getFirst()))
+          : ZoneFiles.zoneNamedBy(file);
+    } catch (IllegalArgumentException e) {
+      String advice = isNamed ? "" : "; name the zone before the file";
+      throw new ParameterException(spec.commandLine(), e.getMessage() + advice, e);
+    }
+  }
+
+  /// Loads it as a node does whose zone directory is the one of the configuration, the file's own,
+  /// or one above: where the file lies and what it includes tell which.
+  private LoadedZone load(Path file, DomainName origin) {
+    List<Path> others = List.of();
+    try {
+      var zones = config.read().zones();
+      others = zones.includeDirectories();
+      Path configured = zones.directory().toAbsolutePath();
+      if (file.startsWith(configured)) {
+        return load(file, origin, configured, others);
+      }
+    } catch (ConfigurationException e) {
+      // Whoever may not read it can check zones all the same.
+      e.problems().forEach(problem -> spec.commandLine().getErr().println("warning: " + problem));
+    }
+    Path directory = Objects.requireNonNullElse(file.getParent(), file);
+    LoadedZone first = load(file, origin, directory, others);
+    LoadedZone loaded = first;
+    for (Path up = directory.getParent();
+        up != null && lacksIncluded(loaded);
+        up = up.getParent()) {
+      loaded = load(file, origin, up, others);
+    }
+    return lacksIncluded(loaded) ? first : loaded;
+  }
+
+  private static LoadedZone load(
+      Path file, DomainName origin, Path directory, List<Path> includeDirectories) {
+    var reader = new ZoneFileReader(directory, includeDirectories);
+    return new ZoneFileLoader(reader, NameHash.random(), InstantSource.system())
+        .load(file, origin, bytes -> {});
+  }
+
+  private static boolean lacksIncluded(LoadedZone loaded) {
+    return loaded.problems().list().stream()
+        .anyMatch(problem -> problem.message().startsWith("cannot include"));
+  }
+
+  private int conclude(DomainName origin, Optional<ZoneVersion> version, int errors, int warnings) {
+    String found = errors + " errors, " + warnings + " warnings";
+    if (version.isEmpty()) {
+      spec.commandLine().getErr().println(origin + " cannot be served: " + found);
+      return 1;
+    }
+    ZoneVersion zone = version.get();
+    String serial = Integer.toUnsignedString(zone.serial());
+    String content = zone.recordCount() + " records, serial " + serial;
+    zone.release();
+    spec.commandLine().getOut().println(origin + " can be served: " + content + ", " + found);
+    return 0;
+  }
+}

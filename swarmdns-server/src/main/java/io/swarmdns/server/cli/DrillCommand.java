@@ -1,0 +1,36 @@
+package io.swarmdns.server.cli;
+
+import io.swarmdns.server.daemon.Version;
+import io.swarmdns.proto.DrillOrder;
+import io.swarmdns.proto.DrillStep;
+import io.swarmdns.cluster.backup.AskedVault;
+import io.swarmdns.cluster.backup.DrilledRestore;
+import io.swarmdns.server.config.LogSection;
+import io.swarmdns.server.log.Logging;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/// `swarmdnsd drill`: what a node starts when somebody asks it for `swarmctl backup drill`. Takes a
+/// [DrillOrder] on its standard input.
+@Command(
+    name = "drill",
+    hidden = true,
+    description = "Part of swarmctl backup drill: nodes start it.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {"", "Example:", "  swarmdnsd drill"})
+public final class DrillCommand implements Callable<Integer> {
+  @Override
+  public Integer call() throws IOException {
+    Logging.configure(LogSection.Level.WARN, LogSection.Format.TEXT); // not to where answers go
+    var order = DrillOrder.parseDelimitedFrom(System.in);
+    var vault = new AskedVault(System.in, System.out);
+    for (var group : order.getGroupsList()) {
+      var restored = DrilledRestore.run(vault, order, group);
+      DrillStep.newBuilder().setRestored(restored).build().writeDelimitedTo(System.out);
+      System.out.flush();
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,107 @@
+package io.swarmdns.server.cli;
+
+import io.swarmdns.server.daemon.DataDirectory;
+import io.swarmdns.server.daemon.Options;
+import io.swarmdns.server.daemon.OwnAddress;
+import io.swarmdns.server.daemon.Version;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.SwarmFounding;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `swarmdnsd init`: founds a swarm, with this machine as its first node.
+@Command(
+    name = "init",
+    description = "Founds a swarm with this machine as its first node.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {
+      "",
+      "Makes the swarm's certificate authority, this node's certificate, and an administrator's",
+      "identity for swarmctl. The root key is written to a file of its own: put that away, off this",
+      "machine. It is needed to replace the issuing key, and for nothing else.",
+      "",
+      "Example:",
+      "  swarmdnsd init --config /etc/swarmdns/swarmdns.yaml --name n1"
+    })
+public final class InitCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private final ConfigOption config = new ConfigOption();
+
+  @Mixin private final NameOption name = new NameOption();
+
+  @Option(
+      names = "--root-key",
+      paramLabel = "FILE",
+      description = "Where the root key goes; default: swarm-root.key beside the data directory.")
+  private @Nullable Path rootKey;
+
+  @Option(
+      names = "--admin-identity",
+      paramLabel = "FILE",
+      description =
+          "Where the identity for swarmctl goes; default: admin.pem beside the data directory.")
+  private @Nullable Path adminIdentity;
+
+  @Override
+  public Integer call() throws Exception {
+    var configuration = config.read();
+    var data = configuration.node().dataDirectory();
+    String node = name.orDefault(configuration);
+    new SwarmFiles(data).requireNoMember();
+    boolean hasRunAlone = DataDirectory.wasUsed(data);
+    try (var service = NodeService.pause(config, configuration, spec.commandLine().getOut());
+        var directory = DataDirectory.lockPrivate(data)) {
+      var files = new SwarmFiles(directory.path());
+      found(files, configuration, node, service);
+      if (hasRunAlone) {
+        files.takeZoneFiles();
+      }
+    }
+    return 0;
+  }
+
+  private void found(
+      SwarmFiles files, Configuration configuration, String node, NodeService service)
+      throws IOException, GeneralSecurityException {
+    var data = configuration.node().dataDirectory();
+    var beside = data.toAbsolutePath().normalize();
+    var rootFile = rootKey != null ? rootKey : beside.resolveSibling("swarm-root.key");
+    var adminFile = adminIdentity != null ? adminIdentity : beside.resolveSibling("admin.pem");
+    String swarm =
+        files.isAlone() && files.hasIdentity()
+            ? SwarmFounding.open(
+                files, new Options(configuration).swarm(files), rootFile, adminFile)
+            : SwarmFounding.found(files, node, rootFile, adminFile);
+    config.markMember(node, swarm, data);
+    OwnAddress.ofDefaultRoute().ifPresent(files::keepAddress);
+    var out = spec.commandLine().getOut();
+    out.println("swarm " + swarm + " founded; this machine is its node " + node);
+    out.println("  root key:       " + rootFile + "  (put it away, off this machine)");
+    out.println("  administrator:  " + adminFile + "  (for swarmctl --identity)");
+    tellAddress(new Options(configuration).swarm(files).host(), out);
+    out.println(service.nextStep() + "; then for each other machine");
+    out.println("  swarmctl token create        (here)");
+    out.println("  swarmdnsd join               (there; it asks for the token)");
+  }
+
+  private static void tellAddress(String address, PrintWriter out) {
+    if (HostPort.isLoopback(address)) {
+      out.println("other machines cannot reach " + address + ": set swarm.address first");
+    } else {
+      out.println(
+          "  address:        " + address + "  (for other nodes; swarm.address sets another)");
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.swarmdns.server.cli;
+
+import io.swarmdns.server.daemon.DataDirectory;
+import io.swarmdns.server.daemon.OwnAddress;
+import io.swarmdns.server.daemon.Version;
+import io.swarmdns.gossip.identity.Enroller;
+import io.swarmdns.gossip.identity.JoinToken;
+import io.swarmdns.cluster.node.SwarmFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `swarmdnsd join`: makes this machine a node of a swarm that is there.
+@Command(
+    name = "join",
+    description = "Makes this machine a node of a swarm, with a token made there.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    footer = {
+      "",
+      "The token is made by swarmctl token create, at any node. It names the swarm's addresses and",
+      "the fingerprint of its root certificate: nobody else can answer in its place. It is spent by",
+      "one machine. Without TOKEN and --token-file it is asked for, or read from standard input: as",
+      "an argument, every user of this machine can see it while the command runs.",
+      "",
+      "Examples:",
+      "  swarmdnsd join --config /etc/swarmdns/swarmdns.yaml",
+      "  ssh ns1 swarmctl token create --node ns2 -o json | jq -r .token | swarmdnsd join --name ns2"
+    })
+public final class JoinCommand implements Callable<Integer> {
+  private static final int TOKEN_FILE_BYTES_MAX = 64 * 1024;
+  private static final String STANDARD_INPUT = "-";
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private final ConfigOption config = new ConfigOption();
+  @Mixin private final NameOption name = new NameOption();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "TOKEN",
+      description = "From swarmctl token create; - reads it from standard input.")
+  private @Nullable String token;
+
+  @Option(names = "--token-file", paramLabel = "FILE", description = "The token is in this file.")
+  private @Nullable Path tokenFile;
+
+  @Override
+  public Integer call() throws Exception {
+    if (token != null && tokenFile != null) {
+      throw new ParameterException(spec.commandLine(), "say TOKEN or --token-file, not both");
+    }
+    var configuration = config.read();
+    String node = name.orDefault(configuration);
+    var data = configuration.node().dataDirectory();
+    new SwarmFiles(data).requireNoMember();
+    boolean hasRunAlone = DataDirectory.wasUsed(data);
+    var token = JoinToken.parse(token());
+    try (var service = NodeService.pause(config, configuration, spec.commandLine().getOut());
+        var directory = DataDirectory.lockPrivate(data)) {
+      var files = new SwarmFiles(directory.path());
+      files.requireNoMember();
+      var joined = new Enroller(InstantSource.system()).join(token, node);
+      files.putAside();
+      joined.write(files.identity());
+      if (hasRunAlone) {
+        files.takeZoneFiles();
+      }
+      OwnAddress.towards(token.addresses()).ifPresent(files::keepAddress);
+      String swarm = joined.identity().subject().swarm();
+      config.markMember(node, swarm, directory.path());
+      var out = spec.commandLine().getOut();
+      out.println(
+          "joined swarm "
+              + swarm
+              + " as node "
+              + node
+              + ", a "
+              + joined.admission().role().name().toLowerCase(Locale.ROOT));
+      out.println(service.nextStep());
+    }
+    return 0;
+  }
+
+  private String token() throws IOException {
+    if (tokenFile != null) {
+      try (var in = Files.newInputStream(tokenFile)) {
+        return text(in);
+      }
+    }
+    if (token != null && !token.equals(STANDARD_INPUT)) {
+      return token;
+    }
+    var terminal = Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal);
+    if (terminal.isEmpty()) {
+      return text(System.in);
+    }
+    char[] typed = terminal.get().readPassword("token, from swarmctl token create: ");
+    return typed == null ? "" : new String(typed);
+  }
+
+  private static String text(InputStream in) throws IOException {
+    return new String(in.readNBytes(TOKEN_FILE_BYTES_MAX), StandardCharsets.UTF_8);
+  }
+}

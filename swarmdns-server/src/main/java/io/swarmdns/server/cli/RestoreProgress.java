@@ -1,0 +1,76 @@
+package io.swarmdns.server.cli;
+
+import io.swarmdns.gossip.log.LogSnapshot;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/// Tells on a terminal how far a snapshot is written, in a line that is written over.
+///
+/// @param bytes about as many as there will be
+record RestoreProgress(LogSnapshot snapshot, long bytes, PrintWriter terminal)
+    implements LogSnapshot {
+  private static final long TELL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    var counted = new Counted(out);
+    snapshot.writeTo(counted);
+    terminal.print("\r\u001b[K"); // ECMA-48: erases the line
+    terminal.flush();
+  }
+
+  @Override
+  public void close() {
+    snapshot.close();
+  }
+
+  /// The line after so many bytes.
+  static String line(long done, long all, long nanos) {
+    double seconds = Math.max(nanos, 1) / 1e9;
+    double rate = done / seconds;
+    long left = Math.max(all - done, 0);
+    return String.format(
+        Locale.ROOT,
+        "%.1f of %.1f MB, %.0f MB/s, %d s left",
+        done / 1e6,
+        Math.max(all, done) / 1e6,
+        rate / 1e6,
+        (long) Math.ceil(left / Math.max(rate, 1)));
+  }
+
+  private final class Counted extends FilterOutputStream {
+    private final long begunNanos = System.nanoTime();
+    private long toldNanos = begunNanos;
+    private long done;
+
+    Counted(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(int b) throws IOException {
+      out.write(b);
+      count(1);
+    }
+
+    @Override
+    public void write(byte[] from, int offset, int length) throws IOException {
+      out.write(from, offset, length);
+      count(length);
+    }
+
+    private void count(int written) {
+      done += written;
+      long now = System.nanoTime();
+      if (now - toldNanos >= TELL_NANOS) {
+        toldNanos = now;
+        terminal.print("\r\u001b[K" + line(done, bytes, now - begunNanos));
+        terminal.flush();
+      }
+    }
+  }
+}

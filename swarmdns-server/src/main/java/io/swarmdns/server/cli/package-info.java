@@ -1,0 +1,5 @@
+/// The commands of `swarmdnsd`.
+@NullMarked
+package io.swarmdns.server.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,222 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.gossip.identity.BootstrapDecision;
+import io.swarmdns.gossip.identity.BootstrapListener;
+import io.swarmdns.gossip.identity.BootstrapPeer;
+import io.swarmdns.gossip.identity.BootstrapPlan;
+import io.swarmdns.gossip.identity.BootstrapProbe;
+import io.swarmdns.gossip.identity.BootstrapSecret;
+import io.swarmdns.gossip.identity.Enroller;
+import io.swarmdns.gossip.identity.NodeName;
+import io.swarmdns.gossip.identity.PeerState;
+import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.observe.Busiest;
+import io.swarmdns.server.observe.Metrics;
+import io.swarmdns.server.observe.NodeMetrics;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.server.observe.NodeStatus;
+import io.swarmdns.server.observe.StatusServer;
+import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.SwarmFounding;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes a node a cluster member before it starts, following [BootstrapDecision]. Until then the
+/// node answers only probes and health checks. Used by one thread.
+public final class Bootstrap {
+  private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
+  private static final Duration PAUSE_MIN = Duration.ofMillis(200);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
+
+  /// How often an unchanged reason for waiting is logged again.
+  private static final Duration REMINDER = Duration.ofMinutes(1);
+
+  private final Configuration configuration;
+  private final BootstrapPlan plan;
+  private final BootstrapSecret secret;
+  private final SwarmFiles files;
+  private final BootstrapFiles state;
+  private final String name;
+  private final BootstrapPeer self;
+  private final BootstrapDecision decision;
+
+  private Map<BootstrapPeer, PeerState> previous = Map.of();
+
+  /// Checks the configuration, and changes nothing.
+  ///
+  /// @param file of the configuration
+  /// @throws IOException if this node is not among the peers, or has no valid secret
+  private Bootstrap(Configuration configuration, Path file, BootstrapPlan plan) throws IOException {
+    this.configuration = configuration;
+    this.plan = plan;
+    secret = new BootstrapSecret(plan.secretFile());
+    secret.check();
+    files = new SwarmFiles(configuration.node().dataDirectory());
+    state = new BootstrapFiles(configuration, file);
+    name = new Options(configuration).memberName();
+    self = ownEntry();
+    decision = new BootstrapDecision(plan, self);
+  }
+
+  /// Empty if bootstrap is not configured or the node is already a member.
+  public static Optional<Bootstrap> ifNeeded(Configuration configuration, Path file) throws IOException {
+    var plan = configuration.bootstrap().plan();
+    return plan.isPresent() && new SwarmFiles(configuration.node().dataDirectory()).isAlone()
+        ? Optional.of(new Bootstrap(configuration, file, plan.get()))
+        : Optional.empty();
+  }
+
+  private BootstrapPeer ownEntry() throws IOException {
+    if (!NodeName.isValid(name)) {
+      throw new IOException(
+          "'" + name + "' is not a valid node name: set node.name to 1 to 63 of a-z, 0-9 and -");
+    }
+    int port = configuration.swarm().port();
+    return plan.peer(name)
+        .or(() -> plan.peers().stream().filter(this::hasOwnAddress).findFirst())
+        .filter(peer -> peer.address().port() == port)
+        .orElseThrow(() ->
+            new IOException(
+                "swarm.bootstrap.peers has no entry for this node, %s with swarm.port %d; add %s=HOST:%d on all nodes, or set node.name"
+                    .formatted(name, port, name, port)));
+  }
+
+  private boolean hasOwnAddress(BootstrapPeer peer) {
+    var swarm = configuration.swarm();
+    return peer.name().isEmpty()
+        && swarm
+            .address()
+            .or(() -> OwnAddress.towards(List.of(peer.address())))
+            .filter(host -> peer.address().host().equals(host))
+            .isPresent()
+        && peer.address().port() == swarm.port();
+  }
+
+  /// Returns once the node has an identity.
+  ///
+  /// @throws InterruptedException if the node is to end
+  public void run() throws IOException, InterruptedException {
+    LOG.info("node {} has no cluster yet; probing swarm.bootstrap.peers", name);
+    boolean hasRunAlone = DataDirectory.wasUsed(files.dataDirectory());
+    try (var _ = DataDirectory.lockPrivate(files.dataDirectory());
+        var metrics =
+            new Metrics(List.of(new NodeMetrics(Version.ours(), name, () -> NodeState.SETUP)));
+        var _ = healthEndpoint(metrics)) {
+      if (hasRunAlone) {
+        files.takeZoneFiles();
+      }
+      PrivateFiles.makeDirectory(BootstrapFiles.directory(files.dataDirectory()));
+      files.keepAddress(self.address().host());
+      var control = new Options(configuration).swarm(files).control();
+      try (var listener = new BootstrapListener(control, plan, self)) {
+        awaitCluster(listener);
+      }
+    }
+  }
+
+  /// An orchestrator must see that a waiting node is alive but not ready.
+  private @Nullable StatusServer healthEndpoint(Metrics metrics) throws IOException {
+    if (!configuration.metrics().enabled()) {
+      return null;
+    }
+    var noZones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
+    return StatusServer.start(
+        configuration.metrics().address(),
+        metrics,
+        new Busiest(noZones),
+        () -> new NodeStatus(NodeState.SETUP, 0, 0, List.of()));
+  }
+
+  private void awaitCluster(BootstrapListener listener) throws IOException, InterruptedException {
+    String logged = "";
+    long loggedNanos = 0;
+    long pauseMillis = PAUSE_MIN.toMillis();
+    for (var reason = round(listener); reason.isPresent(); reason = round(listener)) {
+      boolean isNew = !reason.get().equals(logged);
+      if (isNew || System.nanoTime() - loggedNanos > REMINDER.toNanos()) {
+        logged = reason.get();
+        loggedNanos = System.nanoTime();
+        LOG.info("waiting for a cluster: {}", logged);
+      }
+      pauseMillis =
+          isNew ? PAUSE_MIN.toMillis() : Math.min(pauseMillis * 3 / 2, PAUSE_MAX.toMillis());
+      Thread.sleep(pauseMillis);
+    }
+  }
+
+  /// Probes all peers and takes the next step.
+  ///
+  /// @return the reason for waiting; empty once the node is a member
+  private Optional<String> round(BootstrapListener listener)
+      throws IOException, InterruptedException {
+    var current = new BootstrapProbe(secret).probeAll(decision.others());
+    // An unreachable backup location must not delay joining.
+    boolean hasCluster = current.values().stream().anyMatch(PeerState.Member.class::isInstance);
+    var evidence = hasCluster ? Optional.<String>empty() : state.evidence();
+    listener.announce(decision.objection(evidence, current));
+    var step = decision.next(evidence, previous, current);
+    previous = current;
+    return switch (step) {
+      case BootstrapDecision.Wait(var reason) -> Optional.of(reason);
+      case BootstrapDecision.Join cluster -> join(cluster, listener);
+      case BootstrapDecision.Found _ -> {
+        found();
+        yield Optional.empty();
+      }
+    };
+  }
+
+  private Optional<String> join(BootstrapDecision.Join cluster, BootstrapListener listener)
+      throws IOException {
+    state.beginEnrolment(cluster.rootFingerprint());
+    Enroller.Joined joined;
+    try {
+      joined =
+          new Enroller(InstantSource.system()).join(cluster, secret, self, name, listener.key());
+    } catch (IOException e) {
+      return Optional.of(FailureText.of(e));
+    }
+    files.putAside();
+    joined.write(files.identity());
+    LOG.info(
+        "joined cluster {} as {}", joined.identity().subject().swarm(), joined.admission().role());
+    return Optional.empty();
+  }
+
+  private void found() throws IOException {
+    state.beginFounding();
+    try {
+      String cluster =
+          SwarmFounding.bootstrap(
+              files,
+              new Options(configuration).swarm(files),
+              name,
+              state.rootKey(),
+              state.adminIdentity(),
+              plan.awaitedFounders());
+      state.endFounding();
+      LOG.info(
+          "founded cluster {}, which accepts changes once {} founders have joined. Move the root key {} off this machine; the administrator's identity is {}",
+          cluster,
+          plan.awaitedFounders(),
+          state.rootKey(),
+          state.adminIdentity());
+    } catch (GeneralSecurityException e) {
+      throw new IOException("cannot create the cluster's certificates: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.OwnVault;
+import io.swarmdns.backup.vault.VaultPlace;
+import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.server.config.Configuration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What bootstrap keeps on disk, and the evidence of an earlier cluster that prevents founding.
+/// Used by one thread.
+final class BootstrapFiles {
+  private final Path data;
+  private final MemberMark mark;
+  private final List<VaultPlace> backupLocations;
+  private final Map<VaultPlace, OwnVault> vaults = new HashMap<>();
+
+  /// @param file of the configuration
+  BootstrapFiles(Configuration configuration, Path file) {
+    data = configuration.node().dataDirectory().toAbsolutePath().normalize();
+    mark = MemberMark.beside(file);
+    backupLocations = configuration.backup().vaults();
+  }
+
+  /// Exists once a node has waited for a cluster in this data directory.
+  static Path directory(Path dataDirectory) {
+    return dataDirectory.resolve("bootstrap");
+  }
+
+  /// Where the founder writes the root key.
+  Path rootKey() {
+    return outputDirectory().resolve("swarm-root.key");
+  }
+
+  /// Where the founder writes the first administrator's identity.
+  Path adminIdentity() {
+    return outputDirectory().resolve("admin.pem");
+  }
+
+  /// As for `init`, unless the data directory is a volume in a read-only directory.
+  private Path outputDirectory() {
+    var parent = data.getParent();
+    return parent != null && Files.isWritable(parent) ? parent : data;
+  }
+
+  /// Records that this node has found a cluster. The cluster may enrol the node even if the reply
+  /// is lost, so the node no longer counts as empty, even after a restart.
+  void beginEnrolment(String rootFingerprint) throws IOException {
+    if (!Files.exists(enrolling())) {
+      PrivateFiles.write(enrolling(), rootFingerprint + "\n");
+    }
+  }
+
+  /// Deletes the output of an interrupted attempt, whose cluster never ran.
+  void beginFounding() throws IOException {
+    if (Files.exists(founding())) {
+      Files.deleteIfExists(rootKey());
+      Files.deleteIfExists(adminIdentity());
+    }
+    PrivateFiles.write(founding(), "");
+  }
+
+  /// Records that this node has founded the cluster. `config/compose/node.sh` checks this file.
+  void endFounding() throws IOException {
+    Files.move(founding(), directory(data).resolve("founded"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private Path enrolling() {
+    return directory(data).resolve("enrolling");
+  }
+
+  private Path founding() {
+    return directory(data).resolve("founding");
+  }
+
+  /// The reason to assume that a cluster has existed before; empty if there is none.
+  Optional<String> evidence() {
+    var traces =
+        Files.exists(founding())
+            ? List.of(enrolling(), mark.file())
+            : List.of(enrolling(), mark.file(), rootKey(), adminIdentity());
+    return traces.stream()
+        .filter(Files::exists)
+        .findFirst()
+        .map(file ->
+            file
+                + " shows that a cluster exists; start its members, or move the file away if that cluster is gone")
+        .or(() -> backupLocations.stream().flatMap(place -> backupsIn(place).stream()).findFirst());
+  }
+
+  private Optional<String> backupsIn(VaultPlace place) {
+    if (!place.isThere()) {
+      return Optional.of("the backup location " + place + " does not exist; mount or create it");
+    }
+    try {
+      var vault = vaults.computeIfAbsent(place, VaultPlace::openForReading);
+      return vault.list(ObjectName.POINTS).isEmpty() && vault.parts().isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              place
+                  + " holds backups of an earlier cluster; start its members, or use swarmdnsd restore");
+    } catch (IOException e) {
+      return Optional.of("cannot check " + place + " for earlier backups: " + FailureText.of(e));
+    }
+  }
+}

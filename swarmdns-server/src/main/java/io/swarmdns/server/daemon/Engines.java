@@ -1,0 +1,45 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.server.observe.EngineCounters;
+import io.swarmdns.zone.answer.QueryTap;
+import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.answer.ResponderSettings;
+import io.swarmdns.zone.store.ServedZones;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+/// The engines of this node, one for each event loop, and their common settings. Thread-safe.
+final class Engines implements Supplier<Responder> {
+  private final ServedZones zones;
+  private final EngineCounters counters;
+  private final Supplier<QueryTap> taps;
+  private final List<Responder> engines = new CopyOnWriteArrayList<>();
+  private volatile ResponderSettings settings;
+
+  Engines(
+      ServedZones zones,
+      ResponderSettings settings,
+      EngineCounters counters,
+      Supplier<QueryTap> taps) {
+    this.zones = zones;
+    this.settings = settings;
+    this.counters = counters;
+    this.taps = taps;
+  }
+
+  /// One more engine, for the calling thread.
+  @Override
+  public Responder get() {
+    var engine = new Responder(zones, settings, counters.add(), taps.get());
+    engines.add(engine);
+    engine.settings(settings);
+    return engine;
+  }
+
+  /// All engines use these settings from their next batch on.
+  void settings(ResponderSettings next) {
+    settings = next;
+    engines.forEach(engine -> engine.settings(next));
+  }
+}

@@ -1,0 +1,47 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.gossip.identity.IdentityException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// A file beside the configuration that says that this machine is a node of a swarm. The data
+/// directory says it, too, but may be on a disk that is not mounted; the node would then run alone,
+/// and refuse every query.
+public record MemberMark(Path file) {
+  private static final String SUFFIX = ".member";
+
+  public static MemberMark beside(Path configuration) {
+    return new MemberMark(configuration.resolveSibling(configuration.getFileName() + SUFFIX));
+  }
+
+  /// Leaves the mark where that may be written: a node works without.
+  public void leave(String node, String swarm, Path dataDirectory) {
+    try {
+      Files.writeString(
+          file,
+          """
+          # This machine is the node %s of the swarm %s, with its data in
+          # %s
+          # While this file is here, swarmdnsd run does not start the node without that data.
+          """
+              .formatted(node, swarm, dataDirectory.toAbsolutePath().normalize()));
+    } catch (IOException _) {
+      // A configuration that is not this user's to change.
+    }
+  }
+
+  /// @param dataDirectory in which no identity was found
+  /// @throws IdentityException when the mark is there
+  public void requireNone(Path dataDirectory) throws IdentityException {
+    if (Files.exists(file)) {
+      throw new IdentityException(
+          "this machine is a node of a swarm, as "
+              + file
+              + " says, but "
+              + dataDirectory
+              + " does not hold its identity. Is a disk not mounted, or node.data-directory another"
+              + " one? To run the node alone, or to let it join anew, delete that file");
+    }
+  }
+}

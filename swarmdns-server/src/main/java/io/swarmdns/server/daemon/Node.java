@@ -1,0 +1,280 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.admin.http.ApiCounts;
+import io.swarmdns.cluster.backup.Backups;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.server.log.Logging;
+import io.swarmdns.server.observe.BackupMetrics;
+import io.swarmdns.server.observe.JournalMetrics;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.server.observe.Metrics;
+import io.swarmdns.server.observe.NodeMetrics;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.server.observe.OutlookMetrics;
+import io.swarmdns.server.observe.PrimaryMetrics;
+import io.swarmdns.cluster.status.RelayMetrics;
+import io.swarmdns.server.observe.SecondaryMetrics;
+import io.swarmdns.server.observe.SigningMetrics;
+import io.swarmdns.server.observe.StatusServer;
+import io.swarmdns.server.observe.SwarmMetrics;
+import io.swarmdns.server.observe.SwarmReadiness;
+import io.swarmdns.server.observe.ZoneMetrics;
+import io.swarmdns.server.observe.ZoneTotals;
+import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.server.zones.ZoneCache;
+import io.swarmdns.zone.check.ZoneChecks;
+import io.swarmdns.zone.store.ServedZones;
+import io.swarmdns.zone.store.ZoneStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One node. Its constructor is the table of contents of the system.
+///
+/// Life cycle: constructed, [#start]ed, [#reload]ed any number of times, closed. Thread-safe.
+public final class Node implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+  /// How long the memory of a replaced zone version may be kept without need.
+  private static final Duration RECLAIM_INTERVAL = Duration.ofSeconds(1);
+
+  /// Where backups lie, its own and those of other nodes.
+  static final String VAULT = "backup";
+
+  public static final int EXIT_REMOVED = 5;
+  public static final int EXIT_DUPLICATE = 6;
+
+  private static final Set<String> RELOADABLE_SECTIONS =
+      Set.of("log", "answers", "cookies", "rate-limit", "query-log");
+
+  private final Configuration started;
+  private volatile Configuration configuration;
+  private final DataDirectory dataDirectory;
+  private final ZoneCache cache;
+  private final ZoneStore store;
+  private final ServedZones served;
+  private final ZoneTotals totals;
+  private final ZoneFolder folder = new ZoneFolder();
+  private final Reclaimer reclaimer;
+  private final LoadOutcome outcome;
+  private final QueryServer queries;
+  private final NodeMode mode;
+  private final HealthWatch health;
+  private final ApiCounts apiCounts = new ApiCounts();
+  private final Optional<Metrics> metrics;
+  private @Nullable StatusServer statusServer;
+  private final Object stateChange = new Object();
+  private volatile NodeState state = NodeState.SETUP;
+
+  /// A node whose configuration is in no file.
+  public Node(Configuration configuration) throws IOException {
+    this(configuration, Optional.empty());
+  }
+
+  /// Takes what the node needs; nothing is answered yet.
+  ///
+  /// @param file that the configuration was read from, to be saved with backups
+  /// @throws IOException with a message for the operator
+  public Node(Configuration configuration, Optional<Path> file) throws IOException {
+    this.started = configuration;
+    this.configuration = configuration;
+    dataDirectory = DataDirectory.lock(configuration.node().dataDirectory());
+    var files = new SwarmFiles(dataDirectory.path());
+    boolean isAlone = files.isAlone();
+    // In a swarm the zones are the log's.
+    boolean keepsImages = isAlone && configuration.zones().imageCache();
+    cache = ZoneCache.open(keepsImages ? dataDirectory.imageFile() : null);
+    store = new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher()));
+    served = new ServedZones(store);
+    outcome = new LoadOutcome(store);
+    totals = new ZoneTotals(served, outcome::failed);
+    lookAfter(store);
+    reclaimer = new Reclaimer(store.epochs(), RECLAIM_INTERVAL);
+    queries = new QueryServer(configuration, served);
+    var zones = new SwarmNode.Zones(store, served, this::anotherStore);
+    var parts = new NodeParts(configuration, file, files, zones, queries, outcome, this::enter);
+    mode = isAlone ? new StandaloneMode(parts, cache) : new SwarmMode(parts, this::dismissed);
+    health = new HealthWatch(parts, mode);
+    metrics =
+        configuration.metrics().enabled()
+            ? Optional.of(new Metrics(metricSources()))
+            : Optional.empty();
+  }
+
+  private List<MetricSource> metricSources() {
+    var sources = new ArrayList<>(queries.metrics());
+    sources.add(new ZoneMetrics(totals));
+    sources.add(apiCounts);
+    sources.add(new OutlookMetrics(health::outlook));
+    sources.add(new NodeMetrics(Version.ours(), new Options(started).nodeName(), () -> state));
+    sources.add(new RelayMetrics(() -> mode.relaying().map(Relaying::ends)));
+    sources.add(
+        new JournalMetrics(() -> mode.tasks().flatMap(SwarmTasks::backups).map(Backups::journals)));
+    sources.add(
+        new SwarmMetrics(
+            () -> mode.swarm().flatMap(SwarmNode::summary),
+            () -> mode.swarm().flatMap(SwarmNode::edits)));
+    sources.add(new BackupMetrics(() -> mode.tasks().flatMap(SwarmTasks::backupSummary)));
+    sources.add(
+        new SecondaryMetrics(
+            () -> mode.tasks().flatMap(tasks -> tasks.servers().secondarySummary())));
+    sources.add(
+        new PrimaryMetrics(() ->
+            mode.tasks()
+                .flatMap(tasks -> tasks.servers().primaryWatch())
+                .map(PrimaryWatch::counts)));
+    sources.add(
+        new SigningMetrics(
+            () ->
+                mode.tasks()
+                    .map(tasks -> tasks.servers().signaturesValidSeconds())
+                    .orElse(OptionalLong.empty()),
+            () -> mode.swarm().flatMap(SwarmNode::usesSigningDevice)));
+    return sources;
+  }
+
+  /// A store for another placement group's zones, which are answered for beside the first's.
+  private ZoneStore anotherStore() {
+    var another = new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher()), served.epochs());
+    lookAfter(another);
+    return another;
+  }
+
+  private void lookAfter(ZoneStore fresh) {
+    totals.count(fresh);
+    folder.watch(fresh);
+  }
+
+  /// The zones, and the door through which they change.
+  public ZoneStore store() {
+    return store;
+  }
+
+  private void enter(NodeState next) {
+    synchronized (stateChange) {
+      state = next;
+      stateChange.notifyAll();
+    }
+  }
+
+  /// Waits until the node is ready.
+  ///
+  /// @throws IOException when it takes longer than this
+  public void awaitReady(Duration max) throws IOException, InterruptedException {
+    long end = System.nanoTime() + max.toNanos();
+    synchronized (stateChange) {
+      while (state != NodeState.READY) {
+        long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
+        if (left <= 0) {
+          throw new IOException("the node is in " + state + " after " + max.toSeconds() + " s");
+        }
+        stateChange.wait(left);
+      }
+    }
+  }
+
+  /// Brings edits to the swarm's leader.
+  ///
+  /// @throws IllegalStateException when this node has no log, or has not started
+  public LeaderClient leader() {
+    return mode.swarm().orElseThrow(() -> new IllegalStateException("this node is alone")).leader();
+  }
+
+  private Optional<SwarmReadiness> readiness() {
+    return mode.swarm()
+        .flatMap(member ->
+            member.summary().map(summary -> new SwarmReadiness(summary, member.warnings())));
+  }
+
+  /// Gets the zones, and begins to answer.
+  ///
+  /// @throws IOException with a message for the operator
+  /// @throws InterruptedException while loading
+  public synchronized void start() throws IOException, InterruptedException {
+    var name = new Options(started).nodeName();
+    LOG.info("SwarmDNS {}, node {}, on {}", Version.ours(), name, Version.platform());
+    state = NodeState.CONFIGURE;
+    if (metrics.isPresent()) {
+      var address = started.metrics().address();
+      var shown = metrics.get();
+      statusServer =
+          StatusServer.start(
+              address, shown, queries.busiest(), () -> outcome.status(state, readiness()));
+      LOG.info("metrics and health at http://{}", AddressText.of(statusServer.address()));
+    }
+    mode.start();
+    if (WebServices.areWanted(started)) {
+      mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
+    }
+    health.start();
+    ThreadPriorities.lowerAllButEventLoops(name);
+  }
+
+  /// The node was removed, or runs twice: its answers would only grow stale.
+  private void dismissed() {
+    Thread.ofPlatform()
+        .name("dismissal")
+        .start(() -> {
+          try {
+            close();
+          } catch (IOException e) {
+            LOG.error("{}", FailureText.of(e));
+          } finally {
+            System.exit(
+                mode.swarm().filter(SwarmNode::isDuplicate).isPresent()
+                    ? EXIT_DUPLICATE
+                    : EXIT_REMOVED);
+          }
+        });
+  }
+
+  /// Takes over what of the configuration can change while the node runs, and reads the zones and
+  /// the TLS certificate again. What cannot be read stays as it was.
+  ///
+  /// @throws InterruptedException while loading
+  public synchronized void reload(Configuration changed) throws InterruptedException {
+    for (String section : started.sectionsThatDiffer(changed)) {
+      if (!RELOADABLE_SECTIONS.contains(section)) {
+        LOG.warn("what has changed under '{}' needs a restart", section);
+      }
+    }
+    if (!changed.log().equals(configuration.log())) {
+      Logging.configure(changed.log().level(), changed.log().format());
+    }
+    configuration = changed;
+    queries.reload(changed);
+    mode.readFiles();
+  }
+
+  /// Stops listening, answers what is in flight, and gives everything back.
+  @Override
+  public synchronized void close() throws IOException {
+    state = NodeState.DRAINING;
+    health.close();
+    mode.leave();
+    queries.drain();
+    mode.close();
+    queries.close();
+    if (statusServer != null) {
+      statusServer.close();
+    }
+    metrics.ifPresent(Metrics::close);
+    folder.close();
+    reclaimer.close();
+    cache.close();
+    dataDirectory.close();
+  }
+}

@@ -1,0 +1,55 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
+import io.swarmdns.admin.rpc.NodeFacts;
+import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.cluster.status.NodeState;
+import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.SwarmNode;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// What a node has in either mode.
+///
+/// @param configuration that it was started with
+/// @param file that the configuration was read from, to be saved with backups
+/// @param files of its identity and its log
+/// @param loaded what came of reading zone files
+/// @param phases is told of each
+record NodeParts(
+    Configuration configuration,
+    Optional<Path> file,
+    SwarmFiles files,
+    SwarmNode.Zones zones,
+    QueryServer queries,
+    LoadOutcome loaded,
+    Consumer<NodeState> phases) {
+  Options options() {
+    return new Options(configuration);
+  }
+
+  /// The free disk space below which the node rejects changes.
+  long diskReserveBytes() {
+    return DiskReserve.of(configuration.swarm().freeBytesMin()).bytesOn(files.dataDirectory());
+  }
+
+  /// @param member open
+  SwarmTasks tasks(SwarmNode member) {
+    return new SwarmTasks(
+        member,
+        files.dataDirectory(),
+        configuration,
+        file,
+        loaded::loaded,
+        new OtherServers(
+            member, zones.served(), queries, configuration.transfers().sourceAddresses()),
+        new NodeFacts(
+            options().page(),
+            queries::count,
+            () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
+            this::diskReserveBytes));
+  }
+}

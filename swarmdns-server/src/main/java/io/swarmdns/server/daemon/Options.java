@@ -1,0 +1,225 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.backup.files.Included;
+import io.swarmdns.backup.vault.Keeping;
+import io.swarmdns.backup.vault.Room;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.cluster.backup.FileBackups;
+import io.swarmdns.cluster.backup.VaultCare;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.server.config.HttpPort;
+import io.swarmdns.server.config.ListenSection;
+import io.swarmdns.server.config.SwarmSection;
+import io.swarmdns.server.config.TcpSection;
+import io.swarmdns.server.config.TlsSection;
+import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.HttpOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.StreamOptions;
+import io.swarmdns.transport.core.TlsOptions;
+import io.swarmdns.transport.core.UdpOptions;
+import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.SwarmOptions;
+import io.swarmdns.server.zones.ZoneFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// What the configuration says, in the terms of each part: the parts do not know its file.
+public record Options(Configuration configuration) {
+  private static final String LOOPBACK = "127.0.0.1";
+
+  FrontendOptions frontends() {
+    ListenSection listen = configuration.listen();
+    return new FrontendOptions(
+        listen.addresses(),
+        transport(listen.transport()),
+        orProcessors(listen.eventLoops()),
+        new UdpOptions(
+            listen.receiveBufferBytes(), listen.sendBufferBytes(), listen.segmentation()),
+        streams(configuration.tcp()),
+        tls(configuration.tls()),
+        http(configuration.doh()),
+        configuration.doq().enabled() ? configuration.doq().addresses() : List.of());
+  }
+
+  HttpOptions http(HttpPort port) {
+    var usual = tls(configuration.tls());
+    var identity =
+        port.certificate()
+            .<TlsOptions.Identity>map(
+                chain -> new TlsOptions.PemFiles(chain, port.privateKey().orElseThrow()))
+            .orElse(usual.identity());
+    var tls =
+        new TlsOptions(
+            List.of(), identity, usual.engine(), usual.handshakeTimeout(), usual.certificatePoll());
+    return new HttpOptions(
+        port.enabled() ? port.addresses() : List.of(),
+        Optional.of(tls).filter(_ -> port.isEncrypted()),
+        port.allow(),
+        port.proxies());
+  }
+
+  /// Where browsers find this node; empty: nowhere.
+  Optional<String> page() {
+    var api = configuration.api();
+    var first = api.port().addresses().getFirst();
+    var place =
+        first.getAddress().isAnyLocalAddress()
+            ? nodeName() + ":" + first.getPort()
+            : AddressText.of(first);
+    var url =
+        api.url().isEmpty()
+            ? (api.port().isEncrypted() ? "https://" : "http://") + place
+            : api.url().replaceAll("/+$", "");
+    return Optional.of(url).filter(_ -> api.port().enabled());
+  }
+
+  private static IoTransport transport(ListenSection.Transport transport) {
+    return switch (transport) {
+      case AUTO -> IoTransport.AUTO;
+      case NATIVE -> IoTransport.NATIVE;
+      case NETTY -> IoTransport.NETTY;
+      case NIO -> IoTransport.NIO;
+    };
+  }
+
+  private static StreamOptions streams(TcpSection tcp) {
+    return new StreamOptions(
+        tcp.connectionsMax(),
+        tcp.connectionsPerClientMax(),
+        tcp.ipv4PrefixLength(),
+        tcp.ipv6PrefixLength(),
+        tcp.idleTimeout(),
+        tcp.queriesPerConnectionMax(),
+        tcp.writeBufferBytes(),
+        tcp.buffersBytes());
+  }
+
+  private static TlsOptions.Engine engine(TlsSection.Engine engine) {
+    return switch (engine) {
+      case AUTO -> TlsOptions.Engine.AUTO;
+      case OPENSSL -> TlsOptions.Engine.OPENSSL;
+      case JDK -> TlsOptions.Engine.JDK;
+    };
+  }
+
+  private TlsOptions tls(TlsSection tls) {
+    TlsOptions.Identity identity =
+        tls.certificate().isPresent()
+            ? new TlsOptions.PemFiles(
+                tls.certificate().orElseThrow(), tls.privateKey().orElseThrow())
+            : new TlsOptions.SelfSigned(nodeName());
+    return new TlsOptions(
+        tls.enabled() ? tls.addresses() : List.of(),
+        identity,
+        engine(tls.engine()),
+        tls.handshakeTimeout(),
+        TlsOptions.CERTIFICATE_POLL_DEFAULT);
+  }
+
+  /// What the node is as a member of a swarm.
+  ///
+  /// @param files of the node
+  /// @throws IOException when a seed is not host:port
+  public SwarmOptions swarm(SwarmFiles files) throws IOException {
+    var swarm = configuration.swarm();
+    var seeds = new ArrayList<HostPort>();
+    for (String seed : swarm.seeds()) {
+      seeds.add(
+          HostPort.parse(seed)
+              .orElseThrow(
+                  () -> new IOException("swarm.seeds: address:port expected, not '" + seed + "'")));
+    }
+    var found = files.foundAddress();
+    return new SwarmOptions(
+        swarm.address().or(() -> found).orElse(LOOPBACK),
+        swarm.bind().or(swarm::address).or(() -> found.map(Options::wildcard)).orElse(LOOPBACK),
+        swarm.port(),
+        swarm.region(),
+        swarm.zoneLabel(),
+        swarm.profile() == SwarmSection.Profile.WAN,
+        seeds,
+        swarm.adminSocket().orElseGet(files::adminSocket),
+        configuration.listen().addresses().stream().map(AddressText::of).toList(),
+        swarm.follow(),
+        swarm.freeBytesMin(),
+        configuration.signing().device(),
+        configuration.bootstrap().plan(),
+        Version.ours());
+  }
+
+  /// Machines get other addresses, and their nodes are to start all the same.
+  private static String wildcard(String address) {
+    return address.contains(":") ? "::" : "0.0.0.0";
+  }
+
+  /// How queries go between nodes.
+  Relaying.Options relaying() {
+    var relay = configuration.relay();
+    return new Relaying.Options(
+        relay.unprovenPerSecond(), relay.comparedPeers(), relay.corePercent() / 100.0);
+  }
+
+  /// What this node saves of its own files.
+  ///
+  /// @param file that the configuration is in
+  FileBackups.Options fileBackups(Optional<Path> file) {
+    var included = new ArrayList<Included>();
+    file.ifPresent(path -> included.add(new Included.Files(path.toAbsolutePath().normalize())));
+    included.addAll(configuration.backup().include());
+    return new FileBackups.Options(
+        included, configuration.backup().every(), configuration.backup().copies());
+  }
+
+  /// How this node looks after the backups that it keeps.
+  VaultCare.Options vaultCare() {
+    var backup = configuration.backup();
+    var keeping =
+        new Keeping(
+            backup.keepAll(), backup.keepDaily(), backup.keepWeekly(), backup.keepMonthly());
+    return new VaultCare.Options(keeping, backup.scrubEvery());
+  }
+
+  /// What backups may take of this node's disk.
+  Room backupRoom() {
+    long quota = configuration.backup().quotaBytes();
+    return new Room(backupFreeBytesMin(), quota == 0 ? Long.MAX_VALUE : quota);
+  }
+
+  /// Twice what edits need: backups must not be what stops them.
+  private long backupFreeBytesMin() {
+    return 2L * configuration.swarm().freeBytesMin();
+  }
+
+  ZoneFiles zoneFiles() {
+    var zones = configuration.zones();
+    return new ZoneFiles(zones.directory(), zones.includeDirectories(), zones.suffix());
+  }
+
+  int zoneLoadThreads() {
+    return orProcessors(configuration.zones().loadThreads());
+  }
+
+  /// The configured name, else the host's.
+  String nodeName() {
+    String name = configuration.node().name();
+    return name.isEmpty() ? HostName.get() : name;
+  }
+
+  private static int orProcessors(int threads) {
+    return threads == 0 ? Runtime.getRuntime().availableProcessors() : threads;
+  }
+
+  /// The default name of this node in a cluster: [#nodeName] up to its first dot, in lower case.
+  public String memberName() {
+    String host = nodeName();
+    int dot = host.indexOf('.');
+    return (dot < 0 ? host : host.substring(0, dot)).toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,259 @@
+package io.swarmdns.server.daemon;
+
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.swarmdns.authority.catalog.CatalogWatch;
+import io.swarmdns.authority.catalog.Surroundings;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.notify.Secondaries;
+import io.swarmdns.authority.notify.SecondaryLine;
+import io.swarmdns.authority.notify.SecondaryState;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.client.Sockets;
+import io.swarmdns.authority.client.SystemSockets;
+import io.swarmdns.authority.dnssec.NameServerKeys;
+import io.swarmdns.authority.dnssec.SigningWatch;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.xfrout.DifferenceSource;
+import io.swarmdns.authority.xfrout.ZoneTransfers;
+import io.swarmdns.authority.xfrin.AutoPrimaries;
+import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.update.ForwardedUpdate;
+import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.xfrin.PrimaryNews;
+import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.gossip.relay.Answering.Outcome;
+import io.swarmdns.gossip.relay.ClientQuery;
+import io.swarmdns.transport.core.Client;
+import io.swarmdns.server.observe.SecondarySummary;
+import io.swarmdns.cluster.relay.GuestQueries;
+import io.swarmdns.cluster.request.DetourService;
+import io.swarmdns.cluster.request.ForwardDesk;
+import io.swarmdns.cluster.request.OtherDesks;
+import io.swarmdns.cluster.request.RequestDesk;
+import io.swarmdns.cluster.request.RequestService;
+import io.swarmdns.cluster.request.Requests.Desks;
+import io.swarmdns.cluster.request.UpdateDesk;
+import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.zone.store.ServedZones;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/// What a node has to do with other DNS servers, once it has its parts: answers their requests,
+/// asks primaries, has what catalogs list, and tells secondaries. Thread-safe.
+final class OtherServers {
+  /// What a transfer may take before a secondary counts as behind.
+  private static final long BEHIND_MILLIS_MIN = 60_000;
+
+  private final SwarmNode member;
+  private final ServedZones served;
+  private final QueryServer queries;
+  private final Sockets sockets;
+  private final ZoneTurns turns = new ZoneTurns();
+  private volatile @Nullable RequestDesk desk;
+  private volatile Optional<PrimaryWatch> primaries = Optional.empty();
+  private volatile Optional<Secondaries> secondaries = Optional.empty();
+  private volatile Optional<SigningWatch> signing = Optional.empty();
+
+  /// @param sourceAddresses where this node's messages to them come from; none: the system chooses
+  OtherServers(
+      SwarmNode member,
+      ServedZones served,
+      QueryServer queries,
+      List<InetAddress> sourceAddresses) {
+    this.member = member;
+    this.served = served;
+    this.queries = queries;
+    sockets = new SystemSockets(sourceAddresses);
+  }
+
+  /// What other nodes ask for their clients, and tell of primaries.
+  List<BindableService> services() {
+    return List.of(
+        new RequestService(this::settings, this::desk),
+        new DetourService(
+            this::settings,
+            new PrimaryLine(
+                TransferLimits.USUAL, sockets, InstantSource.system(), new SecureRandom())),
+        new PrimaryNews(zone -> primaries.ifPresent(watch -> watch.changedAtPrimary(zone))));
+  }
+
+  /// Begins.
+  ///
+  /// @return what tells secondaries
+  Secondaries start(SwarmParts parts) {
+    var asked = primaries(parts);
+    asked.start();
+    primaries = Optional.of(asked);
+    catalogs(parts).start();
+    var watch = signing(parts);
+    watch.start();
+    signing = Optional.of(watch);
+    open(parts, asked);
+    var told = secondaries(parts);
+    told.start();
+    secondaries = Optional.of(told);
+    return told;
+  }
+
+  private Settings settings() {
+    return member.state().settings();
+  }
+
+  private RequestDesk desk() {
+    var made = desk;
+    if (made == null) {
+      throw Status.UNAVAILABLE.withDescription("this node is starting").asRuntimeException();
+    }
+    return made;
+  }
+
+  /// Takes requests that are more than a question.
+  ///
+  /// @param asked hears what primaries say of their zones
+  private void open(SwarmParts parts, PrimaryWatch asked) {
+    if (!member.answersQueries()) {
+      return;
+    }
+    var questions = new GuestQueries(queries.engine());
+    var unknown =
+        new AutoPrimaries(
+            parts.settings(), new ZonePlaces(this::settings, parts.store()), smallQuestions(parts));
+    var updates = new UpdateDesk(this::settings, parts.groups());
+    var made =
+        new RequestDesk(
+            served,
+            this::settings,
+            new ZoneTransfers(served.hasher(), differences(parts)),
+            (message, client) -> answer(questions, message, client),
+            (zone, asker) -> asked.notified(zone, asker) || unknown.notified(zone, asker),
+            updates,
+            new ForwardDesk(
+                this::settings, updates, new ForwardedUpdate(line(parts)), queries.requestCounts()),
+            queries.requestCounts(),
+            parts.clock());
+    desk = made;
+    queries.take(new Desks(made, new OtherDesks(served, parts.peers()::holders)));
+  }
+
+  /// What has changed in a zone is known where it is held.
+  private static DifferenceSource differences(SwarmParts parts) {
+    return (zone, from, to) -> {
+      int number = parts.state().settings().placedZone(zone).getGroup();
+      var group = parts.groups().apply(number);
+      return group.isEmpty()
+          ? Optional.empty()
+          : group.get().state().changesBetween(zone, from, to);
+    };
+  }
+
+  private static Optional<byte[]> answer(GuestQueries questions, byte[] message, Client client) {
+    var way = ClientQuery.Way.valueOf(client.transport().name());
+    var query = new ClientQuery(message, client.high(), client.low(), client.port(), way);
+    return questions.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)
+        ? Optional.of(answer)
+        : Optional.empty();
+  }
+
+  private Secondaries secondaries(SwarmParts parts) {
+    var line =
+        new SecondaryLine(
+            key -> SharedKey.of(parts.state().settings(), key),
+            sockets,
+            parts.clock(),
+            parts.random());
+    return new Secondaries(
+        parts.state(),
+        parts.groups(),
+        new Secondaries.Network(
+            line, InetAddress::getAllByName, new OwnServers(parts), ServerAddress.USUAL_PORT),
+        parts.clock(),
+        parts.timer(),
+        parts.workers());
+  }
+
+  /// Keeps the zones that come from other servers.
+  private PrimaryWatch primaries(SwarmParts parts) {
+    return new PrimaryWatch(
+        new PrimaryWatch.Surroundings(
+            parts.name(),
+            parts.everywhere(),
+            parts.groups(),
+            parts.peers()::channel,
+            parts.workers(),
+            parts.timer()),
+        parts.settings(),
+        line(parts),
+        turns);
+  }
+
+  /// Asks name servers about keys while somebody waits for it.
+  NameServerKeys keysAtServers(SwarmParts parts) {
+    return new NameServerKeys(this::settings, new OwnServers(parts)::living, smallQuestions(parts));
+  }
+
+  private DelegationCheck smallQuestions(SwarmParts parts) {
+    return new DelegationCheck(
+        new PrimaryLine(TransferLimits.SMALL, sockets, parts.clock(), parts.random()));
+  }
+
+  private PrimaryLine line(SwarmParts parts) {
+    return new PrimaryLine(TransferLimits.USUAL, sockets, parts.clock(), parts.random());
+  }
+
+  /// Keeps zones signed.
+  private SigningWatch signing(SwarmParts parts) {
+    return new SigningWatch(
+        new SigningWatch.Surroundings(
+            parts.everywhere(), parts.groups(), parts.workers(), parts.timer()),
+        parts.settings(),
+        parts.signer(),
+        parts.zoneKeys(),
+        new DelegationCheck(line(parts)),
+        turns,
+        keysAtServers(parts));
+  }
+
+  /// Keeps the zones that catalogs list.
+  private static CatalogWatch catalogs(SwarmParts parts) {
+    return new CatalogWatch(
+        new Surroundings(
+            parts.everywhere(),
+            parts.groups(),
+            parts.settings(),
+            parts.workers(),
+            parts.timer(),
+            parts.random()));
+  }
+
+  /// Until the first signature ends in the zones that this node keeps signed; empty without any.
+  OptionalLong signaturesValidSeconds() {
+    return signing.map(SigningWatch::secondsValid).orElse(OptionalLong.empty());
+  }
+
+  /// What asks primaries; empty until the node has its parts.
+  Optional<PrimaryWatch> primaryWatch() {
+    return primaries;
+  }
+
+  /// How far secondaries are; empty until it is known.
+  Optional<SecondarySummary> secondarySummary() {
+    return secondaries.map(told -> {
+      var states = told.states();
+      return new SecondarySummary(
+          states.stream().filter(state -> state.behindMillis() > BEHIND_MILLIS_MIN).count(),
+          states.stream().mapToLong(SecondaryState::behind).sum(),
+          told.sent(),
+          told.failed());
+    });
+  }
+}

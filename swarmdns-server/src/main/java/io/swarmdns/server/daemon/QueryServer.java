@@ -1,0 +1,175 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.Frontends;
+import io.swarmdns.transport.core.Relay;
+import io.swarmdns.server.observe.Busiest;
+import io.swarmdns.server.observe.EngineCounters;
+import io.swarmdns.server.observe.EngineMetrics;
+import io.swarmdns.server.observe.FrontendMetrics;
+import io.swarmdns.cluster.status.MetricSource;
+import io.swarmdns.server.observe.QueryLog;
+import io.swarmdns.cluster.request.RequestCounts;
+import io.swarmdns.cluster.request.Requests;
+import io.swarmdns.cluster.request.Requests.Desks;
+import io.swarmdns.server.warning.TrafficTroubles;
+import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.cookie.CookieSecrets;
+import io.swarmdns.zone.store.ServedZones;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What answers queries: the sockets, the engines behind them, and how they answer. Thread-safe.
+final class QueryServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(QueryServer.class);
+
+  /// How long connections may take to finish when the node ends.
+  private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(3);
+
+  private static final int EXIT_LOOP_LOST = 4;
+
+  private final QueryLog queryLog = new QueryLog();
+  private final EngineCounters counters = new EngineCounters();
+  private final AnswerPolicy policy;
+  private final Engines engines;
+  private final Busiest busiest;
+  private Configuration configuration;
+  private final RequestCounts requestCounts = new RequestCounts();
+  private volatile @Nullable Frontends frontends;
+  private volatile @Nullable Requests requests;
+  private volatile @Nullable Desks desks;
+
+  /// @throws IOException when the file of cookie secrets cannot be used
+  QueryServer(Configuration configuration, ServedZones served) throws IOException {
+    this.configuration = configuration;
+    policy = new AnswerPolicy(configuration);
+    busiest = new Busiest(served);
+    engines =
+        new Engines(
+            served, policy.of(configuration), counters, () -> queryLog.tap().and(busiest.tap()));
+  }
+
+  List<MetricSource> metrics() {
+    return List.of(
+        new EngineMetrics(counters),
+        new FrontendMetrics(this::frontendCounters),
+        queryLog,
+        requestCounts);
+  }
+
+  TrafficTroubles troubles() {
+    return new TrafficTroubles(counters, new FrontendMetrics(this::frontendCounters));
+  }
+
+  /// Of all queries since the start.
+  long count() {
+    return counters.queries();
+  }
+
+  Busiest busiest() {
+    return busiest;
+  }
+
+  /// Of DNS over TLS; empty without.
+  Optional<Instant> certificateEnd() {
+    return Optional.ofNullable(frontends).flatMap(Frontends::certificateEnd);
+  }
+
+  private List<FrontendCounters> frontendCounters() {
+    var running = frontends;
+    return running == null ? List.of() : running.counters();
+  }
+
+  /// One more engine, for one thread.
+  Responder engine() {
+    return engines.get();
+  }
+
+  /// Begins to answer.
+  ///
+  /// @param relay where queries go that this node cannot answer
+  /// @throws IOException when an address cannot be had
+  synchronized void start(Relay relay) throws IOException {
+    queryLog.apply(configuration.queryLog());
+    var options = new Options(configuration).frontends();
+    var taking = new Requests(relay);
+    frontends = Frontends.start(options, engines, taking, QueryServer::endAtOnce);
+    requests = taking;
+    var ready = desks;
+    if (ready != null) {
+      taking.open(ready);
+    }
+  }
+
+  /// From now on requests are answered that are more than a question, such as those for whole
+  /// zones.
+  synchronized void take(Desks now) {
+    desks = now;
+    var taking = requests;
+    if (taking != null) {
+      taking.open(now);
+    }
+  }
+
+  /// Counts what becomes of them.
+  RequestCounts requestCounts() {
+    return requestCounts;
+  }
+
+  /// A node that has lost an event loop looks alive and loses queries: its supervisor should start
+  /// it anew.
+  private static void endAtOnce() {
+    Thread.ofPlatform().start(() -> System.exit(EXIT_LOOP_LOST));
+  }
+
+  /// Cookies are made with what all nodes of the swarm have from now on.
+  synchronized void swarmSecrets(CookieSecrets secrets) {
+    policy.swarmSecrets(secrets);
+    applyPolicy();
+  }
+
+  /// Takes over what can change while the node runs, and reads the TLS certificate again. What
+  /// cannot be read stays as it was.
+  synchronized void reload(Configuration changed) {
+    configuration = changed;
+    applyPolicy();
+    queryLog.apply(changed.queryLog());
+    var running = frontends;
+    if (running != null) {
+      try {
+        running.reloadCertificate();
+      } catch (IOException e) {
+        LOG.error("the TLS certificate stays as it was: {}", FailureText.of(e));
+      }
+    }
+  }
+
+  private void applyPolicy() {
+    try {
+      engines.settings(policy.of(configuration));
+    } catch (IOException e) {
+      LOG.error("answers stay as they were: {}", FailureText.of(e));
+    }
+  }
+
+  /// Stops listening, and answers what is in flight.
+  void drain() {
+    var running = frontends;
+    if (running != null) {
+      running.drain(DRAIN_PATIENCE);
+    }
+  }
+
+  /// Comes after [#drain].
+  @Override
+  public void close() {
+    queryLog.close();
+  }
+}

@@ -1,0 +1,89 @@
+package io.swarmdns.server.daemon;
+
+import io.swarmdns.authority.notify.Secondaries;
+import io.swarmdns.authority.dnssec.NameServerKeys;
+import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.AdminService;
+import io.swarmdns.admin.access.BootstrapEnrolment;
+import io.swarmdns.admin.rpc.IssuingDoor;
+import io.swarmdns.admin.rpc.NodeFacts;
+import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.cluster.backup.VaultsTogether;
+import io.swarmdns.cluster.node.PeerClocks;
+import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/// What people ask of a node in a swarm, made from the parts that the node consists of.
+///
+/// @param backups where they are
+/// @param secondaries who are told when zones change
+/// @param nameServers tell which keys they have
+record SwarmServices(
+    VaultsTogether backups,
+    Secondaries secondaries,
+    NameServerKeys nameServers,
+    PeerClocks clocks,
+    NodeFacts facts)
+    implements SwarmNode.Services {
+  private record Issuing(SwarmParts parts) implements IssuingDoor {
+    @Override
+    public X509Certificate above() {
+      return parts.trust().identity().chain().get(1);
+    }
+
+    @Override
+    public void take(Identity.Issuing issuing) throws IOException, GeneralSecurityException {
+      parts.trust().issueWith(issuing, parts.files().identity());
+    }
+  }
+
+  @Override
+  public SwarmNode.ForPeople of(SwarmParts parts) {
+    var trust = parts.trust();
+
+    var adminParts =
+        new AdminParts(
+            parts.name(),
+            trust.identity().root(),
+            parts.groups().apply(0).orElseThrow(),
+            parts.groups(),
+            parts.leaders(),
+            parts.peers()::control,
+            node ->
+                parts
+                    .peers()
+                    .heard(node)
+                    .map(heard ->
+                        new NodeSighting(heard.metadata(), heard.alive(), heard.aliveMillis())),
+            parts.trails(),
+            parts.authority(),
+            new Issuing(parts),
+            parts.zoneKeys(),
+            nameServers,
+            clocks::last,
+            facts,
+            new ZoneTextLoader(parts.store().hasher(), parts.clock()),
+            parts.files().dataDirectory(),
+            backups::answering,
+            secondaries,
+            parts.workers(),
+            parts.timer(),
+            parts.clock(),
+            parts.random());
+    var admin = new AdminService(adminParts);
+    var enrolment =
+        parts
+            .options()
+            .bootstrap()
+            .<EnrolmentDesk>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.desk()))
+            .orElseGet(admin::desk);
+    return new SwarmNode.ForPeople(List.of(admin.forAllZones()), enrolment, admin::warnings);
+  }
+}

@@ -1,0 +1,280 @@
+package io.swarmdns.server.daemon;
+
+import io.grpc.BindableService;
+import io.swarmdns.authority.submit.ZoneImport;
+import io.swarmdns.authority.submit.ZoneNames;
+import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.backup.archive.SwarmPart;
+import io.swarmdns.backup.files.Included;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.admin.rpc.NodeFacts;
+import io.swarmdns.admin.http.ApiCounts;
+import io.swarmdns.cluster.backup.BackupHolders;
+import io.swarmdns.cluster.backup.BackupReport;
+import io.swarmdns.cluster.backup.BackupSigners;
+import io.swarmdns.cluster.backup.Backups;
+import io.swarmdns.cluster.backup.CopyCare;
+import io.swarmdns.cluster.backup.FileBackups;
+import io.swarmdns.cluster.backup.FileSigning;
+import io.swarmdns.cluster.backup.VaultCare;
+import io.swarmdns.cluster.backup.VaultService;
+import io.swarmdns.cluster.backup.VaultsTogether;
+import io.swarmdns.cluster.backup.ZoneKeyHeirs;
+import io.swarmdns.server.config.Configuration;
+import io.swarmdns.cluster.status.BackupSummary;
+import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.node.BroughtZones;
+import io.swarmdns.cluster.node.PeerClocks;
+import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.SwarmView;
+import io.swarmdns.server.zones.FollowedDirectory;
+import io.swarmdns.server.zones.LoadReport;
+import io.swarmdns.server.zones.ZoneFollower;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What a node does in its swarm beside answering: it backs up, follows files, and does what people
+/// ask of it. Thread-safe.
+final class SwarmTasks {
+  private static final Logger LOG = LoggerFactory.getLogger(SwarmTasks.class);
+
+  private final SwarmNode member;
+  private final Path dataDirectory;
+  private final Configuration configuration;
+  private final Options options;
+  private final Optional<Path> file;
+  private final Consumer<LoadReport> loaded;
+  private final OtherServers servers;
+  private final NodeFacts facts;
+  private volatile Optional<Backups> backups = Optional.empty();
+  private volatile Optional<VaultCare> vaultCare = Optional.empty();
+  private volatile Optional<SwarmView> view = Optional.empty();
+  private volatile @Nullable ZoneFollower follower;
+  private volatile List<BindableService> forPeople = List.of();
+  private volatile Optional<WebServices> web = Optional.empty();
+
+  /// @param member open
+  /// @param configuration that the node was started with
+  /// @param file that it is in, to be saved with backups
+  /// @param loaded is told what came of reading files
+  /// @param servers what the node has to do with other DNS servers
+  SwarmTasks(
+      SwarmNode member,
+      Path dataDirectory,
+      Configuration configuration,
+      Optional<Path> file,
+      Consumer<LoadReport> loaded,
+      OtherServers servers,
+      NodeFacts facts) {
+    this.facts = facts;
+    this.member = member;
+    this.dataDirectory = dataDirectory;
+    this.configuration = configuration;
+    options = new Options(configuration);
+    this.file = file;
+    this.loaded = loaded;
+    this.servers = servers;
+  }
+
+  /// Has the node join, and begins.
+  ///
+  /// @param relaying empty where the node answers no queries of others
+  void start(Optional<Relaying> relaying) throws IOException {
+    var vault = vault();
+    var files = fileBackups();
+    member.join(
+        relaying,
+        services(
+            new VaultService(
+                vault,
+                () -> member.state().settings().backupSigner(),
+                other -> NodeRights.isBound(member.state().settings(), other),
+                InstantSource.system()),
+            new FileSigning(member::authority)),
+        parts -> {
+          var holders = new BackupHolders(parts, vault, configuration.backup().vaults());
+          var section = configuration.backup();
+          var schedule =
+              new Backups.Schedule(section.every(), section.journalDelay(), section.copies());
+          var saving = new Backups(parts, vault, holders, schedule);
+          saving.start();
+          backups = Optional.of(saving);
+          new CopyCare(parts, vault, holders, configuration.backup().copies()).start();
+          new FileBackups(parts, vault, holders, files).start();
+          var care = new VaultCare(parts, vault, holders, options.vaultCare());
+          care.start();
+          vaultCare = Optional.of(care);
+          follower = follower(parts);
+          var told = servers.start(parts);
+          new ZoneKeyHeirs(parts, parts.settings()).start();
+          var clocks = PeerClocks.of(parts);
+          clocks.watch(parts.timer());
+          view = Optional.of(new SwarmView(parts, clocks));
+          var people =
+              new SwarmServices(
+                      new VaultsTogether(parts, vault, holders),
+                      told,
+                      servers.keysAtServers(parts),
+                      clocks,
+                      facts)
+                  .of(parts);
+          forPeople = people.services();
+          return people;
+        });
+  }
+
+  /// The zone files of a single node are not in its log, so they are saved as files.
+  private FileBackups.Options fileBackups() throws IOException {
+    var configured = options.fileBackups(file);
+    if (new SwarmFiles(dataDirectory).isMember()) {
+      return configured;
+    }
+    var zones = configuration.zones().directory().toAbsolutePath().normalize();
+    if (dataDirectory.toAbsolutePath().normalize().startsWith(zones)) {
+      LOG.warn("backups omit the zone files in {}: it contains the data directory", zones);
+      return configured;
+    }
+    var included =
+        Stream.concat(configured.included().stream(), Stream.of(new Included.Files(zones)));
+    return new FileBackups.Options(
+        included.distinct().toList(), configured.every(), configured.copies());
+  }
+
+  /// Lets people ask by HTTP, too. Comes after [#start], once the node has read its zones.
+  void openWeb(ApiCounts counts, Supplier<String> metrics) throws IOException {
+    var services = new WebServices(configuration, view.orElseThrow().parts(), forPeople);
+    web = Optional.of(services);
+    services.open(counts, metrics);
+  }
+
+  Optional<WebServices> web() {
+    return web;
+  }
+
+  /// What other nodes ask of this one.
+  private List<BindableService> services(BindableService... more) {
+    return Stream.concat(servers.services().stream(), Stream.of(more)).toList();
+  }
+
+  /// What keeps backups from being read must not keep the node from answering.
+  private DirectoryVault vault() {
+    var all = new DirectoryVault(dataDirectory.resolve(Node.VAULT), options.backupRoom());
+    try {
+      var swarm = member.trust().identity().subject().swarm();
+      return SwarmPart.of(all, BackupSigners.identity(swarm));
+    } catch (IOException e) {
+      LOG.error("the backups in {} cannot be read: {}", all.directory(), e.toString());
+      return all;
+    }
+  }
+
+  /// Follows files where it is to; and brings along, once, what the node had before it was one of
+  /// several.
+  private @Nullable ZoneFollower follower(SwarmParts parts) {
+    boolean follows = configuration.swarm().follow();
+    boolean takesFiles = Files.exists(parts.files().filesToTake());
+    if (!follows && !takesFiles && !parts.files().before().hasLog()) {
+      return null;
+    }
+    var brought = new BroughtZones(parts);
+    var directory = followedDirectory(parts);
+    return new ZoneFollower(
+        () -> {
+          if (!brought.bring()) {
+            return new FollowedDirectory.Outcome(LoadReport.NOTHING, false);
+          }
+          if (!follows && !Files.exists(parts.files().filesToTake())) {
+            return new FollowedDirectory.Outcome(LoadReport.NOTHING, true);
+          }
+          var outcome = directory.load();
+          return outcome.complete() && !follows && !taken(parts, directory)
+              ? new FollowedDirectory.Outcome(outcome.report(), false)
+              : outcome;
+        },
+        loaded);
+  }
+
+  /// The zones of files are the swarm's, and edited there.
+  private static boolean taken(SwarmParts parts, FollowedDirectory directory)
+      throws InterruptedException {
+    if (!directory.release()) {
+      return false;
+    }
+    try {
+      Files.delete(parts.files().filesToTake());
+      LOG.info("the zones of this node's files are the swarm's: the files are not read any more");
+    } catch (IOException e) {
+      LOG.warn("{} cannot be deleted: {}", parts.files().filesToTake(), e.toString());
+    }
+    return true;
+  }
+
+  private FollowedDirectory followedDirectory(SwarmParts parts) {
+    var settings = parts.settings();
+    var everywhere = parts.everywhere();
+    var names = new ZoneNames(everywhere, everywhere, settings);
+    var imports = new ZoneImport(everywhere, settings, names);
+    return new FollowedDirectory(
+        options.zoneFiles(),
+        new FollowedDirectory.Door(
+            parts.name(),
+            parts.store(),
+            parts.state(),
+            parts.leader(),
+            imports,
+            settings,
+            parts.random()),
+        parts.clock());
+  }
+
+  /// What the journals of backups are like; empty until there are any.
+  Optional<Backups> backups() {
+    return backups;
+  }
+
+  /// What this node knows of the others; empty until it has joined.
+  Optional<SwarmView> view() {
+    return view;
+  }
+
+  /// How backups stand; empty until it is known.
+  Optional<BackupSummary> backupSummary() {
+    return vaultCare.map(
+        care -> BackupReport.of(member.state().settings(), care.health(), Instant.now()));
+  }
+
+  /// What the node has to do with other DNS servers.
+  OtherServers servers() {
+    return servers;
+  }
+
+  /// Reads files again that zones follow.
+  void followFiles() {
+    var following = follower;
+    if (following != null) {
+      following.soon();
+    }
+  }
+
+  /// Follows no files any more, and takes no requests by HTTP.
+  void close() {
+    web.ifPresent(WebServices::close);
+    var following = follower;
+    if (following != null) {
+      following.close();
+    }
+  }
+}

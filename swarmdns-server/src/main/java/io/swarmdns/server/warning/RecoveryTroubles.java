@@ -1,0 +1,33 @@
+package io.swarmdns.server.warning;
+
+import io.swarmdns.cluster.status.Trouble;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Warnings about cloned and rolled-back disks.
+public final class RecoveryTroubles {
+  private RecoveryTroubles() {}
+
+  /// @param address of a second process that has authenticated as this node
+  public static Trouble ofDuplicate(String address) {
+    return new Trouble(
+        "duplicate",
+        "a second process at "
+            + address
+            + " has tried to run as this node, from a copy of its disk",
+        "Empty the data directory of that machine before it joins the cluster: the copy contains this node's keys");
+  }
+
+  /// @param reports files that list lost changes
+  public static Optional<Trouble> ofLostChanges(List<Path> reports) {
+    return reports.stream()
+        .findFirst()
+        .map(first ->
+            new Trouble(
+                "lost changes",
+                "the cluster has lost committed changes, probably because a disk was rolled back. They are listed in "
+                    + (reports.size() == 1 ? first : first.getParent()),
+                "Repeat the changes that you still need, then delete the list"));
+  }
+}

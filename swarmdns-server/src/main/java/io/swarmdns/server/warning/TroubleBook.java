@@ -1,0 +1,50 @@
+package io.swarmdns.server.warning;
+
+import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.proto.NodeTrouble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Knows since when each trouble lasts, and tells the log once when it begins and once when it is
+/// over. Belongs to one thread.
+public final class TroubleBook {
+  private static final Logger LOG = LoggerFactory.getLogger(TroubleBook.class);
+
+  private record Entry(Trouble trouble, Instant since) {}
+
+  private Map<String, Entry> entries = Map.of();
+
+  /// Takes over what is wrong at a moment, and returns it as other nodes are told.
+  public List<NodeTrouble> update(List<Trouble> troubles, Instant now) {
+    var next = new LinkedHashMap<String, Entry>();
+    for (var trouble : troubles) {
+      var known = entries.get(trouble.kind());
+      if (known == null) {
+        LOG.warn("{}", trouble.text());
+      }
+      next.put(trouble.kind(), new Entry(trouble, known == null ? now : known.since()));
+    }
+    entries.forEach((kind, former) -> {
+      if (!next.containsKey(kind)) {
+        LOG.info(
+            "over, after {} s: {}",
+            Duration.between(former.since(), now).toSeconds(),
+            former.trouble().what());
+      }
+    });
+    entries = next;
+    return next.values().stream().map(TroubleBook::message).toList();
+  }
+
+  private static NodeTrouble message(Entry entry) {
+    return NodeTrouble.newBuilder()
+        .setText(entry.trouble().text())
+        .setSinceMillis(entry.since().toEpochMilli())
+        .build();
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.server.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.server.audit;
-
-import org.jspecify.annotations.NullMarked;

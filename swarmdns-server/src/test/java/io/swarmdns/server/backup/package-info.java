@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.server.backup;
-
-import org.jspecify.annotations.NullMarked;

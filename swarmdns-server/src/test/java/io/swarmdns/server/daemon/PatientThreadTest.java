@@ -1,0 +1,20 @@
+package io.swarmdns.server.daemon;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.system.PatientThread;
+import io.swarmdns.testkit.thread.ThisThread;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@EnabledOnOs(OS.LINUX)
+final class PatientThreadTest {
+  @Test
+  void itGetsWhatOthersLeave() throws Exception {
+    var nice = new FutureTask<>(ThisThread::nice);
+    PatientThread.start("patient", nice);
+    assertEquals(19, nice.get());
+  }
+}

@@ -1,7 +1,0 @@
-package io.swarmdns.server.frontend;
-
-class JdkTlsTest extends TlsContract {
-  JdkTlsTest() {
-    super(TlsOptions.Engine.JDK);
-  }
-}

@@ -1,8 +1,0 @@
-package io.swarmdns.server.frontend;
-
-class NioTcpTest extends TcpContract {
-  @Override
-  IoTransport transport() {
-    return IoTransport.NIO;
-  }
-}

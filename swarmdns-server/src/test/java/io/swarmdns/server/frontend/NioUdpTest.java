@@ -1,8 +1,0 @@
-package io.swarmdns.server.frontend;
-
-class NioUdpTest extends UdpContract {
-  @Override
-  IoTransport transport() {
-    return IoTransport.NIO;
-  }
-}

@@ -1,0 +1,92 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.testkit.peer.Program;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/// A program that uses the HTTP API.
+record ApiClient(String url, String key) {
+
+  static final String CONFIGURATION =
+      """
+      api: {enabled: true, addresses: [ADDRESS]}
+      dyndns: {enabled: true, addresses: [ADDRESS]}
+      """;
+
+  static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  /// With a new key.
+  ///
+  /// @param arguments of `swarmctl api-key create`
+  static ApiClient of(Daemons swarm, Daemon node, String... arguments) throws Exception {
+    swarm.until(node.name() + " is ready", node::isReady);
+    var made =
+        node.ctl(
+                Stream.concat(Stream.of("api-key", "create"), Stream.of(arguments))
+                    .toArray(String[]::new))
+            .mustSucceed();
+    return new ApiClient("", made.replaceFirst("(?s).*(swk\\w+).*", "$1")).at(node);
+  }
+
+  ApiClient at(Daemon node) {
+    return new ApiClient("http://" + node.address() + ":8081", key);
+  }
+
+  /// @param line a method, a path below the server's unless it begins with a slash, and perhaps a
+  ///   body, in which `'` stands for `"`
+  HttpRequest.Builder request(String line) {
+    var words = (line + " ").split(" ", 3);
+    var path = words[1].startsWith("/") ? words[1] : "/api/v1/servers/localhost/" + words[1];
+    return HttpRequest.newBuilder(URI.create(url + path))
+        .timeout(Daemons.LONG)
+        .header("X-API-Key", key)
+        .method(words[0], HttpRequest.BodyPublishers.ofString(words[2].strip().replace('\'', '"')));
+  }
+
+  HttpResponse<String> send(String line) throws IOException, InterruptedException {
+    return send(request(line));
+  }
+
+  static HttpResponse<String> send(HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  /// The body of a response that must have this status, with `'` for `"`.
+  String expect(int status, String line) throws IOException, InterruptedException {
+    var response = send(line);
+    assertEquals(status, response.statusCode(), () -> line + ": " + response.body());
+    return response.body().replace('"', '\'');
+  }
+
+  /// A line that makes a zone.
+  static String create(String zone) {
+    return "POST zones {'name':'%s','kind':'Native','nameservers':['ns.example.net.'],'account':'kim'}"
+        .formatted(zone);
+  }
+
+  /// A line that sets one record.
+  static String replace(String zone, String name, String type, String content) {
+    return "PATCH zones/%s {'rrsets':[{'name':'%s.%s','type':'%s','ttl':60,'changetype':'REPLACE','records':[{'content':'%s'}]}]}"
+        .formatted(zone, name, zone, type, content);
+  }
+
+  /// Runs a client of others to its end, with `URL` and `KEY` in its environment, and returns what
+  /// it has printed.
+  ///
+  /// @param command more variables, and then the command
+  String run(Path directory, String... command) throws IOException, InterruptedException {
+    var words =
+        Stream.concat(
+            Stream.of("600", "env", "no_proxy=*", "URL=" + url, "KEY=" + key), Stream.of(command));
+    return new Program("timeout", "coreutils").run(directory, words.toList()).mustSucceed().strip();
+  }
+}

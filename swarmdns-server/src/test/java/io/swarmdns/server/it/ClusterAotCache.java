@@ -1,0 +1,60 @@
+package io.swarmdns.server.it;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+
+/// Creates the AOT cache that the nodes of the integration tests start with.
+///
+/// `swarmdnsd prepare` trains on a single node with a large zone. These tests start over a hundred
+/// nodes that mostly talk to each other, so this cache is trained in a small cluster instead.
+final class ClusterAotCache {
+  private static boolean attempted;
+
+  private ClusterAotCache() {}
+
+  /// Does nothing if the tests run from the class path, or if the cache exists.
+  static synchronized void createOnce() throws Exception {
+    if (attempted || JavaProgram.INSTALL.isEmpty()) {
+      return;
+    }
+    attempted = true;
+    Path cache = JavaProgram.INSTALL.get().resolve("cache/swarmdnsd.aot");
+    if (!Files.exists(cache)) {
+      Path partial = Files.createDirectories(cache.getParent()).resolve("partial.aot");
+      train(partial);
+      Files.move(partial, cache, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  /// The JVM writes the cache when the node exits.
+  private static void train(Path cache) throws Exception {
+    try (var swarm = new Daemons()) {
+      swarm.configure(ApiClient.CONFIGURATION);
+      var node = swarm.add("n1");
+      node.init();
+      node.start(
+          Map.of(
+              "JAVA_TOOL_OPTIONS",
+              "-XX:AOTCacheOutput=" + cache,
+              "JDK_AOT_VM_OPTIONS",
+              "-XX:TieredStopAtLevel=1"));
+      swarm.until("n1 is ready", node::isReady);
+      var other = swarm.join(node, "n2");
+      var key = node.configuration().resolveSibling("key").toString();
+      node.ctl("backup", "keygen", key).mustSucceed();
+      node.ctl("backup", "recipients", "add", "training", key + ".pub").mustSucceed();
+      ApiClient.of(swarm, node, "training", "--level", "owner")
+          .expect(201, ApiClient.create("example.org."));
+      node.ctl("zone", "sign", "example.org").mustSucceed();
+      swarm.until("n2 is ready", other::isReady);
+      other.ctl("record", "set", "example.org", "www", "A", "192.0.2.1").mustSucceed();
+      node.ctl("backup", "now", "--wait", "60s").mustSucceed();
+      node.ctl("status").mustSucceed();
+      node.page("/metrics");
+      other.kill();
+      node.stop();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Type;
+
+/// Nodes whose data directory is on a small file system. Needs the right to mount one.
+final class FullDiskIT {
+  private static final int INODES = 200;
+
+  @Test
+  void aClusterMemberStartsOnAFullDisk() throws Exception {
+    try (var swarm = new Daemons().inProcess()) {
+      var node = swarm.add("n1");
+      try (var disk = new Disk(node)) {
+        node.init();
+        node.start();
+        swarm.until("it is ready", node::isReady);
+        var file = node.configuration().resolveSibling("a.zone");
+        Files.writeString(
+            file, "@ 60 SOA ns.example. h 1 7200 900 1209600 60\n@ 60 NS ns.example.\n");
+        node.ctl("zone", "import", "a.test", file.toString()).mustSucceed();
+        node.ctl("zone", "sign", "a.test").mustSucceed();
+        node.ctl("record", "set", "a.test", "www", "A", "192.0.2.1").mustSucceed();
+        swarm.until("it is signed", () -> hasKeys(node));
+        node.stop();
+
+        disk.fill();
+        node.start();
+        swarm.until("it answers", () -> node.answers("www.a.test.", "192.0.2.1"));
+        assertTrue(hasKeys(node));
+        swarm.until("status names the disk", () -> node.ctl("status").text().contains("disk"));
+        var status = node.ctl("status").text();
+        assertFalse(
+            status.startsWith("zones can be changed") || status.contains("token create"), status);
+
+        disk.free();
+        swarm.until(
+            "it accepts changes",
+            () -> node.ctl("record", "set", "a.test", "www", "A", "192.0.2.2").code() == 0);
+        swarm.until("it serves the change", () -> node.answers("www.a.test.", "192.0.2.2"));
+      }
+    }
+  }
+
+  private static boolean hasKeys(Daemon node) throws IOException {
+    return !node.ask("a.test.", Type.DNSKEY).orElse(List.of()).isEmpty();
+  }
+
+  @Test
+  void aSingleNodeCreatesItsSocketAndItsLogWhenThereIsSpace() throws Exception {
+    try (var swarm = new Daemons().inProcess()) {
+      var node = swarm.add("n1");
+      Files.createDirectory(node.configuration().resolveSibling("zones"));
+      try (var disk = new Disk(node)) {
+        Files.createFile(node.data().resolve("lock")); // the node has run before
+        disk.fill();
+        node.start();
+        swarm.until("it warns", () -> node.logTail().contains("swarmctl works again"));
+        assertTrue(node.isReady());
+
+        disk.freeInodes();
+        swarm.until("it has a socket", () -> Files.exists(node.data().resolve("admin.sock")));
+        assertNotEquals(0, node.ctl("status", "--timeout", "1s").code());
+        assertFalse(Files.exists(node.data().resolve("identity")));
+
+        disk.free();
+        node.ctl("zone", "create", "a.test", "--ns", "ns.example.").mustSucceed();
+      }
+    }
+  }
+
+  /// A tmpfs that is mounted on a node's data directory. Closing it stops the node.
+  private static final class Disk implements AutoCloseable {
+    private final Daemon node;
+    private final List<Path> ballast = new ArrayList<>();
+
+    Disk(Daemon node) throws IOException {
+      this.node = node;
+      var data = Files.createDirectory(node.data()).toString();
+      var options = "size=64m,mode=700,nr_inodes=" + INODES;
+      assumeTrue(
+          run("mount", "-t", "tmpfs", "-o", options, "tmpfs", data) == 0,
+          "not permitted to mount a file system");
+    }
+
+    private static int run(String... command) throws IOException {
+      return new ProcessBuilder(command).start().onExit().join().exitValue();
+    }
+
+    private Path addFile() throws IOException {
+      var file = Files.createFile(node.data().resolve("ballast" + ballast.size()));
+      ballast.add(file);
+      return file;
+    }
+
+    /// Uses up the inodes too: on other file systems, new files and directories need blocks.
+    void fill() throws IOException {
+      var file = addFile();
+      Files.write(file, new byte[Math.toIntExact(file.toFile().getUsableSpace())]);
+      assertThrows(
+          IOException.class,
+          () -> {
+            for (int i = 0; i < INODES; i++) {
+              addFile();
+            }
+          });
+    }
+
+    void freeInodes() throws IOException {
+      while (ballast.size() > 1) {
+        Files.delete(ballast.removeLast());
+      }
+    }
+
+    void free() throws IOException {
+      freeInodes();
+      Files.delete(ballast.removeLast());
+    }
+
+    @Override
+    public void close() throws IOException {
+      node.close();
+      run("umount", "-l", node.data().toString());
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Backups where the node that should make them has no room, and files that are not there.
+class FullVaultIT {
+  /// The smallest quota there is.
+  private static final long QUOTA_BYTES = 1L << 30;
+
+  @TempDir
+  @SuppressWarnings("NullAway.Init") // JUnit sets it
+  Path directory;
+
+  /// Takes up all of the quota, and nothing of the disk.
+  private static void fill(Path vault) throws IOException {
+    var objects = Files.createDirectories(vault.resolve("objects"));
+    var object = objects.resolve("0".repeat(64)); // named as objects are
+    try (var file = new RandomAccessFile(object.toFile(), "rw")) {
+      file.setLength(QUOTA_BYTES);
+    }
+  }
+
+  private static void configure(Daemon node, String backup) throws IOException {
+    String text = Files.readString(node.configuration());
+    Files.writeString(node.configuration(), text.replace("backup: {", "backup: {" + backup + ", "));
+  }
+
+  @Test
+  void whatIsNotSavedIsNamedAndAnotherNodeWithRoomSavesIt() throws Exception {
+    var alice = directory.resolve("alice");
+    try (var swarm = new Daemons().inProcess()) {
+      var n1 = swarm.add("n1");
+      configure(n1, "quota: 1GiB");
+      fill(n1.vault());
+      n1.init();
+      n1.start();
+      swarm.until("n1 is ready", n1::isReady);
+      n1.ctl("zone", "create", "example.org", "--ns", "ns.example.net.").mustSucceed();
+      n1.ctl("backup", "keygen", alice.toString()).mustSucceed();
+      n1.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
+
+      var refused = n1.ctl("backup", "now", "--timeout", "8s");
+
+      assertEquals(1, refused.code(), refused.text());
+      assertTrue(
+          refused.text().contains("group 0 cannot be saved at n1: ")
+              && refused.text().contains("backups take all of the 1024 MiB that they may"),
+          refused.text());
+
+      String late = n1.ctl("backup", "list", "-o", "json").mustSucceed();
+      assertTrue(late.contains("\"lateSince\":\"20") && late.contains("\"lateAt\":\"n1\""), late);
+      assertTrue(n1.ctl("status").mustSucceed().contains("n1 has no room for more backups"));
+      assertNotEquals(0, n1.metric("swarmdns_swarm_backup_late_seconds"));
+      assertEquals(1, n1.metric("swarmdns_backup_groups{spread=\"none\"}"));
+
+      var n2 = swarm.add("n2");
+      configure(n2, "include: [/nowhere]");
+      n2.join(swarm.token(n1)).mustSucceed();
+      n2.start();
+      var n3 = swarm.join(n1, "n3"); // else n2 has no vote, and cannot lead
+      swarm.until("all are ready", () -> n2.isReady() && n3.isReady());
+      String saved = n1.ctl("backup", "now", "--timeout", "60s").mustSucceed();
+      assertTrue(saved.contains("n2") && !saved.contains("cannot be saved"), saved);
+      assertNotEquals("n1", swarm.leader(n1));
+      swarm.until("nothing is late", () -> n1.metric("swarmdns_swarm_backup_late_seconds") == 0);
+
+      swarm.until(
+          "n2 names what it has not saved",
+          () ->
+              n1.ctl("backup", "list", "--files")
+                  .mustSucceed()
+                  .contains("n2 has not saved /nowhere: it is not there"));
+      String files = n1.ctl("backup", "list", "--files", "-o", "json").mustSucceed();
+      assertTrue(files.contains("\"notSaved\":[\"/nowhere: it is not there\"]"), files);
+      var restored = directory.resolve("restored");
+      n2.restoreFiles(n2.vault(), directory.resolve("alice.key"), "n2", restored).mustSucceed();
+      assertTrue(Files.exists(restored.resolve(n2.configuration().toString().substring(1))));
+      assertTrue(Files.readString(restored.resolve("NOT SAVED.txt")).contains("/nowhere"));
+      assertFalse(Files.exists(restored.resolve("nowhere")));
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Type;
+
+/// Placement groups that lose their voters for good.
+class GroupRecoveryIT {
+  private static final int GROUPS = 3;
+
+  // Placement depends only on the names. With two copies, the first node of a group is its voter.
+  private static final String SURVIVOR = "n3";
+  private static final int LISTENS = 2;
+  private static final int ABSENT = 3;
+  private static final String VOTER_OF_1 = "n3";
+  private static final String LISTENER_OF_1 = "n2";
+
+  @Test
+  void everyGroupAcceptsChangesAfterItsVotersAreLost() throws Exception {
+    try (var cluster = new Daemons(name -> name).inProcess()) {
+      var n1 = cluster.found("n1");
+      var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
+      cluster.untilReady(nodes);
+      n1.ctl("group", "spread", Integer.toString(GROUPS), "--copies", "2").mustSucceed();
+      for (int group = 0; group <= GROUPS; group++) {
+        n1.ctl("zone", "create", zone(group), "--ns", "ns.example.net.", "--group", "" + group)
+            .mustSucceed();
+        n1.ctl("zone", "sign", zone(group)).mustSucceed();
+        change(n1, group, "before");
+      }
+      var key = n1.data().resolveSibling("alice");
+      n1.ctl("backup", "keygen", key.toString()).mustSucceed();
+      n1.ctl("backup", "recipients", "add", "alice", key + ".pub").mustSucceed();
+      n1.ctl("backup", "now").mustSucceed();
+
+      var survivor = cluster.named(SURVIVOR);
+      nodes.stream().filter(node -> node != survivor).forEach(Daemon::close);
+      survivor.stop();
+      var report = survivor.recover().mustSucceed();
+      assertTrue(report.contains("group " + LISTENS + ": recovered from this node"), report);
+      assertTrue(report.contains("swarmctl group recover " + ABSENT + " --from-backup"), report);
+
+      survivor.start();
+      cluster.until("the survivor is ready", survivor::isReady);
+      var status = survivor.ctl("status").text();
+      assertTrue(status.contains("placement group " + ABSENT + " has no leader"), status);
+      var metrics =
+          survivor.page("/metrics").lines().filter(line -> line.contains("leader")).toList();
+      assertTrue(
+          metrics.contains(
+              "swarmdns_swarm_group_leaderless{group=\"3\",port=\"7535\",voters=\"n1,n2\"} 1.0"),
+          metrics.toString());
+      survivor
+          .ctl("group", "recover", "" + ABSENT, "--from-backup", "--key", key + ".key", "--yes")
+          .mustSucceed();
+      for (int group = 0; group <= GROUPS; group++) {
+        var zone = zone(group);
+        cluster.until(
+            zone + " accepts a change",
+            () -> survivor.ctl("record", "set", zone, "after", "A", "192.0.2.1").code() == 0);
+        assertTrue(survivor.answers("before." + zone, "192.0.2.1"), zone);
+        assertTrue(survivor.answers("after." + zone, "192.0.2.1"), zone);
+        assertFalse(survivor.ask(zone, Type.DNSKEY).orElseThrow().isEmpty(), zone + " is signed");
+      }
+    }
+  }
+
+  @Test
+  void aGroupContinuesFromAListenerAndItsFormerVoterIsFenced() throws Exception {
+    try (var cluster = new Daemons(name -> name).inProcess()) {
+      var n1 = cluster.found("n1");
+      var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
+      cluster.untilReady(nodes);
+      n1.ctl("group", "spread", "1", "--copies", "2").mustSucceed();
+      n1.ctl("zone", "create", zone(1), "--ns", "ns.example.net.", "--group", "1").mustSucceed();
+      var voter = cluster.named(VOTER_OF_1);
+      var listener = cluster.named(LISTENER_OF_1);
+      change(n1, 1, "before");
+      cluster.until(
+          "three nodes vote", () -> n1.ctl("status", "-o", "json").text().contains("\"voters\":3"));
+      cluster.until(
+          "the listener has the change",
+          () -> !n1.ctl("group", "list", "-o", "json").text().contains("\"not_ready\":[\""));
+
+      voter.stop();
+      var command = "swarmctl group recover 1 --from " + listener.name();
+      cluster.until(
+          "status names the command", () -> listener.ctl("status").text().contains(command));
+      var refusal = listener.ctl("node", "remove", voter.name(), "--yes");
+      assertTrue(refusal.code() != 0 && refusal.text().contains(command), refusal.text());
+      var report =
+          listener.ctl("group", "recover", "1", "--from", listener.name(), "--yes").mustSucceed();
+      assertTrue(report.contains("are lost"), report);
+      change(listener, 1, "after");
+
+      voter.start();
+      cluster.until(
+          "the former voter has the new log",
+          () ->
+              Files.exists(voter.data().resolve("groups/1.2"))
+                  && voter.answers("after." + zone(1), "192.0.2.1"));
+      assertTrue(voter.answers("before." + zone(1), "192.0.2.1"));
+      assertTrue(Files.isDirectory(voter.data().resolve("fenced/1.1")));
+    }
+  }
+
+  private static String zone(int group) {
+    return "g" + group + ".example.";
+  }
+
+  private static void change(Daemon at, int group, String label) {
+    at.ctl(
+            "record",
+            "set",
+            zone(group),
+            label,
+            "A",
+            "192.0.2.1",
+            "--wait",
+            "live",
+            "--timeout",
+            "60s")
+        .mustSucceed();
+  }
+}

@@ -1,0 +1,121 @@
+package io.swarmdns.server.it;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// One of our programs as a separate process.
+///
+/// If the system property `swarmdns.install` names an unpacked archive, as in `scripts/test`, the
+/// program starts through its launcher there, with the AOT cache. Otherwise it starts from the
+/// class path of the tests, which needs no packaging but takes longer.
+///
+/// @param launcher the name of its script in `bin`
+public record JavaProgram(String launcher, String mainClass) {
+  public static final JavaProgram SWARMDNSD =
+      new JavaProgram("swarmdnsd", "io.swarmdns.server.Main");
+  static final JavaProgram SWARMCTL = new JavaProgram("swarmctl", "io.swarmdns.ctl.Main");
+
+  /// Of identity files that the programs make.
+  static final String PASSPHRASE = "correct horse";
+
+  static final Map<String, String> ENVIRONMENT = Map.of("SWARMDNS_PASSPHRASE", PASSPHRASE);
+
+  /// Several nodes share the machine with the tests and live for seconds, so the optimizing
+  /// compiler and a concurrent collector would cost more than they save.
+  private static final String JVM_OPTIONS =
+      "-XX:-UseG1GC -XX:+UseSerialGC -Xms96m -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0";
+
+  static final Optional<Path> INSTALL =
+      Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
+
+  /// How long a command may take on a slow machine.
+  private static final Duration COMMAND_MAX = Duration.ofSeconds(90);
+
+  /// How a command ended, and what it wrote on both its outputs.
+  public record Ran(int code, String text) {
+    /// What it wrote, when it has succeeded.
+    String mustSucceed() {
+      if (code != 0) {
+        throw new AssertionError("exit code " + code + ":\n" + text);
+      }
+      return text;
+    }
+  }
+
+  /// Starts it.
+  ///
+  /// @param output both its outputs go there, behind what is there already
+  Process start(Path output, List<String> arguments) throws IOException {
+    return start(output, arguments, Map.of());
+  }
+
+  /// @param environment beside what all have
+  Process start(Path output, List<String> arguments, Map<String, String> environment)
+      throws IOException {
+    var builder = builder(arguments);
+    builder.environment().putAll(environment);
+    return builder.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())).start();
+  }
+
+  /// Runs it to its end.
+  Ran run(List<String> arguments) throws IOException, InterruptedException {
+    Path output = Files.createTempFile("swarm", ".txt");
+    try {
+      Process process = start(output, arguments);
+      if (!process.waitFor(COMMAND_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+        process.destroyForcibly().waitFor();
+        throw new AssertionError(
+            "not ended after " + COMMAND_MAX + ": " + arguments + "\n" + Files.readString(output));
+      }
+      return new Ran(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
+    } finally {
+      Files.deleteIfExists(output);
+    }
+  }
+
+  private ProcessBuilder builder(List<String> arguments) {
+    var builder = new ProcessBuilder(command(arguments)).redirectErrorStream(true);
+    builder.environment().putAll(ENVIRONMENT);
+    return builder;
+  }
+
+  /// The command line that starts the program.
+  public List<String> command(List<String> arguments) {
+    var command = new ArrayList<>(INSTALL.map(this::fromArchive).orElseGet(this::fromClassPath));
+    command.addAll(arguments);
+    return command;
+  }
+
+  private List<String> fromArchive(Path install) {
+    return List.of(
+        "env",
+        "SWARMDNS_JAVA_OPTS=" + JVM_OPTIONS,
+        install.resolve("bin").resolve(launcher).toString());
+  }
+
+  private List<String> fromClassPath() {
+    var command = new ArrayList<String>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(
+        List.of(
+            "--sun-misc-unsafe-memory-access=allow",
+            "--enable-native-access=ALL-UNNAMED",
+            "-XX:-UsePerfData"));
+    command.addAll(List.of(JVM_OPTIONS.split(" ")));
+    command.addAll(List.of("-cp", classPath(), mainClass));
+    return command;
+  }
+
+  /// The build hands long class paths over in a jar, and says the plain one beside it.
+  private static String classPath() {
+    return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+  }
+}

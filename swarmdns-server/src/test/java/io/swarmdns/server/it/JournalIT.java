@@ -1,0 +1,102 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.archive.Journal;
+import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.keys.BackupIdentity;
+import io.swarmdns.backup.keys.IdentityFile;
+import io.swarmdns.backup.vault.DirectoryVault;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What is left of the newest edits when a whole swarm of real processes ends at once.
+class JournalIT {
+  private static final String ZONE = "example.";
+  private static final String ADDRESS = "192.0.2.1";
+
+  @TempDir
+  @SuppressWarnings("NullAway.Init") // JUnit sets it
+  Path directory;
+
+  private final List<String> acknowledged = new ArrayList<>();
+
+  @Test
+  void whatWasAcknowledgedASecondAgoIsInEveryRegion() throws Exception {
+    var alice = directory.resolve("alice");
+    BackupIdentity identity;
+    try (var swarm = new Daemons(name -> "region-" + name)) {
+      var n1 = swarm.found("n1");
+      var all = new ArrayList<>(List.of(n1, swarm.join(n1, "n2"), swarm.join(n1, "n3")));
+      swarm.until("all are ready", () -> all.stream().allMatch(Daemon::isReady));
+      n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.").mustSucceed();
+      n1.ctl("backup", "keygen", alice.toString()).mustSucceed();
+      n1.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
+      n1.ctl("backup", "now", "--wait", "60s").mustSucceed();
+      identity =
+          IdentityFile.read(
+              Files.readString(Path.of(alice + ".key")), JavaProgram.PASSPHRASE.toCharArray());
+      edit(n1, 3);
+      swarm.until("the swarm knows", () -> n1.ctl("backup", "list").text().contains("n2, n3"));
+      edit(n1, 2);
+      var leader = swarm.named(swarm.leader(n1));
+      leader.kill();
+      all.remove(leader);
+      var next = all.getFirst();
+      swarm.until("another leads", () -> isLedByOneOf(swarm, next, all));
+      edit(next, 3);
+      Thread.sleep(1_000);
+      for (var node : all) {
+        node.kill();
+      }
+      for (var node : all) {
+        assertHasEverything(node.vault(), identity);
+      }
+      var risen = swarm.add("risen");
+      risen.restore("" + all.getLast().vault(), Path.of(alice + ".key")).mustSucceed();
+      risen.start();
+      for (String owner : acknowledged) {
+        swarm.until(owner + " is answered", () -> risen.answers(owner + "." + ZONE, ADDRESS));
+      }
+    }
+  }
+
+  private static boolean isLedByOneOf(Daemons swarm, Daemon asked, List<Daemon> nodes)
+      throws Exception {
+    String leader = swarm.leader(asked);
+    return nodes.stream().anyMatch(node -> node.name().equals(leader));
+  }
+
+  private void edit(Daemon node, int count) throws Exception {
+    for (int i = 0; i < count; i++) {
+      String owner = "edit-" + acknowledged.size() + "-";
+      node.ctl("record", "set", ZONE, owner, "A", ADDRESS).mustSucceed();
+      acknowledged.add(owner);
+    }
+  }
+
+  private void assertHasEverything(Path directory, BackupIdentity identity) throws IOException {
+    var vault = new DirectoryVault(directory);
+    var refused = new ArrayList<String>();
+    var point = Points.signedBy(identity.signer(), vault, refused).getLast();
+    var entries = new StringBuilder();
+    Journal.read(
+        vault,
+        0,
+        point.getIndex(),
+        identity.signer(),
+        EpochKeys.of(vault, identity),
+        entry -> entries.append(entry.getEntry().toString(StandardCharsets.ISO_8859_1)),
+        refused);
+    assertEquals(List.of(), refused);
+    var missing = acknowledged.stream().filter(owner -> entries.indexOf(owner) < 0).toList();
+    assertEquals(List.of(), missing, () -> directory + " from index " + point.getIndex());
+  }
+}

@@ -1,0 +1,460 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.server.it.ZoneVerifier.Signing;
+import io.swarmdns.testkit.peer.ClosedPort;
+import io.swarmdns.testkit.time.Poll;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+
+/// A zone that the swarm signs is what BIND's tool for that takes for signed, at any moment: while
+/// it is edited, while its keys are replaced, and while leaders die. The swarm has the parent zone,
+/// too.
+class SigningIT {
+  private static final String ZONE = "signed.test.";
+  private static final String PARENT = "test.";
+
+  /// Nobody caches anything for longer than a second.
+  private static final String TEXT =
+      "$TTL 1\n@ SOA ns.example.net. host 1 60 60 600 1\n@ NS ns.example.net.\n* TXT wildcard\n";
+
+  @TempDir private Path directory;
+  private Optional<Daemons> swarm = Optional.empty();
+  private List<Daemon> nodes = List.of();
+  private int edits;
+  private int digests;
+
+  @BeforeEach
+  void requireVerifier() {
+    ZoneVerifier.assumeThere();
+  }
+
+  private void found(Daemons started) throws Exception {
+    swarm = Optional.of(started);
+    nodes = List.of(started.found("n1"));
+  }
+
+  /// Three nodes, and the zone, signed.
+  private void sign() throws Exception {
+    var started = swarm.orElseThrow();
+    var first = nodes.getFirst();
+    nodes = List.of(first, started.join(first, "n2"), started.join(first, "n3"));
+    started.until("all are ready", () -> nodes.stream().allMatch(Daemon::isReady));
+    first.ctl("zone", "create", PARENT, "--ns", "ns.example.net.").mustSucceed();
+    var text = Files.writeString(directory.resolve("text"), TEXT);
+    first.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
+    first.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
+    started.until(
+        "zones can be signed",
+        () ->
+            first
+                    .ctl(
+                        "dnssec",
+                        "policy",
+                        "default",
+                        "--key-ttl",
+                        "1",
+                        "--propagation",
+                        "1",
+                        "--zonemd",
+                        "true",
+                        "--parent",
+                        address(first))
+                    .code()
+                == 0);
+    first.ctl("zone", "sign", ZONE).mustSucceed();
+    until(
+        "it is signed",
+        node -> node.ask(ZONE, Type.DNSKEY).filter(keys -> !keys.isEmpty()).isPresent());
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    if (swarm.isPresent()) {
+      swarm.get().close();
+    }
+  }
+
+  private static String address(Daemon node) {
+    return node.dns().getAddress().getHostAddress() + ":" + node.dns().getPort();
+  }
+
+  /// What holds of a node at some time.
+  @FunctionalInterface
+  private interface State {
+    boolean holds(Daemon node) throws Exception;
+  }
+
+  /// Waits, and goes on editing and verifying meanwhile.
+  private void until(String what, State state) throws Exception {
+    swarm
+        .orElseThrow()
+        .until(
+            what,
+            () -> {
+              edit();
+              for (var node : nodes) {
+                if (node.isAlive() && node.isReady()) {
+                  verify(node);
+                  if (!state.holds(node)) {
+                    return false;
+                  }
+                }
+              }
+              return true;
+            });
+  }
+
+  private Daemon alive() {
+    return nodes.stream().filter(Daemon::isAlive).findFirst().orElseThrow();
+  }
+
+  private void edit() throws Exception {
+    edits++;
+    var name = "host" + edits % 7 + (edits % 3 == 0 ? ".below" : "");
+    alive().ctl("record", "set", ZONE, name, "A", "192.0.2." + edits % 250, "--ttl", "1");
+  }
+
+  private void verify(Daemon node) throws Exception {
+    if (new ZoneVerifier(directory).verify(node, ZONE) == Signing.DIGESTED) {
+      digests++;
+    }
+  }
+
+  private void toParent() throws Exception {
+    var records =
+        alive()
+            .ctl("dnssec", "ds", ZONE)
+            .text()
+            .lines()
+            .map(line -> line.split(" DS ", 2)[1])
+            .toList();
+    var set = new ArrayList<>(List.of("record", "set", PARENT, ZONE, "DS"));
+    set.addAll(records);
+    set.addAll(List.of("--ttl", "1"));
+    alive().ctl(set.toArray(String[]::new)).mustSucceed();
+  }
+
+  private String status() throws Exception {
+    return alive().ctl("dnssec", "keys", ZONE).text();
+  }
+
+  private String keys(Daemon node) throws IOException {
+    return node.ask(ZONE, Type.DNSKEY).orElse(List.of()).stream()
+        .sorted()
+        .collect(Collectors.joining("\n"));
+  }
+
+  static String run(Path directory, String... command) throws Exception {
+    var process =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
+    var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), said);
+    return said;
+  }
+
+  /// As BIND's tools have signed it, by a KSK and a ZSK of RSA.
+  @Test
+  void aSignedZoneMovesInWithItsKeys() throws Exception {
+    found(new Daemons().inProcess());
+    var node = nodes.getFirst();
+    Files.writeString(directory.resolve("text"), TEXT);
+    for (var flag : new String[][] {{"-f", "KSK"}, {"-n", "ZONE"}}) {
+      run(directory, "dnssec-keygen", "-a", "RSASHA256", "-b", "2048", flag[0], flag[1], ZONE);
+    }
+    run(
+        directory,
+        "dnssec-signzone",
+        "-S",
+        "-3",
+        "aabb",
+        "-H",
+        "5",
+        "-o",
+        ZONE,
+        "-f",
+        "signed",
+        "text");
+    swarm.orElseThrow().until("the node is ready", node::isReady);
+    node.ctl("zone", "import", ZONE, directory.resolve("signed").toString()).mustSucceed();
+    node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
+    var before = keys(node);
+    var files = new ArrayList<>(List.of("dnssec", "import", ZONE));
+    try (var all = Files.list(directory)) {
+      all.map(Path::toString).filter(name -> name.endsWith(".private")).forEach(files::add);
+    }
+    assertTrue(node.ctl("zone", "sign", ZONE).text().contains("dnssec import"));
+    node.ctl("zone", "create", PARENT, "--ns", "ns.example.net.").mustSucceed();
+    files.addAll(List.of("--parent", address(node)));
+    node.ctl("record", "set", PARENT, ZONE, "DS", "7 8 2 " + "00".repeat(32)).mustSucceed();
+    swarm
+        .orElseThrow()
+        .until(
+            "keys that the parent does not lead to are refused",
+            () -> node.ctl(files.toArray(String[]::new)).text().contains("lead to the keys 7,"));
+    var ds = run(directory, "dnssec-dsfromkey", "-f", "signed", ZONE).strip().split(" DS ", 2)[1];
+    node.ctl("record", "set", PARENT, ZONE, "DS", ds).mustSucceed();
+    node.ctl(files.toArray(String[]::new)).mustSucceed();
+    until(
+        "the chain is ours",
+        each -> each.ask(ZONE, Type.NSEC3PARAM).orElseThrow().toString().contains("1 0 0 -"));
+    assertEquals(before, keys(node));
+    node.ctl("dnssec", "export", ZONE, directory.resolve("out").toString()).mustSucceed();
+    run(directory, "dnssec-signzone", "-S", "-K", "out", "-o", ZONE, "-f", "again", "text");
+  }
+
+  /// It is too large for one edit, and for one renewal.
+  @Test
+  void aZoneThatIsEditedAllTheTimeIsSignedAndGetsAnotherKey() throws Exception {
+    found(new Daemons().inProcess());
+    var node = nodes.getFirst();
+    var daemons = swarm.orElseThrow();
+    var hosts =
+        IntStream.range(0, 3_000)
+            .mapToObj(i -> "h" + i + " A 192.0.2.1\n")
+            .collect(Collectors.joining());
+    node.ctl(
+            "zone",
+            "import",
+            ZONE,
+            Files.writeString(directory.resolve("text"), TEXT + hosts).toString())
+        .mustSucceed();
+    daemons.until(
+        "grants are taken",
+        () -> node.ctl("grant", "update", ZONE, "--from", "127.0.0.0/8").code() == 0);
+    node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
+    var client = new SimpleResolver(node.dns());
+    client.setTCP(true);
+    node.ctl("zone", "sign", ZONE).mustSucceed();
+    daemons.until(
+        "it is signed",
+        () -> {
+          var update = new Update(Name.fromString(ZONE));
+          update.replace(Name.fromString("busy." + ZONE), Type.TXT, 1, "edit" + edits++);
+          return client.send(update).getRcode() == Rcode.NOERROR && !keys(node).isEmpty();
+        });
+    assertFalse(node.logTail().contains("not signed at this moment"), node::logTail);
+    var last = "h999." + ZONE;
+    var before = node.ask(last, Type.RRSIG);
+    var read = serial(node);
+    node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
+    daemons.until("the last name is signed anew", () -> !node.ask(last, Type.RRSIG).equals(before));
+    verify(node);
+
+    // New signatures make no edit stale; other edits do.
+    node.ctl("record", "set", ZONE, "a", "A", "192.0.2.1", "--if-serial", read).mustSucceed();
+    assertNotEquals(
+        0, node.ctl("record", "set", ZONE, "b", "A", "192.0.2.1", "--if-serial", read).code());
+    // Nor do those that are made while a text is compared.
+    var atRest = serial(node);
+    var hostsAgain =
+        Files.writeString(directory.resolve("again"), TEXT + hosts + "c A 192.0.2.3\n");
+    node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
+    node.ctl("zone", "import", ZONE, hostsAgain.toString(), "--if-serial", atRest).mustSucceed();
+    assertTrue(node.answers("c." + ZONE, "192.0.2.3"));
+    var exported = serial(node);
+    node.ctl("dnssec", "policy", "default", "--denial", "nsec3").mustSucceed();
+    daemons.until(
+        "it has another chain", () -> !node.ask(ZONE, Type.NSEC3PARAM).orElseThrow().isEmpty());
+    var text = directory.resolve("text").toString();
+    assertNotEquals(0, node.ctl("zone", "import", ZONE, text, "--if-serial", read).code());
+    node.ctl("zone", "import", ZONE, text, "--if-serial", exported).mustSucceed();
+    verify(node);
+  }
+
+  private static String serial(Daemon node) throws IOException {
+    return node.ask(ZONE, Type.SOA).orElseThrow().getFirst().split(" ", -1)[2];
+  }
+
+  private boolean isVouchedFor(Daemon node) throws IOException {
+    var owner = "_dsboot." + ZONE + "_signal.ns.example.net.";
+    var copies = node.ask(owner, Type.CDS).orElse(List.of());
+    return !copies.isEmpty() && copies.equals(node.ask(ZONE, Type.CDS).orElseThrow());
+  }
+
+  @Test
+  @Tag("long")
+  void keysAreSealedAnewWhenTheIssuingKeyIsReplaced() throws Exception {
+    found(new Daemons().inProcess());
+    var node = nodes.getFirst();
+    var daemons = swarm.orElseThrow();
+    daemons.until("the node is ready", node::isReady);
+    var text = Files.writeString(directory.resolve("text"), TEXT);
+    node.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
+    node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
+    daemons.until("it is to be signed", () -> node.ctl("zone", "sign", ZONE).code() == 0);
+    until("it is signed", each -> !keys(each).isEmpty());
+    node.ctl("issuer", "replace", "--timeout", "80s", "--root-key", node.rootKey().toString())
+        .mustSucceed();
+    until("keys are sealed anew", each -> each.logTail().contains("sealed by another secret"));
+    node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
+    node.stop();
+    node.start();
+    daemons.until("the node is ready again", node::isReady);
+    var before = node.ask(ZONE, Type.SOA);
+    until("both keys are there, and edits signed", each -> keys(each).contains("\n"));
+    assertNotEquals(before, node.ask(ZONE, Type.SOA));
+    node.ctl("dnssec", "export", ZONE, directory.resolve("out").toString()).mustSucceed();
+  }
+
+  /// RFC 9615 §4.
+  @Test
+  @Tag("long")
+  void namesOfServersVouchForFirstKeys() throws Exception {
+    found(new Daemons().inProcess());
+    var node = nodes.getFirst();
+    var daemons = swarm.orElseThrow();
+    daemons.until("the node is ready", node::isReady);
+    var text = Files.writeString(directory.resolve("text"), TEXT);
+    for (var zone : List.of(ZONE, "example.net.")) {
+      node.ctl("zone", "import", zone, text.toString()).mustSucceed();
+    }
+    node.ctl("grant", "transfer", "--all-zones", "--from", "127.0.0.0/8").mustSucceed();
+    var policy = "dnssec policy default --key-ttl 1 --propagation 1 --bootstrap true";
+    daemons.until("zones can be signed", () -> node.ctl(policy.split(" ")).code() == 0);
+    node.ctl("zone", "sign", "example.net.").mustSucceed();
+    node.ctl("zone", "sign", ZONE).mustSucceed();
+    until("the first keys are vouched for", this::isVouchedFor);
+    node.ctl("dnssec", "ds", ZONE, "--published").mustSucceed();
+    until("they are not any more", each -> !isVouchedFor(each));
+  }
+
+  @Test
+  @Tag("long")
+  void keysWaitForASecondaryThatIsBehind() throws Exception {
+    found(new Daemons().inProcess());
+    var node = nodes.getFirst();
+    var daemons = swarm.orElseThrow();
+    daemons.until("the node is ready", node::isReady);
+    var text = Files.writeString(directory.resolve("text"), TEXT);
+    node.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
+    node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
+    daemons.until(
+        "zones can be signed",
+        () ->
+            node.ctl("dnssec", "policy", "default", "--key-ttl", "1", "--propagation", "1").code()
+                == 0);
+    try (var closed = ClosedPort.hold()) {
+      var secondary = "127.0.0.1:" + closed.number();
+      node.ctl("secondary", "add", secondary).mustSucceed();
+      node.ctl("zone", "sign", ZONE).mustSucceed();
+      until("it is signed", each -> !keys(each).isEmpty());
+      Poll.throughout(
+          Duration.ofSeconds(3),
+          "the key waits for the secondary",
+          () -> {
+            var said = node.ctl("dnssec", "status", ZONE).text();
+            assertTrue(said.contains("BEHIND") && said.contains(secondary), said);
+            assertTrue(said.contains("n1: DNSKEY"), said);
+            return status().contains("coming");
+          });
+      node.ctl("secondary", "remove", secondary).mustSucceed();
+    }
+    until("the next stage", _ -> status().contains("wanted"));
+  }
+
+  @Test
+  void aRestoredSwarmSignsOn() throws Exception {
+    found(new Daemons().inProcessExcept("n1"));
+    var node = nodes.getFirst();
+    var daemons = swarm.orElseThrow();
+    var key = directory.resolve("operator.key");
+    daemons.until("the node is ready", node::isReady);
+    node.ctl("backup", "keygen", directory.resolve("operator").toString()).mustSucceed();
+    node.ctl("backup", "recipients", "add", "operator", directory.resolve("operator.pub") + "")
+        .mustSucceed();
+    var text = Files.writeString(directory.resolve("text"), TEXT);
+    node.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
+    node.ctl("grant", "transfer", "--all-zones", "--from", "127.0.0.0/8").mustSucceed();
+    daemons.until(
+        "zones can be signed",
+        () ->
+            node.ctl("dnssec", "policy", "default", "--key-ttl", "1", "--propagation", "6").code()
+                == 0);
+    node.ctl("zone", "sign", ZONE).mustSucceed();
+    assertTrue(node.ctl("dnssec", "ds", ZONE, "--published").text().contains("no DS record yet"));
+    until("it is signed", each -> !keys(each).isEmpty());
+    until(
+        "the parent is to have its DS",
+        each -> each.ctl("dnssec", "ds", ZONE).text().contains(" IN DS "));
+    node.ctl("dnssec", "ds", ZONE, "--published").mustSucceed();
+    until("the parent has it", _ -> !status().contains("wanted"));
+    node.ctl("backup", "now", "--wait", "60s").mustSucceed();
+    var moment = Instant.now();
+    node.ctl("dnssec", "roll", ZONE).mustSucceed();
+    node.ctl("record", "set", ZONE, "mistake", "A", "192.0.2.1").mustSucceed();
+    until("the next key is there", each -> keys(each).contains("\n"));
+    var before = keys(node);
+    node.ctl("backup", "now", "--wait", "60s").mustSucceed();
+    node.ctl("backup", "restore", "--key", key + "", "-y", "--zone", ZONE, "--as", "copy.test")
+        .mustSucceed();
+    assertEquals(Optional.of(List.of("\"wildcard\"")), node.ask("any.copy.test.", Type.TXT));
+    assertEquals(Optional.of(List.of()), node.ask("copy.test.", Type.DNSKEY));
+
+    node.kill();
+    var risen = daemons.add("risen");
+    risen.restore(node.vault().toString(), key, "--until", moment.toString()).mustSucceed();
+    risen.start();
+    nodes = List.of(risen);
+    daemons.until("it takes edits", risen::isReady);
+    risen.ctl("record", "set", ZONE, "later", "A", "192.0.2.1").mustSucceed();
+    until("its edits are signed", each -> each.answers("later." + ZONE, "192.0.2.1"));
+    assertEquals(before, keys(risen), "the newest keys");
+    assertFalse(risen.answers("mistake." + ZONE, "192.0.2.1"), "with earlier data");
+    risen.ctl("dnssec", "export", ZONE, directory.resolve("out").toString()).mustSucceed();
+  }
+
+  @Test
+  void keysAreReplacedWhileLeadersDie() throws Exception {
+    found(new Daemons());
+    sign();
+    until("the parent is to have its DS", _ -> status().contains("wanted"));
+    toParent();
+    until("the parent has it", _ -> !status().contains("wanted"));
+    var before = keys(alive());
+    alive().ctl("dnssec", "roll", ZONE).mustSucceed();
+    var leader = swarm.orElseThrow().named(swarm.orElseThrow().leader(alive()));
+    leader.kill();
+    until("the next key is wanted", _ -> status().contains("wanted"));
+    toParent();
+    leader.start();
+    until(
+        "the former key is gone", node -> !keys(node).contains("\n") && !keys(node).equals(before));
+    alive()
+        .ctl("dnssec", "policy", "default", "--algorithm", "ed25519", "--denial", "nsec3")
+        .mustSucceed();
+    until("the other algorithm's key is wanted", _ -> status().contains("wanted"));
+    toParent();
+    until(
+        "the former algorithm is gone",
+        node -> !keys(node).contains("\n") && keys(node).contains(" 15 "));
+    assertTrue(digests > 5, "the zone has a digest");
+    alive().ctl("zone", "unsign", ZONE).mustSucceed();
+    alive().ctl("record", "delete", PARENT, ZONE, "DS").mustSucceed();
+    until("it is signed no more", node -> keys(node).isEmpty());
+    assertTrue(alive().ctl("zone", "export", ZONE).text().contains("host1"));
+  }
+}

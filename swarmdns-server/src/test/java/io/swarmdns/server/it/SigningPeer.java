@@ -1,0 +1,96 @@
+package io.swarmdns.server.it;
+
+import io.swarmdns.testkit.peer.Program;
+import io.swarmdns.testkit.peer.ServerKind;
+import io.swarmdns.testkit.peer.ZoneFile;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Another project's server that signs one zone, with keys that it makes or that it is given.
+///
+/// @param given a directory with keys in BIND's files; empty: it makes its own
+record SigningPeer(PastedPeer.Kind kind, String zone, Optional<Path> given) implements ServerKind {
+  @Override
+  public String name() {
+    return kind.name();
+  }
+
+  @Override
+  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    var command =
+        new PastedPeer(kind, configuration().formatted(zone)).prepare(directory, port, zones);
+    shell(
+        directory,
+        given.isPresent()
+            ? taking()
+            : kind == PastedPeer.Kind.pdns ? "pdnsutil secure-zone $ZONE" : "");
+    return command;
+  }
+
+  private String configuration() {
+    return switch (kind) {
+      case bind ->
+          """
+          options { notify no; };
+          dnssec-policy two { keys { ksk lifetime unlimited algorithm 13; zsk lifetime unlimited algorithm 13; }; };
+          zone "%1$s" { type primary; file "%1$szone"; dnssec-policy two; inline-signing yes; allow-transfer { 127/8; }; };
+          """;
+      case knot ->
+          """
+          acl:
+            - id: here
+              address: 127.0.0.0/8
+              action: transfer
+          policy:
+            - id: hashed
+              nsec3: on
+          zone:
+            - domain: %s
+              dnssec-signing: on
+              dnssec-policy: hashed
+              acl: here
+          """;
+      case pdns -> "pdnsutil rectify-zone %s\n";
+      case nsd -> throw new IllegalStateException("NSD does not sign");
+    };
+  }
+
+  /// As docs/signing.md has it.
+  private String taking() {
+    return switch (kind) {
+      case bind, nsd -> "cp $KEYS/K* .";
+      case knot ->
+          "for file in $KEYS/*.private; do keymgr -c peer.conf $ZONE import-bind $file; done";
+      case pdns ->
+          "pdnsutil import-zone-key $ZONE $KEYS/*.private active ksk; pdnsutil rectify-zone $ZONE";
+    };
+  }
+
+  /// The files of its private keys.
+  ///
+  /// @param directory in which it runs
+  List<String> keyFiles(Path directory) throws IOException {
+    var script =
+        switch (kind) {
+          case bind, nsd -> "ls $PWD/K*.private";
+          case knot -> "ls $PWD/db/keys/keys/*.pem";
+          case pdns -> "pdnsutil export-zone-key $ZONE 1 > exported 2> /dev/null; ls $PWD/exported";
+        };
+    return shell(directory, script).lines().toList();
+  }
+
+  private String shell(Path directory, String script) throws IOException {
+    var head =
+        "ZONE=%s; KEYS=%s; PATH=$PATH:/usr/sbin; pdnsutil() { command pdnsutil --config-dir=. \"$@\"; }\n"
+            .formatted(zone, given.orElse(directory));
+    try {
+      return new Program("sh", "dash").run(directory, List.of("-ec", head + script)).mustSucceed();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+}

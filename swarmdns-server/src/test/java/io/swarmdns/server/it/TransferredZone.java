@@ -1,0 +1,61 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.TSIG;
+import org.xbill.DNS.ZoneTransferException;
+import org.xbill.DNS.ZoneTransferIn;
+
+/// A zone at several servers, all of which must have the same versions of it. Thread-safe.
+final class TransferredZone {
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+
+  final NumberedZone content;
+  private final TSIG key;
+  private final Map<Long, Integer> versions = new HashMap<>();
+  private final Map<InetSocketAddress, Integer> seen = new HashMap<>();
+
+  TransferredZone(NumberedZone content, TSIG key) {
+    this.content = content;
+    this.key = key;
+  }
+
+  /// Whether the server has the version. Fails if it answers with what never was a version, with
+  /// another one than others have under its serial, or with an older one than before.
+  boolean isAt(InetSocketAddress server, int version) throws IOException {
+    try {
+      var transfer =
+          ZoneTransferIn.newAXFR(
+              Name.fromString(content.origin()),
+              server.getAddress().getHostAddress(),
+              server.getPort(),
+              key);
+      transfer.setTimeout(SILENCE_MAX);
+      transfer.run();
+      return check(server, transfer.getAXFR()) == version;
+    } catch (IOException | ZoneTransferException e) {
+      return false; // it starts, or has ended
+    }
+  }
+
+  private synchronized int check(InetSocketAddress server, List<Record> records) {
+    int version = content.versionOf(records);
+    long serial = ((SOARecord) records.getFirst()).getSerial();
+    int known = versions.computeIfAbsent(serial, _ -> version);
+    assertEquals(known, version, () -> content.origin() + " with serial " + serial);
+    int before = seen.getOrDefault(server, 0);
+    assertTrue(version >= before, () -> server + ": " + version + " after " + before);
+    seen.put(server, version);
+    return version;
+  }
+}

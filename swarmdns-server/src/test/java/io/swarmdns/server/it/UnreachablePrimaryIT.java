@@ -1,0 +1,72 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.testkit.peer.Bind;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ZoneFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A primary that does not hear the leader is asked through another node.
+final class UnreachablePrimaryIT {
+  private static final String ZONE = "far.example.";
+
+  @TempDir Path directory;
+
+  @Test
+  void anotherNodeAsks() throws Exception {
+    Bind.PROGRAM.assumeInstalled();
+    var text =
+        new StringBuilder(
+            "$TTL 60\n@ SOA ns.example.net. host 1 7200 3600 1209600 60\n@ NS ns.example.net.\n");
+    for (int i = 0; i < 20_000; i++) { // many messages
+      text.append("h" + i + " A 192.0.2.1\n");
+    }
+    var zone = new ZoneFile(ZONE, Files.writeString(directory.resolve("text"), text));
+    try (var swarm = new Daemons().inProcessExcept("n2")) {
+      var leader = swarm.found("n1");
+      var other = swarm.join(leader, "n2");
+      var deaf =
+          new PastedPeer(
+              PastedPeer.Kind.bind,
+              """
+              options { blackhole { %s; }; notify no; };
+              key k { algorithm hmac-sha256; secret "%s"; };
+              zone "%s" { type primary; file "far.example.zone"; allow-transfer { key k; }; };
+              """
+                  .formatted(leader.dns().getHostString(), MiddlePeer.SECRET, ZONE));
+      int port = FreePort.choose();
+      try (var _ = RunningServer.start(deaf, directory, port, List.of(zone))) {
+        swarm.until("the other is ready", other::isReady);
+        swarm.until(
+            "the key is known",
+            () ->
+                leader.ctl("key", "import", directory.resolve("peer.conf").toString()).code() == 0);
+        leader
+            .ctl(
+                "zone",
+                "create",
+                ZONE,
+                "--from",
+                "127.0.0.1:" + port,
+                "--key",
+                "k",
+                "--timeout",
+                "80s")
+            .mustSucceed();
+        assertTrue(leader.answers("h19999." + ZONE, "192.0.2.1"));
+        assertTrue(leader.logTail().contains("n2 reaches it"), leader::logTail);
+        assertEquals(1, leader.metric("swarmdns_zone_refreshes_total{outcome=\"whole_zone\"}"));
+        other.kill();
+        var alone = leader.ctl("zone", "refresh", ZONE, "--timeout", "80s");
+        assertTrue(alone.text().contains("stays as it is, at serial 1"), alone.text());
+      }
+    }
+  }
+}

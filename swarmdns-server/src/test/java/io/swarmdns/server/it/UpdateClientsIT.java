@@ -1,0 +1,185 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.testkit.wire.UdpClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.HexFormat;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.TSIG;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+
+/// Updates as programs of others send them, and what is said to those that are configured wrongly.
+final class UpdateClientsIT {
+  private static final String ZONE = "dynamic.example.";
+  private static final String KEY = "client.example.";
+  private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
+  private static final TSIG SIGNER = new TSIG(TSIG.HMAC_SHA256, KEY, SECRET);
+
+  /// As many addresses as a message of 64 KB nearly has.
+  private static final int MANY = 2_000;
+
+  /// What external-dns puts into one datagram.
+  private static final int CHANGES = 50;
+
+  private static Daemons swarm;
+  private static Daemon node;
+
+  @BeforeAll
+  static void aNodeWithAZoneAndAKey() throws Exception {
+    swarm = new Daemons().inProcess();
+    node = swarm.add("n1");
+    Files.createDirectories(node.configuration().resolveSibling("zones"));
+    node.start();
+    swarm.until("it is there", () -> node.ctl("key", "list").code() == 0);
+    var key = node.configuration().resolveSibling("client.key");
+    Files.writeString(
+        key, "key \"" + KEY + "\" { algorithm hmac-sha256; secret \"" + SECRET + "\"; };");
+    node.ctl("key", "import", key.toString()).mustSucceed();
+    node.ctl("zone", "create", ZONE, "--ns", "ns.example.net.").mustSucceed();
+    node.ctl("grant", "update", ZONE, "--key", KEY).mustSucceed();
+  }
+
+  @AfterAll
+  static void end() throws IOException {
+    swarm.close();
+  }
+
+  private static Name name(String owner) throws IOException {
+    return new Name(owner, Name.fromString(ZONE));
+  }
+
+  private static Update update() throws IOException {
+    return new Update(Name.fromString(ZONE));
+  }
+
+  private void answers(int rcode, Update update, TSIG key) throws IOException {
+    assertEquals(Rcode.string(rcode), Rcode.string(new SentUpdate(update, key).send(node.dns())));
+  }
+
+  private void answers(int rcode, Update update) throws IOException {
+    answers(rcode, update, SIGNER);
+  }
+
+  private void logHas(String text) throws Exception {
+    swarm.until("the log says: " + text, () -> node.logTail().contains(text));
+  }
+
+  @Test
+  void updatesAreTakenAsProgramsSendThem() throws Exception {
+    manyChangesComeInOneMessage();
+    manyChangesComeInOneDatagram();
+    aNameBelongsToTheClientThatHasItsLease();
+  }
+
+  /// octoDNS, nsupdate.
+  private void manyChangesComeInOneMessage() throws Exception {
+    var update = update();
+    for (int i = 0; i < MANY; i++) {
+      update.add(name("host" + i), Type.A, 60, "192.0.2.1");
+    }
+    answers(Rcode.NOERROR, update);
+    assertTrue(node.answers("host" + (MANY - 1) + "." + ZONE, "192.0.2.1"));
+  }
+
+  /// external-dns, with a record beside each that says whose it is.
+  private void manyChangesComeInOneDatagram() throws Exception {
+    var update = update();
+    for (int i = 0; i < CHANGES; i++) {
+      update.add(name("a-app" + i + ".k8s"), Type.TXT, 0, "\"" + "heritage=".repeat(16) + "\"");
+    }
+    SIGNER.apply(update, null);
+    try (var client = new UdpClient(node.dns(), Duration.ofSeconds(10), 1)) {
+      var answer = client.ask(update.toWire());
+      assertEquals(Rcode.NOERROR, new Message(answer.orElseThrow()).getRcode());
+    }
+  }
+
+  /// Kea and ISC's dhcpd: whoever has the name has its DHCID (RFC 4703).
+  private void aNameBelongsToTheClientThatHasItsLease() throws Exception {
+    var laptop = name("laptop");
+    var first = dhcid(laptop, 1);
+    answers(Rcode.NOERROR, newLease(laptop, first, "192.0.2.20"));
+    answers(Rcode.YXDOMAIN, newLease(laptop, first, "192.0.2.21"));
+    answers(Rcode.NOERROR, renewedLease(laptop, first, "192.0.2.21"));
+    answers(Rcode.NXRRSET, renewedLease(laptop, dhcid(laptop, 2), "192.0.2.22"));
+    assertTrue(node.answers(laptop.toString(), "192.0.2.21"));
+    var over = update();
+    over.present(first);
+    over.absent(laptop, Type.A);
+    over.delete(laptop);
+    answers(Rcode.YXRRSET, over);
+  }
+
+  private static Record dhcid(Name owner, int client) {
+    byte[] data = HexFormat.of().parseHex("000101" + ("0" + client).repeat(32));
+    return Record.newRecord(owner, Type.DHCID, DClass.IN, 0, data);
+  }
+
+  private static Update newLease(Name owner, Record client, String address) throws IOException {
+    var update = update();
+    update.absent(owner);
+    update.add(owner, Type.A, 60, address);
+    update.add(client);
+    return update;
+  }
+
+  private static Update renewedLease(Name owner, Record client, String address) throws IOException {
+    var update = update();
+    update.present(client);
+    update.delete(owner, Type.A);
+    update.add(owner, Type.A, 60, address);
+    return update;
+  }
+
+  private static Update ordinary() throws IOException {
+    var update = update();
+    update.add(name("www"), Type.A, 60, "192.0.2.1");
+    return update;
+  }
+
+  /// One line in ten seconds tells of signatures that are wrong.
+  @Test
+  void whoIsConfiguredWronglyFindsTheReasonInTheLog() throws Exception {
+    var late = Clock.fixed(Instant.now().minusSeconds(400), ZoneOffset.UTC);
+    var secret = new SecretKeySpec(Base64.getDecoder().decode(SECRET), "HmacSHA256");
+    var behind = new TSIG(TSIG.HMAC_SHA256, Name.fromString(KEY), secret, late);
+    answers(Rcode.NOTAUTH, ordinary(), behind);
+    logHas("s behind");
+    answers(Rcode.NOTAUTH, ordinary(), new TSIG(TSIG.HMAC_SHA512, KEY, SECRET));
+
+    var withoutZone = update();
+    withoutZone.removeAllRecords(Section.QUESTION);
+    answers(Rcode.FORMERR, withoutZone);
+
+    var elsewhere = new Update(name("www"));
+    elsewhere.add(new Name("x", name("www")), Type.A, 60, "192.0.2.1");
+    answers(Rcode.NOTAUTH, elsewhere);
+    logHas("the name is in zone " + ZONE);
+    var notOurs = new Update(Name.fromString("example.net."));
+    notOurs.add(Name.fromString("www.example.net."), Type.A, 60, "192.0.2.1");
+    answers(Rcode.REFUSED, notOurs);
+    logHas("REFUSED: no grant lets");
+    var beside = update();
+    beside.add(name("@"), Type.CNAME, 60, "www.example.net.");
+    answers(Rcode.NOERROR, beside);
+    logHas("as with a CNAME beside other records");
+  }
+}

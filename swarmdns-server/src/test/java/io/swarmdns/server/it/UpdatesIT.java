@@ -1,0 +1,32 @@
+package io.swarmdns.server.it;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.Timeout;
+
+/// Updates by DNS are made once, and seen at every node once they are acknowledged, while leaders
+/// die.
+final class UpdatesIT {
+  @Test
+  void leadersMayDieDuringUpdates(TestReporter reporter) throws Exception {
+    run(2, reporter);
+  }
+
+  @Test
+  @Tag("long")
+  @Timeout(1_800)
+  void manyLeadersMayDieDuringUpdates(TestReporter reporter) throws Exception {
+    run(50, reporter);
+  }
+
+  private static void run(int rounds, TestReporter reporter) throws Exception {
+    try (var swarm = new Daemons();
+        var trial = new UpdateTrial(swarm)) {
+      for (int round = 0; round < rounds; round++) {
+        trial.round();
+      }
+      reporter.publishEntry("updates", trial.end());
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.testkit.peer.Program;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.ZoneTransferIn;
+
+/// Has others' tools look at the signatures of a whole zone, as a node serves it, and at its
+/// digest.
+///
+/// @param directory for the zone's text
+record ZoneVerifier(Path directory) {
+  private static final Program PROGRAM = new Program("dnssec-verify", "bind9-utils");
+
+  private static final Program OF_DIGESTS = new Program("ldns-verify-zone", "ldnsutils");
+
+  /// Skips a test where a tool is missing.
+  static void assumeThere() {
+    for (var program : List.of(PROGRAM, OF_DIGESTS)) {
+      program.assumeInstalled();
+    }
+  }
+
+  /// What signs a zone.
+  enum Signing {
+    /// It has no keys: not yet, or not any more.
+    NONE,
+    SIGNED,
+    /// It has a digest of itself, too.
+    DIGESTED
+  }
+
+  Signing verify(Daemon node, String zone) throws Exception {
+    var address = node.dns().getAddress().getHostAddress();
+    var transfer =
+        ZoneTransferIn.newAXFR(Name.fromString(zone), address, node.dns().getPort(), null);
+    transfer.run();
+    var records = transfer.getAXFR().stream().skip(1).map(Object::toString).toList();
+    if (records.stream().noneMatch(record -> record.contains("DNSKEY"))) {
+      return Signing.NONE;
+    }
+    var file = Files.writeString(directory.resolve("zone"), String.join("\n", records) + "\n");
+    run(node, PROGRAM.path(), "-z", "-o", zone, file.toString());
+    if (records.stream().noneMatch(record -> record.contains("ZONEMD\t"))) {
+      return Signing.SIGNED;
+    }
+    run(node, OF_DIGESTS.path(), "-Z", file.toString());
+    return Signing.DIGESTED;
+  }
+
+  private static void run(Daemon node, String... command) throws Exception {
+    var verifying = new ProcessBuilder(command).redirectErrorStream(true).start();
+    var said = new String(verifying.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, verifying.waitFor(), () -> node.name() + ": " + said);
+  }
+}

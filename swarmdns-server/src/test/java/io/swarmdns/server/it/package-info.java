@@ -1,0 +1,5 @@
+/// Integration tests: whole nodes and clusters, with real clients and peers.
+@NullMarked
+package io.swarmdns.server.it;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.swarmdns.server.request;
-
-import org.jspecify.annotations.NullMarked;

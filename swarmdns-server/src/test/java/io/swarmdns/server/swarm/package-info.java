@@ -1,5 +1,0 @@
-/// Swarms of real processes.
-@NullMarked
-package io.swarmdns.server.swarm;
-
-import org.jspecify.annotations.NullMarked;

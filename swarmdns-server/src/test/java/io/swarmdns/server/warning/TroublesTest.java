@@ -1,0 +1,128 @@
+package io.swarmdns.server.warning;
+
+import io.swarmdns.cluster.status.Trouble;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.swarmdns.authority.xfrin.UnconfirmedZone;
+import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.zone.name.DomainName;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class TroublesTest {
+  private static final Instant NOW = Instant.parse("2026-01-10T03:00:00Z");
+  private static final int LOOK_SECONDS = 5;
+
+  private final Logger logger = (Logger) LoggerFactory.getLogger(TroubleBook.class);
+  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+  private final TroubleBook book = new TroubleBook();
+  private long counted;
+  private final Surge surge =
+      new Surge(() -> counted, new Surge.Limit(10, 0.1), new Trouble("flood", "a flood", "Wait"));
+  private Instant now = NOW;
+
+  @BeforeEach
+  void capture() {
+    lines.start();
+    logger.addAppender(lines);
+    logger.setLevel(Level.INFO);
+  }
+
+  @AfterEach
+  void release() {
+    logger.detachAppender(lines);
+    logger.setLevel(null);
+  }
+
+  /// What is logged while it happens to so many of the queries between two looks.
+  private List<String> told(int queries, int... counts) {
+    lines.list.clear();
+    for (int count : counts) {
+      counted += count;
+      now = now.plusSeconds(LOOK_SECONDS);
+      var _ = book.update(surge.look(queries, LOOK_SECONDS).stream().toList(), now);
+    }
+    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+  }
+
+  @Test
+  void aFloodInBurstsIsToldOnceAndItsEndWithNumbers() {
+    assertEquals(List.of("a flood: 1000 in all, up to 100 a second. Wait"), told(1_000, 500, 500));
+    assertEquals(List.of(), told(1_000, 0, 0, 1_000, 0, 0, 0, 0, 0));
+    assertEquals(
+        List.of("over, after 45 s: a flood: 2000 in all, up to 200 a second"), told(1_000, 0, 0));
+    assertEquals(List.of("a flood: 400 in all, up to 40 a second. Wait"), told(1_000, 200, 200));
+  }
+
+  @Test
+  void aMomentOrAFewAreNoFlood() {
+    assertEquals(List.of(), told(1_000, 900, 0, 900, 0));
+    assertEquals(List.of(), told(1_000_000, 900, 900, 900));
+    assertEquals(List.of(), told(20, 20, 20, 20));
+  }
+
+  @Test
+  void aTroubleKeepsItsBeginningWhenItsWordsChange() {
+    var ends = Map.of("node", NOW.plusSeconds(60), "tls", NOW.plus(Duration.ofDays(6)));
+    var first = book.update(Troubles.ofCertificates(ends, NOW), NOW);
+    assertEquals(1, first.size());
+    assertTrue(first.getFirst().getText().contains("must reach a primary"));
+    var later = NOW.plusSeconds(61);
+    var second = book.update(Troubles.ofCertificates(ends, later), later).getFirst();
+    assertTrue(
+        second
+            .getText()
+            .endsWith("has ended at 2026-01-10T03:01:00Z. Let it join again with a token"));
+    assertEquals(NOW.toEpochMilli(), second.getSinceMillis());
+  }
+
+  @Test
+  void theLogSaysWhatItLacks() {
+    assertEquals(Optional.empty(), Troubles.ofLog(new LogHealth.Ok()));
+    assertTrue(
+        Troubles.ofLog(new LogHealth.DiskLow(10L << 20, 64L << 20))
+            .orElseThrow()
+            .what()
+            .contains("the 64 MiB"));
+    assertEquals(
+        "the log has stopped (a broken disk)",
+        Troubles.ofLog(new LogHealth.Stopped("a broken disk")).orElseThrow().what());
+  }
+
+  @Test
+  void theDiskWarningFollowsTheReserve() {
+    var data = Path.of("data");
+    assertEquals(Optional.empty(), Troubles.ofDisk(data, 180L << 20, 10L << 20));
+    assertEquals(
+        "the disk has less than 40 MiB left",
+        Troubles.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().what());
+    assertEquals(
+        "the disk has less than 1 GiB left",
+        Troubles.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().what());
+  }
+
+  @Test
+  void ofManyZonesTheOneIsNamedThatExpiresFirst() {
+    var zones =
+        List.of(
+            new UnconfirmedZone(DomainName.parse("a."), "refused", Optional.empty()),
+            new UnconfirmedZone(
+                DomainName.parse("b."), "silent", Optional.of(NOW.plusSeconds(60))));
+    assertEquals(
+        "b. (and 1 more) cannot be had from a primary (silent), and expires at 2026-01-10T03:01:00Z",
+        Troubles.ofPrimaries(zones, NOW).orElseThrow().what());
+  }
+}

@@ -1,0 +1,405 @@
+package io.swarmdns.transport;
+
+import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.ConnectionLimits;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.HttpOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.LinuxUdpSocket;
+import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.LocalAddresses;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.core.OpenFiles;
+import io.swarmdns.transport.core.Relay;
+import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.TlsOptions;
+import io.swarmdns.transport.http.HttpVersions;
+import io.swarmdns.transport.tcp.ConnectionTable;
+import io.swarmdns.transport.tcp.NativeStreams;
+import io.swarmdns.transport.tcp.NativeTcp;
+import io.swarmdns.transport.tcp.StreamProtocol;
+import io.swarmdns.transport.tcp.StreamServer;
+import io.swarmdns.transport.tcp.StreamService;
+import io.swarmdns.transport.tls.QuicServer;
+import io.swarmdns.transport.tls.TlsIdentity;
+import io.swarmdns.transport.udp.DatagramRing;
+import io.swarmdns.transport.udp.NativeUdp;
+import io.swarmdns.transport.udp.NettyUdp;
+import io.netty.channel.Channel;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
+import io.swarmdns.zone.answer.Responder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// All sockets of the daemon, and the event loops that answer on them.
+///
+/// Thread-safe; [#drain] and [#close] wait, and must not be called from an event loop.
+public final class Frontends implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Frontends.class);
+  private static final Duration DRAIN_POLL = Duration.ofMillis(10);
+  private static final Duration SHUTDOWN_MAX = Duration.ofSeconds(5);
+
+  private final FrontendOptions options;
+  private final IoTransport transport;
+  private final NettyChannels channels;
+  private final MultiThreadIoEventLoopGroup group;
+  private final ExecutorService handshakes;
+
+  /// What the names of the event loops' threads begin with.
+  public static final String LOOP_NAME = "dns-loop";
+
+  private final List<ServingLoop> loops = new ArrayList<>();
+  private final List<ConnectionTable> tables = new ArrayList<>();
+  private final List<Listener> udp = new ArrayList<>();
+  private final List<Listener> tcp = new ArrayList<>();
+  private final List<Listener> tls = new ArrayList<>();
+  private final List<Listener> https = new ArrayList<>();
+  private final List<Listener> quic = new ArrayList<>();
+  private final List<TlsIdentity> identities = new ArrayList<>();
+
+  private final Relay relay;
+  private final Runnable whenLoopIsLost;
+  private volatile boolean closing;
+
+  private Frontends(FrontendOptions wanted, Relay relay, Runnable whenLoopIsLost)
+      throws IOException {
+    this.relay = relay;
+    this.whenLoopIsLost = whenLoopIsLost;
+    options = wanted.withStreams(OpenFiles.cut(wanted.streams()));
+    transport = options.transport().resolve();
+    channels = new NettyChannels(transport);
+    group =
+        new MultiThreadIoEventLoopGroup(
+            options.eventLoops(), new DefaultThreadFactory(LOOP_NAME), channels.ioHandlers());
+    // Half of the processors at most: a flood of handshakes must leave room for UDP.
+    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    handshakes = Executors.newFixedThreadPool(threads, new DefaultThreadFactory("tls", true));
+  }
+
+  /// Opens all sockets and starts to answer.
+  ///
+  /// @param responders called once on each event loop's thread; what it gives is closed at the end
+  /// @param relay takes the queries that only other nodes can answer
+  /// @param whenLoopIsLost runs when an event loop has ended that was not told to: its sockets are
+  ///   there, and nobody reads them
+  /// @throws IOException when an address cannot be had (a [java.net.BindException] that names it),
+  ///   a TLS file cannot be used, or the transport does not work here; then nothing stays open
+  public static Frontends start(
+      FrontendOptions options, Supplier<Responder> responders, Relay relay, Runnable whenLoopIsLost)
+      throws IOException {
+    Frontends frontends = new Frontends(options, relay, whenLoopIsLost);
+    try {
+      frontends.open(responders);
+    } catch (IOException | RuntimeException e) {
+      frontends.close();
+      throw e;
+    }
+    return frontends;
+  }
+
+  /// Reads the TLS certificate and key as [#start] would.
+  ///
+  /// @throws IOException when they cannot be used
+  public static void requireUsable(TlsOptions tls) throws IOException {
+    var _ = new TlsIdentity(tls, Runnable::run);
+  }
+
+  private void open(Supplier<Responder> responders) throws IOException {
+    ConnectionLimits limits = new ConnectionLimits(options.streams());
+    for (EventExecutor executor : group) {
+      IoEventLoop eventLoop = (IoEventLoop) executor;
+      Responder responder = eventLoop.submit(responders::get).syncUninterruptibly().getNow();
+      ServingLoop loop = new ServingLoop(eventLoop, responder, relay);
+      loops.add(loop);
+      tables.add(new ConnectionTable(loop, limits, options.streams(), options.eventLoops()));
+      var _ = eventLoop.terminationFuture().addListener(_ -> loopEnded());
+    }
+    List<InetSocketAddress> bound = openStreams(tcpOpener(), options.listen(), tcp);
+    openUdp(bound);
+    if (!options.tls().listen().isEmpty()) {
+      openTls();
+    }
+    LOG.info(
+        "answering with {} event loops, transport {}, on UDP {}, TCP {}, TLS {}",
+        loops.size(),
+        transport,
+        AddressText.of(udpAddresses()),
+        AddressText.of(tcpAddresses()),
+        AddressText.of(tlsAddresses()));
+    if (!options.https().listen().isEmpty()) {
+      openHttps(options.https());
+    }
+    if (!options.quic().isEmpty()) {
+      openQuic();
+    }
+  }
+
+  private void loopEnded() {
+    if (!closing) {
+      LOG.error("an event loop has ended, and its sockets with it");
+      whenLoopIsLost.run();
+    }
+  }
+
+  /// Listens for connections on an address.
+  @FunctionalInterface
+  private interface StreamOpener {
+    /// @param loop number of the event loop that accepts
+    Listener open(int loop, InetSocketAddress address) throws IOException;
+  }
+
+  private StreamOpener tcpOpener() {
+    if (transport != IoTransport.NATIVE) {
+      return nettyOpener(StreamProtocol.TCP, channel -> {});
+    }
+    List<NativeStreams> streams =
+        services(StreamProtocol.TCP).entrySet().stream()
+            .map(service -> new NativeStreams(service.getKey(), service.getValue()))
+            .toList();
+    return (loop, address) -> NativeTcp.open(streams, streams.get(loop), address);
+  }
+
+  private StreamOpener nettyOpener(StreamProtocol protocol, Consumer<Channel> prepare) {
+    StreamServer server =
+        new StreamServer(protocol, services(protocol), prepare, channels, options.streams());
+    return (loop, address) -> server.open(loops.get(loop).eventLoop(), group, address);
+  }
+
+  private Map<IoEventLoop, StreamService> services(StreamProtocol protocol) {
+    Map<IoEventLoop, StreamService> services = new LinkedHashMap<>();
+    for (int i = 0; i < loops.size(); i++) {
+      ServingLoop loop = loops.get(i);
+      services.put(
+          loop.eventLoop(), new StreamService(loop, protocol, tables.get(i), options.streams()));
+    }
+    return services;
+  }
+
+  /// @return the addresses with their real ports, wildcards expanded where UDP needs it
+  private List<InetSocketAddress> openStreams(
+      StreamOpener opener, List<InetSocketAddress> addresses, List<Listener> listeners)
+      throws IOException {
+    List<InetSocketAddress> bound = new ArrayList<>();
+    for (InetSocketAddress configured : addresses) {
+      int port = configured.getPort();
+      for (InetSocketAddress address : LocalAddresses.of(configured, transport)) {
+        Listener listener =
+            opener.open(
+                listeners.size() % loops.size(), new InetSocketAddress(address.getAddress(), port));
+        listeners.add(listener);
+        port = listener.address().getPort();
+        bound.add(new InetSocketAddress(address.getAddress(), port));
+      }
+    }
+    if (bound.isEmpty()) {
+      throw new IOException("this machine has none of the addresses " + AddressText.of(addresses));
+    }
+    return bound;
+  }
+
+  /// After TCP, whose sockets keep a second daemon out for certain.
+  private void openUdp(List<InetSocketAddress> addresses) throws IOException {
+    for (InetSocketAddress address : addresses) {
+      switch (transport) {
+        case NATIVE -> LinuxUdpSocket.requireFree(address);
+        case NETTY -> NettyUdp.requireFree(address);
+        default -> {} // without SO_REUSEPORT the kernel refuses a second socket
+      }
+    }
+    if (transport == IoTransport.NATIVE) {
+      openNativeUdp(addresses);
+    } else {
+      openNettyUdp(addresses);
+    }
+  }
+
+  private void openNativeUdp(List<InetSocketAddress> addresses) throws IOException {
+    boolean joining =
+        options.udp().segmentation() && LinuxUdpSocket.cutsMessages(addresses.getFirst());
+    for (ServingLoop loop : loops) {
+      DatagramRing ring = new DatagramRing(joining);
+      for (InetSocketAddress address : addresses) {
+        NativeUdp opened = NativeUdp.open(loop, ring, address, options.udp());
+        udp.add(opened);
+        if (udp.size() == 1) {
+          LinuxUdpSocket.reportBuffers(opened.fd(), options.udp());
+        }
+      }
+    }
+  }
+
+  private void openNettyUdp(List<InetSocketAddress> addresses) throws IOException {
+    for (int i = 0; i < addresses.size(); i++) {
+      List<ServingLoop> serving =
+          channels.sharesPorts() ? loops : List.of(loops.get(i % loops.size()));
+      for (ServingLoop loop : serving) {
+        udp.add(NettyUdp.open(loop, channels, addresses.get(i), options.udp()));
+      }
+    }
+  }
+
+  private void openTls() throws IOException {
+    var identity = identity(options.tls(), TlsIdentity.Use.DOT);
+    openStreams(nettyOpener(StreamProtocol.TLS, identity::secure), options.tls().listen(), tls);
+  }
+
+  private void openHttps(HttpOptions http) throws IOException {
+    Consumer<Channel> secure =
+        http.tls().isPresent() ? identity(http.tls().get(), TlsIdentity.Use.DOH)::secure : _ -> {};
+    openStreams(
+        nettyOpener(
+            StreamProtocol.HTTPS,
+            secure.andThen(channel -> channel.pipeline().addLast(new HttpVersions(http)))),
+        http.listen(),
+        https);
+    LOG.info(
+        "answering at /dns-query, {} TLS, on {}",
+        http.tls().isPresent() ? "with" : "without",
+        AddressText.of(addresses(https)));
+  }
+
+  private void openQuic() throws IOException {
+    var server =
+        new QuicServer(
+            identity(options.tls(), TlsIdentity.Use.DOQ),
+            new ConnectionLimits(options.streams()),
+            options);
+    var services = List.copyOf(services(StreamProtocol.QUIC).entrySet());
+    for (var configured : options.quic()) {
+      for (var address : LocalAddresses.of(configured, IoTransport.NETTY)) {
+        var loop = services.get(quic.size() % services.size());
+        quic.add(server.open(loop.getKey(), loop.getValue(), channels, address));
+      }
+    }
+    LOG.info("answering by QUIC on {}", AddressText.of(addresses(quic)));
+  }
+
+  private TlsIdentity identity(TlsOptions wanted, TlsIdentity.Use use) throws IOException {
+    identities.add(new TlsIdentity(wanted, handshakes, use).watched(group));
+    return identities.getLast();
+  }
+
+  /// When the first TLS certificate expires; empty without TLS.
+  public Optional<Instant> certificateEnd() {
+    return identities.stream().map(TlsIdentity::end).min(Comparator.naturalOrder());
+  }
+
+  /// Reads the TLS certificate and key again now; else they are read when their files have changed
+  /// ([TlsOptions#certificatePoll]).
+  ///
+  /// @throws IOException when they cannot be used; the old ones stay
+  public void reloadCertificate() throws IOException {
+    for (var identity : identities) {
+      identity.reload();
+    }
+  }
+
+  /// The transport that runs: never [IoTransport#AUTO].
+  public IoTransport transport() {
+    return transport;
+  }
+
+  /// What each event loop has counted.
+  public List<FrontendCounters> counters() {
+    return loops.stream().map(ServingLoop::counters).toList();
+  }
+
+  /// Where UDP queries are answered, with real ports.
+  public List<InetSocketAddress> udpAddresses() {
+    return addresses(udp);
+  }
+
+  /// Where TCP connections are accepted, with real ports.
+  public List<InetSocketAddress> tcpAddresses() {
+    return addresses(tcp);
+  }
+
+  /// Where TLS connections are accepted, with real ports.
+  public List<InetSocketAddress> tlsAddresses() {
+    return addresses(tls);
+  }
+
+  private static List<InetSocketAddress> addresses(List<Listener> listeners) {
+    return listeners.stream().map(Listener::address).distinct().toList();
+  }
+
+  /// Stops in order: takes nothing new, answers what has come in, lets connections finish what is
+  /// under way, then closes everything. A client that waits by UDP for another node's answer does
+  /// not get it, and has to ask again.
+  ///
+  /// @param patience how long to wait for connections that have not finished
+  public void drain(Duration patience) {
+    long start = System.nanoTime();
+    stopListening();
+    for (int i = 0; i < loops.size(); i++) {
+      loops.get(i).eventLoop().submit(tables.get(i)::drain).syncUninterruptibly();
+    }
+    while (hasConnections() && System.nanoTime() - start < patience.toNanos()) {
+      try {
+        Thread.sleep(DRAIN_POLL);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        break;
+      }
+    }
+    close();
+  }
+
+  /// For tests.
+  public List<ServingLoop> loops() {
+    return loops;
+  }
+
+  private boolean hasConnections() {
+    for (int i = 0; i < loops.size(); i++) {
+      if (!loops.get(i).eventLoop().submit(tables.get(i)::isEmpty).syncUninterruptibly().getNow()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void stopListening() {
+    List<Listener> all = new ArrayList<>(tcp);
+    all.addAll(tls);
+    all.addAll(https);
+    all.addAll(quic);
+    all.addAll(udp);
+    all.stream().map(Listener::stop).toList().forEach(stopped -> stopped.awaitUninterruptibly());
+  }
+
+  /// Closes everything at once. May be called again.
+  @Override
+  public void close() {
+    closing = true;
+    if (!group.isShuttingDown()) {
+      stopListening();
+      for (int i = 0; i < loops.size(); i++) {
+        loops.get(i).eventLoop().submit(tables.get(i)::closeAll).awaitUninterruptibly();
+      }
+      var _ = group.shutdownGracefully(0, SHUTDOWN_MAX.toSeconds(), TimeUnit.SECONDS);
+    }
+    group.terminationFuture().awaitUninterruptibly();
+    handshakes.shutdown();
+    loops.forEach(ServingLoop::closeEngine);
+  }
+}

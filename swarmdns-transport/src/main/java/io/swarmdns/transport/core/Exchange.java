@@ -1,0 +1,133 @@
+package io.swarmdns.transport.core;
+
+import io.swarmdns.gossip.relay.RelayReply;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.zone.answer.Batch;
+import io.swarmdns.zone.memory.Memory;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// A query that the engine does not answer at once, with its client, and all that the client gets
+/// for it.
+///
+/// Whoever takes it ends it: with [#answered] when the answer is one message, with [#done] after
+/// messages that were sent one by one, else with [#unanswered] or [#failed]. Any thread may do so,
+/// and none has to wait; of several ends the first one counts.
+public final class Exchange implements RelayReply {
+  private final QueryIntake intake;
+  private final WayBack wayBack;
+  private final byte[] query;
+  private final Client client;
+  private final boolean hasLocalAnswer;
+
+  /// Whether the next message may be sent, or there will never be one.
+  private final Semaphore room = new Semaphore(1);
+
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private volatile boolean over;
+
+  /// Whether a message was written since there was room last. Of the event loop.
+  private boolean waits;
+
+  Exchange(QueryIntake intake, WayBack wayBack, Batch batch, int slot) {
+    this.intake = intake;
+    this.wayBack = wayBack;
+    hasLocalAnswer = batch.hasLocalAnswer(slot);
+    query = new byte[batch.queryLength(slot)];
+    Memory.copyToArray(batch.queryAddress(slot), query, 0, query.length);
+    client =
+        new Client(
+            batch.transport(),
+            batch.clientHigh(slot),
+            batch.clientLow(slot),
+            batch.clientPort(slot));
+  }
+
+  /// The message as it came; not to be changed.
+  public byte[] query() {
+    return query;
+  }
+
+  public Client client() {
+    return client;
+  }
+
+  @Override
+  public boolean hasLocalAnswer() {
+    return hasLocalAnswer;
+  }
+
+  /// Sends one message of many, by TCP or TLS. Waits until the message before has been written and
+  /// the client keeps up ([StreamOptions#writeBufferBytes]): beyond that, memory holds one message
+  /// of each exchange. For virtual threads; an event loop must not wait.
+  ///
+  /// @param message at most 65,535 bytes, nobody else's from now on
+  /// @return false when the client has gone, and nothing reaches it any more
+  /// @throws IllegalStateException by UDP, where one message is all: see [#answered]
+  public boolean send(byte[] message) throws InterruptedException {
+    if (client.transport() == Batch.Transport.UDP) {
+      throw new IllegalStateException("one of many messages cannot leave by UDP");
+    }
+    if (message.length > MessageLimits.MESSAGE_BYTES_MAX) {
+      throw new IllegalArgumentException("a message of " + message.length + " bytes");
+    }
+    room.acquire();
+    if (over) {
+      room.release();
+      return false;
+    }
+    intake.run(() -> {
+      waits = true;
+      intake.write(wayBack, message);
+    });
+    return true;
+  }
+
+  /// The client gets this message as it is, and nothing more.
+  @Override
+  public void answered(byte[] message) {
+    end(() -> intake.answered(this, message));
+  }
+
+  /// The client has got everything by [#send].
+  public void done() {
+    end(() -> intake.ended(this, Counter.RELAY_ANSWERED));
+  }
+
+  /// The client gets nothing, because nothing is due.
+  @Override
+  public void unanswered() {
+    end(() -> intake.ended(this, Counter.RELAY_UNANSWERED));
+  }
+
+  /// There is no answer: the client is told so.
+  @Override
+  public void failed() {
+    end(() -> intake.failed(this));
+  }
+
+  private void end(Runnable last) {
+    if (!ended.getAndSet(true)) {
+      intake.run(last);
+      cutOff();
+    }
+  }
+
+  /// Ends [#send], whoever waits there.
+  public void cutOff() {
+    over = true;
+    room.release();
+  }
+
+  /// The connection takes another message. On the event loop's thread, as what follows.
+  public void giveRoom() {
+    if (waits) {
+      waits = false;
+      room.release();
+    }
+  }
+
+  WayBack wayBack() {
+    return wayBack;
+  }
+}

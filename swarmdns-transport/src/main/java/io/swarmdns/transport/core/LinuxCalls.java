@@ -1,0 +1,256 @@
+package io.swarmdns.transport.core;
+
+import io.swarmdns.system.SystemCall;
+import io.swarmdns.zone.memory.Memory;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Locale;
+
+/// The system calls of Linux that Java does not offer, called by the foreign-function API.
+///
+/// Pointers travel as `long` so that a call with an address inside a block needs no new segment
+/// object. Every call that can fail takes a block for `errno` from [#newErrno]: the JVM may make
+/// system calls of its own before Java code runs again.
+///
+/// None of the calls is a `critical` one: the transition does not show beside the cheapest of
+/// system calls (200 ns), and a critical call would keep the garbage collector waiting for the
+/// kernel.
+public final class LinuxCalls {
+  public static final int EINTR = 4;
+  public static final int EIO = 5;
+  public static final int EAGAIN = 11;
+  private static final int ENOMEM = 12;
+  public static final int EINVAL = 22;
+  private static final int ENFILE = 23;
+  private static final int EMFILE = 24;
+  public static final int EMSGSIZE = 90;
+  public static final int EAFNOSUPPORT = 97;
+  public static final int ENOBUFS = 105;
+
+  static final int SOCK_NONBLOCK = 0x800;
+  static final int SOCK_CLOEXEC = 0x80000;
+  private static final int ACCEPTED_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC;
+  private static final int MSG_NOSIGNAL = 0x4000;
+  private static final int SIOCGSTAMPNS = 0x8907;
+  private static final int CLOCK_REALTIME = 0;
+  private static final int SO_MEMINFO = 55;
+  private static final int MEMINFO_DROPS_AT = 32;
+
+  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
+  private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
+  private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
+  private static final VarHandle ERRNO =
+      STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
+
+  private static final boolean AVAILABLE = available();
+
+  private LinuxCalls() {}
+
+  /// Whether this machine has the calls with the structure layouts that we know: 64-bit
+  /// little-endian Linux.
+  static boolean isAvailable() {
+    return AVAILABLE;
+  }
+
+  private static boolean available() {
+    String os = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+    String arch = System.getProperty("os.arch");
+    return os.equals("linux")
+        && (arch.equals("amd64") || arch.equals("aarch64"))
+        && ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN
+        && Linker.nativeLinker().defaultLookup().find("recvmmsg").isPresent();
+  }
+
+  /// A block that receives `errno`; freed by the garbage collector. One belongs to one thread.
+  public static MemorySegment newErrno() {
+    return Arena.ofAuto().allocate(STATE);
+  }
+
+  public static int errno(MemorySegment state) {
+    return (int) ERRNO.get(state, 0L);
+  }
+
+  /// Whether an error says that there is no room for another socket.
+  public static boolean isFull(int errno) {
+    return switch (errno) {
+      case EMFILE, ENFILE, ENOMEM, ENOBUFS -> true;
+      default -> false;
+    };
+  }
+
+  /// Receives up to `count` datagrams into the mmsghdr structures at `headers` without waiting.
+  ///
+  /// @return how many, or -1 with errno
+  public static int recvmmsg(MemorySegment errno, int fd, long headers, int count) {
+    int received = (int) Handles.PLAIN_RECVMMSG.call(fd, headers, count);
+    return received >= 0 ? received : call(Handles.RECVMMSG, errno, fd, headers, count, 0, 0);
+  }
+
+  /// Sends `count` datagrams; the socket is nonblocking.
+  ///
+  /// @return how many were sent before the first failure, or -1 with errno if that was the first
+  public static int sendmmsg(MemorySegment errno, int fd, long headers, int count) {
+    int sent = (int) Handles.PLAIN_SENDMMSG.call(fd, headers, count);
+    return sent >= 0 ? sent : call(Handles.SENDMMSG, errno, fd, headers, count, 0, 0);
+  }
+
+  /// Nanoseconds since the kernel got the datagram that was received last. The first call has it
+  /// note such times from then on.
+  ///
+  /// @param scratch 16 bytes
+  /// @return negative when that is not known
+  static long sinceArrivalNanos(int fd, long scratch) {
+    if ((int) Handles.PLAIN_IOCTL.call(fd, SIOCGSTAMPNS, scratch) < 0) {
+      return -1;
+    }
+    long arrival = nanos(scratch);
+    var _ = Handles.PLAIN_CLOCK_GETTIME.call(CLOCK_REALTIME, scratch, 0);
+    return nanos(scratch) - arrival;
+  }
+
+  private static long nanos(long timespec) {
+    return Memory.getLong(timespec) * 1_000_000_000 + Memory.getLong(timespec + Long.BYTES);
+  }
+
+  /// Datagrams that the kernel has dropped for a socket, as 32 bits that wrap; 0 when it does not
+  /// say.
+  ///
+  /// @param scratch 48 bytes
+  static int drops(int fd, long scratch) {
+    long info = scratch + Long.BYTES;
+    Memory.putLong(scratch, MEMINFO_DROPS_AT + Integer.BYTES);
+    long result =
+        Handles.PLAIN_GETSOCKOPT.call(fd, LinuxSocket.SOL_SOCKET, SO_MEMINFO, info, scratch, 0);
+    return (int) result < 0 ? 0 : (int) Memory.getLong(info + MEMINFO_DROPS_AT);
+  }
+
+  /// Accepts a connection, which is nonblocking, and writes its client to `address`, where
+  /// `addressLength` says how much room there is.
+  ///
+  /// @return its descriptor, or -1 with errno
+  public static int accept(MemorySegment errno, int fd, long address, long addressLength) {
+    return call(Handles.ACCEPT4, errno, fd, address, addressLength, ACCEPTED_FLAGS, 0);
+  }
+
+  /// @return bytes received, 0 at the end of the stream, or -1 with errno
+  public static int recv(MemorySegment errno, int fd, long to, int size) {
+    return call(Handles.RECV, errno, fd, to, size, 0, 0);
+  }
+
+  /// @return bytes sent, or -1 with errno
+  public static int send(MemorySegment errno, int fd, long from, int size) {
+    return call(Handles.SEND, errno, fd, from, size, MSG_NOSIGNAL, 0);
+  }
+
+  static int socket(MemorySegment errno, int domain, int type) throws IOException {
+    return check("socket", call(Handles.SOCKET, errno, domain, type, 0, 0, 0), errno);
+  }
+
+  static void bind(MemorySegment errno, int fd, MemorySegment address) throws IOException {
+    int result = call(Handles.BIND, errno, fd, address.address(), address.byteSize(), 0, 0);
+    check("bind", result, errno);
+  }
+
+  static void listen(MemorySegment errno, int fd, int backlog) throws IOException {
+    check("listen", call(Handles.LISTEN, errno, fd, backlog, 0, 0, 0), errno);
+  }
+
+  /// Fills `address` with the socket's own address.
+  static void getsockname(MemorySegment errno, int fd, MemorySegment address) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      long length = arena.allocateFrom(INT, Math.toIntExact(address.byteSize())).address();
+      int result = call(Handles.GETSOCKNAME, errno, fd, address.address(), length, 0, 0);
+      check("getsockname", result, errno);
+    }
+  }
+
+  /// Sets an option whose value is a C `int`, or a structure of several.
+  static void setsockopt(MemorySegment errno, int fd, int level, int option, int... value)
+      throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      long at = arena.allocateFrom(INT, value).address();
+      int size = value.length * Integer.BYTES;
+      int result = call(Handles.SETSOCKOPT, errno, fd, level, option, at, size);
+      check("setsockopt(" + level + ", " + option + ")", result, errno);
+    }
+  }
+
+  /// Reads an option whose value is a C `int`.
+  static int getsockopt(MemorySegment errno, int fd, int level, int option) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment value = arena.allocate(INT);
+      long length = arena.allocateFrom(INT, Integer.BYTES).address();
+      int result = call(Handles.GETSOCKOPT, errno, fd, level, option, value.address(), length);
+      check("getsockopt(" + level + ", " + option + ")", result, errno);
+      return value.get(INT, 0);
+    }
+  }
+
+  private static int check(String call, int result, MemorySegment errno) throws IOException {
+    if (result < 0) {
+      throw new IOException(call + ": " + message(errno(errno)));
+    }
+    return result;
+  }
+
+  /// The C library's words for an error number.
+  public static String message(int errno) {
+    long text = SystemCall.of("strerror").call(errno, 0, 0);
+    return MemorySegment.ofAddress(text).reinterpret(Long.MAX_VALUE).getString(0);
+  }
+
+  /// What a call returns never needs more than an `int`: descriptors, counts, and sizes of buffers.
+  private static int call(
+      MethodHandle handle, MemorySegment errno, long a, long b, long c, long d, long e) {
+    try {
+      return (int) (long) handle.invokeExact(errno, a, b, c, d, e);
+    } catch (Throwable t) {
+      throw new AssertionError("a system call threw", t); // it has nothing of its own to throw
+    }
+  }
+
+  /// Linked on first use: machines without these calls, and configurations that do not use them,
+  /// need not pay for it. Static finals, so that the compiler sees through them.
+  private static final class Handles {
+    /// One for all, as in [SystemCall], which says why.
+    private static final FunctionDescriptor SHAPE =
+        FunctionDescriptor.of(LONG, LONG, LONG, LONG, LONG, LONG);
+
+    /// The plain ones are on the way of queries. The JVM makes an object for each call that tells
+    /// `errno`, so they do not; one that fails is made again by those that do.
+    static final SystemCall PLAIN_RECVMMSG = SystemCall.of("recvmmsg");
+
+    static final SystemCall PLAIN_SENDMMSG = SystemCall.of("sendmmsg");
+    static final SystemCall PLAIN_IOCTL = SystemCall.of("ioctl");
+    static final SystemCall PLAIN_CLOCK_GETTIME = SystemCall.of("clock_gettime");
+    static final SystemCall PLAIN_GETSOCKOPT = SystemCall.of("getsockopt");
+
+    static final MethodHandle RECVMMSG = link("recvmmsg");
+    static final MethodHandle SENDMMSG = link("sendmmsg");
+    static final MethodHandle ACCEPT4 = link("accept4");
+    static final MethodHandle RECV = link("recv");
+    static final MethodHandle SEND = link("send");
+    static final MethodHandle SOCKET = link("socket");
+    static final MethodHandle BIND = link("bind");
+    static final MethodHandle LISTEN = link("listen");
+    static final MethodHandle GETSOCKNAME = link("getsockname");
+    static final MethodHandle SETSOCKOPT = link("setsockopt");
+    static final MethodHandle GETSOCKOPT = link("getsockopt");
+
+    private static MethodHandle link(String name) {
+      return Linker.nativeLinker()
+          .downcallHandle(
+              Linker.nativeLinker().defaultLookup().findOrThrow(name),
+              SHAPE,
+              Linker.Option.captureCallState("errno"));
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.swarmdns.transport.core;
+
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+
+/// What HTTP has to know of the DNS messages that it carries.
+public final class MessageGlance {
+
+  private static final int QUESTIONS_AT = 4;
+  private static final int ANSWERS_AT = 6;
+  private static final int AUTHORITIES_AT = 8;
+
+  private MessageGlance() {}
+
+  public static boolean asksForTransfer(ByteBuffer query) {
+    try {
+      DomainName.skip(query.position(MessageLimits.MESSAGE_BYTES_MIN));
+      int type = query.getChar();
+      return type == RrType.AXFR || type == RrType.IXFR;
+    } catch (BufferUnderflowException | IllegalArgumentException _) {
+      return false; // the engine says what is wrong with it
+    }
+  }
+
+  /// The smallest TTL in one of our answers (RFC 8484 §5.1); 0 without records.
+  public static int cacheSeconds(ByteBuffer answer) {
+    int records = answer.getChar(ANSWERS_AT) + answer.getChar(AUTHORITIES_AT);
+    if (records == 0 || answer.getChar(QUESTIONS_AT) != 1) {
+      return 0;
+    }
+    skipToTtl(answer.position(MessageLimits.MESSAGE_BYTES_MIN));
+    int least = Integer.MAX_VALUE;
+    for (int i = 0; i < records; i++) {
+      skipToTtl(answer);
+      least = Math.min(least, answer.getInt());
+      int length = answer.getChar();
+      answer.position(answer.position() + length);
+    }
+    return least;
+  }
+
+  /// Passes name, type and class.
+  private static void skipToTtl(ByteBuffer message) {
+    DomainName.skip(message);
+    message.position(message.position() + 2 * Short.BYTES);
+  }
+}

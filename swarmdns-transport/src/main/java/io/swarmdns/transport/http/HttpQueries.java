@@ -1,0 +1,178 @@
+package io.swarmdns.transport.http;
+
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.HttpOptions;
+import io.swarmdns.transport.core.MessageGlance;
+import io.swarmdns.transport.core.MessageLimits;
+import io.swarmdns.transport.core.WayBack;
+import io.swarmdns.transport.tcp.NettyStream;
+import io.swarmdns.transport.tcp.StreamProtocol;
+import io.swarmdns.transport.tcp.StreamService;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http2.HttpConversionUtil;
+import io.netty.util.AsciiString;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Base64;
+import java.util.List;
+
+/// The requests of one connection for DNS over HTTPS (RFC 8484). They are answered on the event
+/// loop, and the connection is kept and bounded as those of TCP are.
+final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
+
+  private static final AsciiString MESSAGE = AsciiString.cached("application/dns-message");
+  private static final AsciiString STREAM =
+      HttpConversionUtil.ExtensionHeaderNames.STREAM_ID.text();
+
+  private final NettyStream socket;
+  private final HttpOptions options;
+  private final InetSocketAddress peer;
+
+  /// Queries that others are answering.
+  private int underWay;
+
+  HttpQueries(NettyStream socket, HttpOptions options, InetSocketAddress peer) {
+    this.socket = socket;
+    this.options = options;
+    this.peer = peer;
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
+    var reply = new Reply(ctx, request.headers().getInt(STREAM, 0));
+    if (request.decoderResult().isFailure() || reply.stream == 0 && underWay > 0) {
+      socket.close(); // HTTP/1.1 cannot answer out of turn
+      return;
+    }
+    var client = options.client(peer.getAddress(), request.headers());
+    var uri = new QueryStringDecoder(request.uri());
+    if (client.isEmpty()) {
+      reply.refuse(HttpResponseStatus.FORBIDDEN);
+    } else if (!uri.rawPath().equals("/dns-query")) {
+      reply.refuse(HttpResponseStatus.NOT_FOUND);
+    } else if (request.method().equals(HttpMethod.GET)) {
+      answer(parameter(uri), client.get(), reply);
+    } else if (!request.method().equals(HttpMethod.POST)) {
+      reply.refuse(HttpResponseStatus.METHOD_NOT_ALLOWED);
+    } else if (MESSAGE.contentEqualsIgnoreCase(HttpUtil.getMimeType(request))) {
+      answer(request.content(), client.get(), reply);
+    } else {
+      reply.refuse(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
+    }
+  }
+
+  /// Empty where there is none that can be read.
+  private static ByteBuf parameter(QueryStringDecoder uri) {
+    try {
+      return Unpooled.wrappedBuffer(
+          Base64.getUrlDecoder()
+              .decode(uri.parameters().getOrDefault("dns", List.of("")).getFirst()));
+    } catch (IllegalArgumentException _) {
+      return Unpooled.EMPTY_BUFFER;
+    }
+  }
+
+  private void answer(ByteBuf query, InetAddress client, Reply reply) {
+    if (query.readableBytes() < MessageLimits.MESSAGE_BYTES_MIN) {
+      reply.refuse(HttpResponseStatus.BAD_REQUEST);
+      return;
+    }
+    if (MessageGlance.asksForTransfer(query.nioBuffer().slice())) {
+      reply.refuse(HttpResponseStatus.NOT_IMPLEMENTED); // a response has room for one message
+      return;
+    }
+    int before = underWay;
+    socket.service().load(query, ClientPrefix.of(client), peer.getPort(), reply);
+    var answer = socket.service().answer(reply.ctx.alloc());
+    if (answer.isReadable()) {
+      reply.answer(answer.skipBytes(StreamService.LENGTH_BYTES));
+      return;
+    }
+    answer.release();
+    if (underWay == before) {
+      reply.refuse(HttpResponseStatus.SERVICE_UNAVAILABLE);
+    }
+  }
+
+  /// The response to one request. It leaves when all that was read is answered.
+  private final class Reply implements WayBack {
+    private final ChannelHandlerContext ctx;
+    private final int stream;
+    private boolean isSent;
+
+    /// @param stream 0: it is HTTP/1.1
+    Reply(ChannelHandlerContext ctx, int stream) {
+      this.ctx = ctx;
+      this.stream = stream;
+    }
+
+    void answer(ByteBuf message) {
+      var response =
+          new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK, message);
+      response
+          .headers()
+          .set(HttpHeaderNames.CONTENT_TYPE, MESSAGE)
+          .set(
+              HttpHeaderNames.CACHE_CONTROL,
+              "max-age=" + MessageGlance.cacheSeconds(message.nioBuffer().slice()));
+      send(response);
+      socket.service().connections().touch(socket.connection());
+    }
+
+    void refuse(HttpResponseStatus status) {
+      send(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.EMPTY_BUFFER));
+    }
+
+    private void send(FullHttpResponse response) {
+      isSent = true;
+      int bytes = response.content().readableBytes();
+      response.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, bytes);
+      if (stream != 0) {
+        response.headers().setInt(STREAM, stream);
+      }
+      socket.hold(bytes);
+      var _ = ctx.write(response).addListener(_ -> socket.hold(-bytes));
+    }
+
+    @Override
+    public void began(Exchange exchange) {
+      underWay++;
+      socket.connection().began(exchange);
+    }
+
+    @Override
+    public void write(byte[] message) {
+      if (!isSent) {
+        socket.service().count(StreamProtocol.HTTPS.answered);
+        answer(Unpooled.wrappedBuffer(message));
+      }
+    }
+
+    @Override
+    public void ended(Exchange exchange) {
+      underWay--;
+      socket.connection().ended(exchange);
+      if (!isSent) {
+        refuse(HttpResponseStatus.SERVICE_UNAVAILABLE);
+      }
+    }
+
+    @Override
+    public void flush() {
+      socket.connection().flush();
+    }
+  }
+}

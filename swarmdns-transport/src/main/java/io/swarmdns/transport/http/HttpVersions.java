@@ -1,0 +1,83 @@
+package io.swarmdns.transport.http;
+
+import io.swarmdns.transport.core.HttpOptions;
+import io.swarmdns.transport.tcp.NettyStream;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.HttpToHttp2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.InboundHttp2ToHttpAdapterBuilder;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/// Sees by the first bytes of a connection which HTTP it speaks, and puts the handlers for it in
+/// its own place. So proxies without TLS may speak HTTP/2, too.
+public final class HttpVersions extends ByteToMessageDecoder {
+
+  private static final int PREFACE = 'P' << 16 | 'R' << 8 | 'I';
+  private static final int STREAMS_MAX = 100;
+
+  /// Of a request's headers, and of its body.
+  private static final int PART_BYTES_MAX = 8 << 10;
+
+  private final HttpOptions options;
+
+  public HttpVersions(HttpOptions options) {
+    this.options = options;
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+    if (in.readableBytes() < 3) {
+      return;
+    }
+    var pipeline = ctx.pipeline();
+    var socket = pipeline.get(NettyStream.class);
+    pipeline.addAfter(
+        ctx.name(),
+        null,
+        new HttpQueries(socket, options, (InetSocketAddress) ctx.channel().remoteAddress()));
+    if (in.getMedium(in.readerIndex()) == PREFACE) {
+      pipeline.addAfter(ctx.name(), null, second(socket));
+    } else {
+      pipeline.addAfter(ctx.name(), null, new HttpObjectAggregator(PART_BYTES_MAX));
+      pipeline.addAfter(ctx.name(), null, new HttpServerKeepAliveHandler());
+      pipeline.addAfter(ctx.name(), null, new HttpServerCodec());
+    }
+    pipeline.remove(this);
+  }
+
+  private static ChannelHandler second(NettyStream socket) {
+    var connection = new DefaultHttp2Connection(/* server= */ true);
+    connection.addListener(
+        new Http2ConnectionAdapter() {
+          @Override
+          public void onStreamAdded(Http2Stream stream) {
+            socket.hold(2L * PART_BYTES_MAX);
+          }
+
+          @Override
+          public void onStreamRemoved(Http2Stream stream) {
+            socket.hold(-2L * PART_BYTES_MAX);
+          }
+        });
+    return new HttpToHttp2ConnectionHandlerBuilder()
+        .connection(connection)
+        .initialSettings(
+            new Http2Settings().maxConcurrentStreams(STREAMS_MAX).maxHeaderListSize(PART_BYTES_MAX))
+        .gracefulShutdownTimeoutMillis(0)
+        .frameListener(
+            new InboundHttp2ToHttpAdapterBuilder(connection)
+                .maxContentLength(PART_BYTES_MAX)
+                .build())
+        .build();
+  }
+}

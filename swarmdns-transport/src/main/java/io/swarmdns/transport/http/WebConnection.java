@@ -1,0 +1,181 @@
+package io.swarmdns.transport.http;
+
+import io.swarmdns.transport.core.HttpOptions;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/// Between the event loop and the virtual thread of one HTTP connection. Neither runs ahead of the
+/// other by more than a few buffers, and a client that is silent for half a minute is given up.
+final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
+
+  private static final int QUEUED_MAX = 4;
+  private static final long SILENCE_MAX_MILLIS = WebServer.LIMITS.idleTimeout().toMillis();
+
+  /// Who is refused while still sending has so long to read why: closing resets the connection.
+  private static final Duration LINGER = Duration.ofSeconds(1);
+
+  private static final Object END_OF_INPUT = new Object();
+
+  private final Channel channel;
+  private final InetAddress peer;
+  private final HttpOptions options;
+  private final WebServer.Handler handler;
+
+  /// Heads of requests, and the pieces of their bodies, the last of which is empty.
+  private final BlockingQueue<Object> incoming = new LinkedBlockingQueue<>();
+
+  private volatile boolean discards;
+
+  WebConnection(Channel channel, InetAddress peer, HttpOptions options, WebServer.Handler handler) {
+    this.channel = channel;
+    this.peer = peer;
+    this.options = options;
+    this.handler = handler;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext ctx) {
+    Thread.ofVirtual().name("http").start(this::serve);
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext ctx, HttpObject message) {
+    if (discards) {
+      return;
+    }
+    if (message instanceof HttpRequest) {
+      incoming.add(message);
+    }
+    if (message.decoderResult().isFailure()) {
+      incoming.add(END_OF_INPUT);
+      return;
+    }
+    if (message instanceof HttpContent piece && piece.content().isReadable()) {
+      incoming.add(ByteBufUtil.getBytes(piece.content()));
+    }
+    if (message instanceof LastHttpContent) {
+      incoming.add(new byte[0]);
+    }
+    pace();
+  }
+
+  private synchronized void pace() {
+    channel.config().setAutoRead(discards || incoming.size() < QUEUED_MAX);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      incoming.add(END_OF_INPUT);
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    incoming.add(END_OF_INPUT);
+  }
+
+  /// Resets, bad TLS records and the like: the client's affair.
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    var _ = channel.close();
+  }
+
+  private void serve() {
+    try {
+      while (answer((HttpRequest) next())) {
+        // and the next
+      }
+    } catch (IOException _) {
+      // The client has gone, or is told by the connection's end that the response is not whole.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      if (channel.isOpen()) {
+        var _ = channel.close();
+      }
+    }
+  }
+
+  /// Answers one request, and says whether another may follow.
+  private boolean answer(HttpRequest request) throws IOException, InterruptedException {
+    var client = options.client(peer, request.headers());
+    var exchange = new WebExchange(this, request, client.orElse(peer));
+    if (!exchange.isWellFormed()) {
+      exchange.sendReason(400);
+    } else if (client.isEmpty()) {
+      exchange.sendReason(403);
+    } else {
+      handler.handle(exchange);
+    }
+    if (exchange.keepsConnection()) {
+      exchange.skipBody();
+      return true;
+    }
+    discards = true;
+    pace();
+    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).await(SILENCE_MAX_MILLIS);
+    if (exchange.hasUnreadBody()) {
+      Thread.sleep(LINGER);
+    }
+    return false;
+  }
+
+  /// Waits for the next head or piece.
+  Object next() throws IOException {
+    try {
+      var next = incoming.poll(SILENCE_MAX_MILLIS, TimeUnit.MILLISECONDS);
+      if (next == null || END_OF_INPUT.equals(next)) {
+        throw new EOFException("the client sends no more");
+      }
+      pace();
+      return next;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  /// Waits where the client is behind.
+  void write(HttpObject message) throws IOException {
+    if (!channel.isActive()) {
+      throw new EOFException("the client has gone");
+    }
+    var written = channel.writeAndFlush(message);
+    if (!channel.isWritable() && !written.awaitUninterruptibly(SILENCE_MAX_MILLIS)) {
+      throw new EOFException("the client reads no more");
+    }
+  }
+
+  /// The certificate that the client has proven to be its own.
+  Optional<X509Certificate> certificate() {
+    var tls = channel.pipeline().get(SslHandler.class);
+    try {
+      return tls == null
+          ? Optional.empty()
+          : Optional.of((X509Certificate) tls.engine().getSession().getPeerCertificates()[0]);
+    } catch (SSLPeerUnverifiedException _) {
+      return Optional.empty();
+    }
+  }
+}

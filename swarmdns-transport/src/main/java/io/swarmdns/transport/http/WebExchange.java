@@ -1,0 +1,219 @@
+package io.swarmdns.transport.http;
+
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One HTTP request and its response. The body is read only when somebody asks for it, so that who
+/// is refused costs no memory. Blocks. Belongs to one thread.
+public final class WebExchange {
+
+  public static final String TEXT = "text/plain; charset=utf-8";
+
+  private static final int PIECE_BYTES = 64 << 10;
+
+  private final WebConnection connection;
+  private final HttpRequest request;
+  private final InetAddress client;
+  private final QueryStringDecoder uri;
+  private final HttpHeaders headers = new DefaultHttpHeaders();
+  private @Nullable List<String> path;
+  private boolean isBodyAskedFor;
+  private boolean isBodyRead;
+  private boolean keepsConnection;
+  private int status;
+
+  WebExchange(WebConnection connection, HttpRequest request, InetAddress client) {
+    this.connection = connection;
+    this.request = request;
+    this.client = client;
+    uri = new QueryStringDecoder(request.uri());
+    headers
+        .set("X-Content-Type-Options", "nosniff")
+        .set("Cache-Control", "no-store")
+        .set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+  }
+
+  boolean isWellFormed() {
+    try {
+      var _ = parameters();
+      return request.decoderResult().isSuccess() && uri.path().startsWith("/");
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  public String method() {
+    return request.method().name();
+  }
+
+  /// Its parts, decoded, without empty ones.
+  public List<String> path() {
+    if (path == null) {
+      path =
+          Stream.of(uri.rawPath().split("/", -1))
+              .filter(part -> !part.isEmpty())
+              .map(part -> new QueryStringDecoder(part).path())
+              .toList();
+    }
+    return path;
+  }
+
+  public Map<String, List<String>> parameters() {
+    return uri.parameters();
+  }
+
+  /// Empty where it is not there.
+  public String parameter(String name) {
+    return parameters().getOrDefault(name, List.of("")).getFirst();
+  }
+
+  /// Empty where it is not there.
+  public String header(String name) {
+    return request.headers().get(name, "");
+  }
+
+  public InetAddress client() {
+    return client;
+  }
+
+  public Optional<X509Certificate> certificate() {
+    return connection.certificate();
+  }
+
+  /// Of the body; -1 where the client does not say.
+  public long length() {
+    return HttpUtil.isTransferEncodingChunked(request)
+        ? -1
+        : HttpUtil.getContentLength(request, 0L);
+  }
+
+  /// The next piece of the body; an empty one at its end.
+  public byte[] read() throws IOException {
+    if (!isBodyAskedFor && status == 0 && HttpUtil.is100ContinueExpected(request)) {
+      connection.write(
+          new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+    isBodyAskedFor = true;
+    byte[] piece = isBodyRead ? new byte[0] : (byte[]) connection.next();
+    isBodyRead = piece.length == 0;
+    return piece;
+  }
+
+  void skipBody() throws IOException {
+    while (!isBodyRead) {
+      read();
+    }
+  }
+
+  boolean hasUnreadBody() {
+    return request.decoderResult().isFailure() || !isBodyRead && length() != 0;
+  }
+
+  boolean keepsConnection() {
+    return keepsConnection;
+  }
+
+  /// Sets a header of the response.
+  public void set(String name, String value) {
+    headers.set(name, value);
+  }
+
+  /// That was sent; 0 as long as nothing was.
+  public int status() {
+    return status;
+  }
+
+  /// Responds with the name of a status, such as "Not Found".
+  public void sendReason(int code) throws IOException {
+    send(code, TEXT, HttpResponseStatus.valueOf(code).reasonPhrase());
+  }
+
+  public void send(int code, String type, String body) throws IOException {
+    send(code, type, body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public void send(int code, String type, byte[] body) throws IOException {
+    headers.set("Content-Length", body.length);
+    begin(
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code), Unpooled.wrappedBuffer(body)),
+        type);
+  }
+
+  private void begin(HttpResponse response, String type) throws IOException {
+    status = response.status().code();
+    keepsConnection = isChunkable() && HttpUtil.isKeepAlive(request) && !hasUnreadBody();
+    response.headers().add(headers).set("Content-Type", type);
+    HttpUtil.setKeepAlive(response, keepsConnection);
+    connection.write(response);
+  }
+
+  private boolean isChunkable() {
+    return request.protocolVersion().equals(HttpVersion.HTTP_1_1);
+  }
+
+  /// Begins a response of any length.
+  public Body stream(int code, String type) {
+    return new Body(code, type);
+  }
+
+  /// Text on its way out. As long as it is short nothing is sent, and an error can take its place.
+  public final class Body {
+    private final int code;
+    private final String type;
+    private final StringBuilder text = new StringBuilder();
+
+    private Body(int code, String type) {
+      this.code = code;
+      this.type = type;
+    }
+
+    public void write(String more) throws IOException {
+      if (text.append(more).length() >= PIECE_BYTES) {
+        flush();
+      }
+    }
+
+    public void flush() throws IOException {
+      if (status == 0) {
+        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code));
+        HttpUtil.setTransferEncodingChunked(head, isChunkable());
+        begin(head, type);
+      }
+      connection.write(
+          new DefaultHttpContent(
+              Unpooled.wrappedBuffer(text.toString().getBytes(StandardCharsets.UTF_8))));
+      text.setLength(0);
+    }
+
+    /// Says that it is whole.
+    public void end() throws IOException {
+      if (status == 0) {
+        send(code, type, text.toString());
+      } else {
+        flush();
+        connection.write(LastHttpContent.EMPTY_LAST_CONTENT);
+      }
+    }
+  }
+}

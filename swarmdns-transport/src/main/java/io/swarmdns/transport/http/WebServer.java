@@ -1,0 +1,124 @@
+package io.swarmdns.transport.http;
+
+import io.swarmdns.transport.core.ChannelListener;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.ConnectionLimits;
+import io.swarmdns.transport.core.HttpOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.LocalAddresses;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.core.StreamOptions;
+import io.swarmdns.transport.tls.TlsIdentity;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.TrustManager;
+
+/// HTTP/1.1 for what blocks: each connection has a virtual thread, and the sockets have an event
+/// loop that answers no queries. Thread-safe.
+public final class WebServer implements AutoCloseable {
+
+  /// 2,048 connections, and 512 of one client.
+  static final StreamOptions LIMITS =
+      new StreamOptions(2_048, 512, 32, 64, Duration.ofSeconds(30), 0, 128 << 10, 128 << 20);
+
+  private final IoTransport transport;
+  private final NettyChannels channels;
+  private final EventLoopGroup loop;
+  private final List<TlsIdentity> identities = new CopyOnWriteArrayList<>();
+
+  /// Answers requests.
+  @FunctionalInterface
+  public interface Handler {
+    /// What it throws ends the connection, so that half a response does not pass for a whole one.
+    void handle(WebExchange exchange) throws IOException;
+  }
+
+  public WebServer(IoTransport wanted) throws IOException {
+    transport = wanted.resolve();
+    channels = new NettyChannels(transport);
+    loop =
+        new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("http", true), channels.ioHandlers());
+  }
+
+  /// @param clients whose certificates are asked for
+  /// @throws IOException when an address cannot be had, or a TLS file cannot be used
+  public void open(HttpOptions options, Optional<TrustManager> clients, Handler handler)
+      throws IOException {
+    var secure = secure(options, clients);
+    var limits = new ConnectionLimits(LIMITS);
+    var initializer =
+        new ChannelInitializer<Channel>() {
+          @Override
+          protected void initChannel(Channel channel) {
+            if (channel.remoteAddress() instanceof InetSocketAddress peer
+                && options.admits(peer.getAddress())
+                && admit(channel, ClientPrefix.of(peer.getAddress()), limits)) {
+              secure.accept(channel);
+              channel
+                  .pipeline()
+                  .addLast(
+                      new HttpServerCodec(),
+                      new WebConnection(channel, peer.getAddress(), options, handler));
+            } else {
+              var _ = channel.close();
+            }
+          }
+        };
+    for (var configured : options.listen()) {
+      for (var address : LocalAddresses.of(configured, transport)) {
+        var bootstrap = new ServerBootstrap().group(loop).childHandler(initializer);
+        channels.configureServer(bootstrap, address, LIMITS);
+        var _ = ChannelListener.of(bootstrap.bind(address), "HTTP", address);
+      }
+    }
+  }
+
+  private Consumer<Channel> secure(HttpOptions options, Optional<TrustManager> clients)
+      throws IOException {
+    if (options.tls().isEmpty()) {
+      return _ -> {};
+    }
+    var identity =
+        new TlsIdentity(
+                options.tls().get(),
+                Thread::startVirtualThread,
+                new TlsIdentity.Use(List.of("http/1.1"), clients))
+            .watched(loop);
+    identities.add(identity);
+    return identity::secure;
+  }
+
+  private static boolean admit(Channel channel, ClientPrefix client, ConnectionLimits limits) {
+    if (!limits.admit(client)) {
+      return false;
+    }
+    var _ = channel.closeFuture().addListener(_ -> limits.release(client));
+    return !limits.isOverfull();
+  }
+
+  /// When the first certificate expires; empty without TLS.
+  public Optional<Instant> certificateEnd() {
+    return identities.stream().map(TlsIdentity::end).min(Comparator.naturalOrder());
+  }
+
+  @Override
+  public void close() {
+    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+  }
+}

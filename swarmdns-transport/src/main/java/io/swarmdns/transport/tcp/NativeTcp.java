@@ -1,0 +1,108 @@
+package io.swarmdns.transport.tcp;
+
+import io.swarmdns.transport.core.LinuxAddress;
+import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxTcpSocket;
+import io.swarmdns.transport.core.NativeListener;
+import io.netty.channel.IoEvent;
+import io.netty.channel.IoRegistration;
+import io.netty.channel.epoll.EpollIoOps;
+import io.netty.channel.unix.FileDescriptor;
+import io.netty.util.concurrent.Future;
+import io.swarmdns.system.RateLimitedLogger;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+
+/// Accepts the TCP connections of one address and spreads them over the event loops in turn. Runs
+/// on the thread of one of them.
+public final class NativeTcp extends NativeListener {
+  private static final RateLimitedLogger LOG =
+      new RateLimitedLogger(LoggerFactory.getLogger(NativeTcp.class));
+
+  /// Connections accepted before other sockets have their turn.
+  private static final int ACCEPTS_PER_WAKEUP_MAX = 16;
+
+  /// How long nothing is accepted after the kernel had no room for a connection.
+  private static final long FULL_MILLIS = 1_000;
+
+  private final List<NativeStreams> loops;
+  private final NativeStreams own;
+  private final MemorySegment errno = LinuxCalls.newErrno();
+  private final MemorySegment client = Arena.ofAuto().allocate(LinuxAddress.BYTES_MAX, Long.BYTES);
+  private final MemorySegment clientLength = Arena.ofAuto().allocate(ValueLayout.JAVA_INT);
+  private int next;
+
+  private NativeTcp(
+      List<NativeStreams> loops,
+      NativeStreams own,
+      FileDescriptor socket,
+      InetSocketAddress address) {
+    super(socket, address);
+    this.loops = List.copyOf(loops);
+    this.own = own;
+  }
+
+  /// Listens on the address, and accepts on the thread of `own`, one of the loops.
+  public static NativeTcp open(List<NativeStreams> loops, NativeStreams own, InetSocketAddress address)
+      throws IOException {
+    FileDescriptor socket = LinuxTcpSocket.listen(address);
+    NativeTcp tcp = new NativeTcp(loops, own, socket, LinuxTcpSocket.boundAddress(socket, address));
+    tcp.listen(own.eventLoop());
+    return tcp;
+  }
+
+  @Override
+  public void handle(IoRegistration ignored, IoEvent event) {
+    int accepted = 0;
+    while (accepted < ACCEPTS_PER_WAKEUP_MAX && acceptOne()) {
+      accepted++;
+    }
+  }
+
+  private boolean acceptOne() {
+    clientLength.set(ValueLayout.JAVA_INT, 0, LinuxAddress.BYTES_MAX);
+    int fd = LinuxCalls.accept(errno, fd().intValue(), client.address(), clientLength.address());
+    if (fd < 0) {
+      if (LinuxCalls.isFull(LinuxCalls.errno(errno))) {
+        pause();
+      }
+      return false;
+    }
+    NativeStreams streams = loops.get(next);
+    next = (next + 1) % loops.size();
+    NativeStream stream =
+        new NativeStream(
+            streams,
+            new FileDescriptor(fd),
+            LinuxAddress.client(client.address()),
+            LinuxAddress.port(client.address()));
+    if (streams == own) {
+      stream.open();
+    } else {
+      streams.eventLoop().execute(stream::open);
+    }
+    return true;
+  }
+
+  /// Connections wait in the kernel meanwhile; else the loop would do nothing but ask for them.
+  private void pause() {
+    LOG.warn(
+        "a TCP connection cannot be accepted: {}; trying again in a second",
+        LinuxCalls.message(LinuxCalls.errno(errno)));
+    watch(EpollIoOps.EPOLLERR);
+    var _ =
+        own.eventLoop()
+            .schedule(() -> watch(EpollIoOps.EPOLLIN), FULL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public Future<?> stop() {
+    return own.eventLoop().submit(this::close);
+  }
+}

@@ -1,0 +1,164 @@
+package io.swarmdns.transport.tcp;
+
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.NettyChannels;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import java.net.InetSocketAddress;
+
+/// A connection on a channel of Netty's: TLS, and TCP where [NativeTcp] cannot be had.
+public final class NettyStream extends ChannelInboundHandlerAdapter implements StreamSocket {
+  private final StreamService service;
+  private final Channel channel;
+  private final StreamConnection connection;
+  private long heldBytes;
+
+  public NettyStream(StreamService service, Channel channel, InetSocketAddress remote) {
+    this.service = service;
+    this.channel = channel;
+    this.connection =
+        new StreamConnection(service, this, ClientPrefix.of(remote.getAddress()), remote.getPort());
+  }
+
+  public StreamService service() {
+    return service;
+  }
+
+  public StreamConnection connection() {
+    return connection;
+  }
+
+  /// Counts memory that handlers before this one keep for the client, or give back.
+  public void hold(long bytes) {
+    heldBytes += bytes;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext ctx) {
+    if (!connection.opened()) {
+      close();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    connection.closed();
+    service.connectionServed();
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    connection.received((ByteBuf) message);
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    connection.receivedAll();
+    service.connectionServed();
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+    connection.goOn();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    switch (event) {
+      case ChannelInputShutdownEvent ended -> connection.inputEnded();
+      case SslCloseCompletionEvent ended -> tlsEnded();
+      case SslHandshakeCompletionEvent done ->
+          service.count(done.isSuccess() ? Counter.TLS_HANDSHAKES : Counter.TLS_HANDSHAKES_FAILED);
+      default -> {}
+    }
+  }
+
+  /// The client may have ended its own direction alone, as TLS 1.3 allows (RFC 8446 §6.1).
+  private void tlsEnded() {
+    if (channel.pipeline().get(SslHandler.class).engine().isOutboundDone()) {
+      connection.outputEnded();
+    } else {
+      connection.inputEnded();
+    }
+  }
+
+  /// Resets, bad TLS records and the like: the client's affair.
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    close();
+  }
+
+  @Override
+  public void write(ByteBuf answers) {
+    // The streams of QUIC have no such promise.
+    var _ =
+        channel.write(
+            answers,
+            service.protocol() == StreamProtocol.QUIC
+                ? channel.newPromise()
+                : channel.voidPromise());
+  }
+
+  @Override
+  public void flush() {
+    channel.flush();
+  }
+
+  @Override
+  public boolean isWritable() {
+    return channel.isWritable();
+  }
+
+  @Override
+  public long unsentBytes() {
+    ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+    return heldBytes + (unsent == null ? 0 : unsent.totalPendingWriteBytes());
+  }
+
+  @Override
+  public void limitUnsent() {
+    NettyChannels.limitUnsent(channel);
+  }
+
+  @Override
+  public void pause() {
+    channel.config().setAutoRead(false);
+  }
+
+  @Override
+  public void resume() {
+    channel.config().setAutoRead(true);
+  }
+
+  @Override
+  public void finish() {
+    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  @Override
+  public void close() {
+    var _ = channel.close();
+  }
+
+  @Override
+  public void abort() {
+    if (service.protocol() == StreamProtocol.QUIC) {
+      var _ = channel.parent().close();
+      return;
+    }
+    channel.config().setOption(ChannelOption.SO_LINGER, 0);
+    // Not through the pipeline: TLS would wait for what is unsent.
+    channel.unsafe().close(channel.voidPromise());
+  }
+}

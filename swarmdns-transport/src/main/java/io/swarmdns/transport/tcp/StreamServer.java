@@ -1,0 +1,63 @@
+package io.swarmdns.transport.tcp;
+
+import io.swarmdns.transport.core.ChannelListener;
+import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.core.StreamOptions;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Accepts the connections of one protocol and spreads them over the event loops in turn.
+public final class StreamServer {
+  private final StreamProtocol protocol;
+  private final Map<IoEventLoop, StreamService> services;
+  private final Consumer<Channel> prepare;
+  private final NettyChannels channels;
+  private final StreamOptions options;
+
+  /// @param services one for each event loop
+  /// @param prepare puts into a new connection's pipeline what comes before the messages
+  public StreamServer(
+      StreamProtocol protocol,
+      Map<IoEventLoop, StreamService> services,
+      Consumer<Channel> prepare,
+      NettyChannels channels,
+      StreamOptions options) {
+    this.protocol = protocol;
+    this.services = Map.copyOf(services);
+    this.prepare = prepare;
+    this.channels = channels;
+    this.options = options;
+  }
+
+  /// Listens on the address, without SO_REUSEPORT: nobody else can listen there.
+  public Listener open(EventLoop acceptor, EventLoopGroup loops, InetSocketAddress address)
+      throws IOException {
+    ServerBootstrap bootstrap =
+        new ServerBootstrap().group(acceptor, loops).childHandler(new Initializer());
+    channels.configureServer(bootstrap, address, options);
+    return ChannelListener.of(bootstrap.bind(address), protocol.toString(), address);
+  }
+
+  private final class Initializer extends ChannelInitializer<Channel> {
+    @Override
+    protected void initChannel(Channel channel) {
+      StreamService service = services.get(channel.eventLoop());
+      // A client may be gone before its connection is looked at; then it has no address.
+      if (service != null && channel.remoteAddress() instanceof InetSocketAddress remote) {
+        prepare.accept(channel);
+        channel.pipeline().addLast(new NettyStream(service, channel, remote));
+      } else {
+        var _ = channel.close();
+      }
+    }
+  }
+}

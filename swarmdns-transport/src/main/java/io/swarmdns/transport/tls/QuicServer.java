@@ -1,0 +1,139 @@
+package io.swarmdns.transport.tls;
+
+import io.swarmdns.transport.core.ChannelListener;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.ConnectionLimits;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.tcp.NettyStream;
+import io.swarmdns.transport.tcp.StreamService;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
+import io.netty.channel.unix.UnixChannelOption;
+import io.netty.handler.codec.quic.Quic;
+import io.netty.handler.codec.quic.QuicChannel;
+import io.netty.handler.codec.quic.QuicServerCodecBuilder;
+import io.netty.handler.codec.quic.QuicSslContext;
+import io.netty.handler.codec.quic.QuicSslContextBuilder;
+import io.netty.handler.codec.quic.QuicStreamChannel;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/// DNS over QUIC (RFC 9250). Each stream is what a TCP connection with one query is, and is served
+/// as one. An address belongs to one event loop, so that a client may change its own.
+public record QuicServer(TlsIdentity identity, ConnectionLimits limits, FrontendOptions options) {
+
+  private static final int STREAMS_MAX = 64;
+  private static final int UNREAD_BYTES_MAX = 128 << 10;
+  private static final int PROTOCOL_ERROR = 2;
+  private static final int EXCESSIVE_LOAD = 4;
+
+  static SslContext context(ServerKey identity) throws IOException {
+    if (!Quic.isAvailable()) {
+      throw new IOException("doq: QUIC cannot be loaded here", Quic.unavailabilityCause());
+    }
+    return QuicSslContextBuilder.forServer(
+            identity.key(), null, identity.chain().toArray(new X509Certificate[0]))
+        .applicationProtocols("doq")
+        .build();
+  }
+
+  public Listener open(
+      EventLoop loop, StreamService service, NettyChannels channels, InetSocketAddress address)
+      throws IOException {
+    var codec =
+        new QuicServerCodecBuilder()
+            .sslEngineProvider(
+                channel -> ((QuicSslContext) identity.context()).newEngine(channel.alloc()))
+            .tokenHandler(new RetryTokens())
+            .maxIdleTimeout(options.streams().idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
+            .initialMaxData(UNREAD_BYTES_MAX)
+            .initialMaxStreamDataBidirectionalRemote(UNREAD_BYTES_MAX)
+            .initialMaxStreamsBidirectional(STREAMS_MAX)
+            .handler(
+                new ChannelInitializer<QuicChannel>() {
+                  @Override
+                  protected void initChannel(QuicChannel connection) {
+                    admit(connection);
+                  }
+                })
+            .streamHandler(
+                new ChannelInitializer<QuicStreamChannel>() {
+                  @Override
+                  protected void initChannel(QuicStreamChannel stream) {
+                    stream
+                        .pipeline()
+                        .addLast(
+                            new OneQuery(),
+                            new NettyStream(service, stream, peer(stream.parent())));
+                  }
+                })
+            .build();
+    var bootstrap = new Bootstrap().group(loop).handler(codec);
+    channels.configureDatagram(bootstrap, address, options.udp());
+    bootstrap.option(UnixChannelOption.SO_REUSEPORT, null); // nobody else may listen there
+    return ChannelListener.of(bootstrap.bind(address), "QUIC", address);
+  }
+
+  private static InetSocketAddress peer(QuicChannel connection) {
+    return (InetSocketAddress) Objects.requireNonNull(connection.remoteSocketAddress());
+  }
+
+  private void admit(QuicChannel connection) {
+    connection
+        .pipeline()
+        .addLast(
+            new ChannelInboundHandlerAdapter() {
+              // Failed handshakes and the like: the client's affair.
+              @Override
+              public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+                var _ = ctx.close();
+              }
+            });
+    var client = ClientPrefix.of(peer(connection).getAddress());
+    boolean isCounted = limits.admit(client);
+    if (isCounted) {
+      var _ = connection.closeFuture().addListener(_ -> limits.release(client));
+    }
+    if (!isCounted || limits.isOverfull()) {
+      connection.eventLoop().execute(() -> close(connection, EXCESSIVE_LOAD));
+    }
+  }
+
+  private static void close(QuicChannel connection, int error) {
+    var _ = connection.close(true, error, Unpooled.EMPTY_BUFFER);
+  }
+
+  /// A stream has one query, whose ID is 0 (RFC 9250 §4.3.3).
+  private static final class OneQuery extends ChannelInboundHandlerAdapter {
+    private int lengthAndId;
+    private int bytes;
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+      var piece = (ByteBuf) message;
+      for (int i = 0; i < piece.readableBytes() && bytes + i < Integer.BYTES; i++) {
+        lengthAndId = lengthAndId << Byte.SIZE | piece.getUnsignedByte(piece.readerIndex() + i);
+      }
+      bytes += piece.readableBytes();
+      if (bytes >= Integer.BYTES
+          && ((char) lengthAndId != 0
+              || bytes > StreamService.LENGTH_BYTES + (lengthAndId >>> Short.SIZE))) {
+        piece.release();
+        close((QuicChannel) ctx.channel().parent(), PROTOCOL_ERROR);
+      } else {
+        ctx.fireChannelRead(piece);
+      }
+    }
+  }
+}

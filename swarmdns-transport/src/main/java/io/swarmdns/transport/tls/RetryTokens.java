@@ -1,0 +1,75 @@
+package io.swarmdns.transport.tls;
+
+import io.swarmdns.transport.core.ClientPrefix;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.quic.QuicTokenHandler;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import javax.crypto.KeyGenerator;
+import javax.crypto.Mac;
+
+/// Has each client of QUIC show that its address is its own, before it costs a signature and memory
+/// (RFC 9000 §8.1.2). A token is a time, a MAC, and the client's first connection ID. Belongs to
+/// one event loop.
+final class RetryTokens implements QuicTokenHandler {
+
+  private static final int MAC_BYTES = 16;
+  private static final int ID_AT = Long.BYTES + MAC_BYTES;
+  private static final int ID_BYTES_MAX = 20;
+  private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final Mac mac;
+
+  RetryTokens() {
+    try {
+      mac = Mac.getInstance("HmacSHA256");
+      mac.init(KeyGenerator.getInstance("HmacSHA256").generateKey());
+    } catch (GeneralSecurityException e) {
+      throw new AssertionError("every Java has HMAC-SHA256", e);
+    }
+  }
+
+  @Override
+  public boolean writeToken(ByteBuf out, ByteBuf id, InetSocketAddress client) {
+    long now = System.nanoTime();
+    out.writeLong(now)
+        .writeBytes(proof(now, id, client))
+        .writeBytes(id, id.readerIndex(), id.readableBytes());
+    return true;
+  }
+
+  @Override
+  public int validateToken(ByteBuf token, InetSocketAddress client) {
+    if (token.readableBytes() <= ID_AT) {
+      return -1;
+    }
+    var rest = token.duplicate();
+    long madeNanos = rest.readLong();
+    byte[] shown = ByteBufUtil.getBytes(rest.readSlice(MAC_BYTES));
+    return System.nanoTime() - madeNanos < VALID_NANOS
+            && MessageDigest.isEqual(shown, proof(madeNanos, rest, client))
+        ? ID_AT
+        : -1;
+  }
+
+  @Override
+  public int maxTokenLength() {
+    return ID_AT + ID_BYTES_MAX;
+  }
+
+  private byte[] proof(long madeNanos, ByteBuf id, InetSocketAddress client) {
+    var address = ClientPrefix.of(client.getAddress());
+    mac.update(
+        ByteBuffer.allocate(3 * Long.BYTES)
+            .putLong(madeNanos)
+            .putLong(address.high())
+            .putLong(address.low())
+            .flip());
+    return Arrays.copyOf(mac.doFinal(ByteBufUtil.getBytes(id)), MAC_BYTES);
+  }
+}

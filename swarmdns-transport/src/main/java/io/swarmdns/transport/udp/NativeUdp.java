@@ -1,0 +1,184 @@
+package io.swarmdns.transport.udp;
+
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxUdpSocket;
+import io.swarmdns.transport.core.NativeListener;
+import io.swarmdns.transport.core.QueryIntake;
+import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.UdpOptions;
+import io.swarmdns.transport.core.WaitProbe;
+import io.swarmdns.transport.core.WayBack;
+import io.netty.channel.IoEvent;
+import io.netty.channel.IoRegistration;
+import io.netty.channel.unix.FileDescriptor;
+import io.netty.util.concurrent.Future;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.zone.answer.Batch;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// UDP on one socket of one event loop.
+///
+/// A wakeup receives a batch of datagrams by one system call, lets the engine answer them and sends
+/// all answers by another one. Nothing is allocated on the way. Runs on its event loop's thread.
+public final class NativeUdp extends NativeListener {
+  private static final Logger LOG = LoggerFactory.getLogger(NativeUdp.class);
+
+  /// Batches a wakeup: after so many the other sockets of the loop, TCP among them, have their
+  /// turn.
+  private static final int BATCHES_PER_WAKEUP_MAX = 8;
+
+  /// Attempts to send into a full socket buffer before the rest of the batch is dropped. The loop
+  /// must not wait: a client that loses an answer asks again.
+  private static final int SEND_ATTEMPTS_MAX = 4;
+
+  private final ServingLoop loop;
+  private final FrontendCounters counters;
+  private final DatagramRing ring;
+  private final QueryIntake intake;
+  private final WaitProbe probe;
+
+  private NativeUdp(
+      ServingLoop loop, DatagramRing ring, InetSocketAddress address, FileDescriptor socket) {
+    super(socket, address);
+    this.loop = loop;
+    this.counters = loop.counters();
+    this.ring = ring;
+    this.probe = new WaitProbe(socket.intValue(), counters);
+    this.intake =
+        new QueryIntake(
+            loop,
+            Batch.Transport.UDP,
+            slot -> new ToClient(ring.wayBack(slot)),
+            DatagramRing.ANSWER_BYTES);
+  }
+
+  /// Starts to answer on the address; `ring` is that of the loop.
+  public static NativeUdp open(
+      ServingLoop loop, DatagramRing ring, InetSocketAddress address, UdpOptions options)
+      throws IOException {
+    NativeUdp udp = new NativeUdp(loop, ring, address, LinuxUdpSocket.open(address, options));
+    udp.listen(loop.eventLoop());
+    loop.eventLoop().submit(() -> loop.add(udp::answerWaiting)).syncUninterruptibly();
+    return udp;
+  }
+
+  @Override
+  public void handle(IoRegistration ignored, IoEvent event) {
+    for (int i = 0; i < BATCHES_PER_WAKEUP_MAX; i++) {
+      // A batch that is not full has emptied the socket, most likely; if not, epoll says so.
+      if (answerOnce() < DatagramRing.SLOTS) {
+        return;
+      }
+    }
+  }
+
+  /// Answers what has come while the loop is busy with other sockets.
+  void answerWaiting() {
+    if (fd().isOpen()) {
+      var _ = answerOnce();
+    }
+  }
+
+  /// Answers one batch.
+  ///
+  /// @return datagrams received, or -1 for none
+  private int answerOnce() {
+    int received = ring.receive(fd().intValue(), probe.batchMax());
+    if (received <= 0) {
+      int errno = ring.errno();
+      if (errno != LinuxCalls.EAGAIN && errno != LinuxCalls.EINTR) {
+        counters.add(Counter.UDP_RECEIVE_FAILED, 1);
+      }
+      return -1;
+    }
+    counters.add(Counter.UDP_RECEIVED, received);
+    ring.load(received, counters);
+    intake.answer(ring.batch);
+    int messages = ring.stage();
+    int dealtWith = ring.answers(0, messages) + ring.batch.relayed();
+    counters.add(Counter.UDP_UNANSWERED, ring.batch.size() - dealtWith);
+    send(messages);
+    ring.recycle(received);
+    probe.answered(received);
+    return received;
+  }
+
+  private void send(int staged) {
+    int messages = staged;
+    int done = 0;
+    int attempts = 0;
+    while (done < messages) {
+      int sent = ring.send(fd().intValue(), done, messages - done);
+      if (sent > 0) {
+        counters.add(Counter.UDP_ANSWERED, ring.answers(done, sent));
+        done += sent;
+      } else if (mayComeFree(ring.errno())) {
+        if (++attempts == SEND_ATTEMPTS_MAX) {
+          counters.add(Counter.UDP_SEND_FULL, ring.answers(done, messages - done));
+          return;
+        }
+      } else if (ring.answers(done, 1) > 1 && isNotCut(ring.errno())) {
+        LOG.info("answers leave one by one from now on: {}", LinuxCalls.message(ring.errno()));
+        messages = ring.stageOneByOne(done);
+        done = 0;
+      } else {
+        // This client cannot be reached; those behind it may.
+        counters.add(Counter.UDP_SEND_FAILED, ring.answers(done, 1));
+        done++;
+      }
+    }
+  }
+
+  /// Whether a message was refused because the interface it leaves by does not take it to be cut
+  /// up.
+  private static boolean isNotCut(int errno) {
+    return errno == LinuxCalls.EIO || errno == LinuxCalls.EINVAL || errno == LinuxCalls.EMSGSIZE;
+  }
+
+  private static boolean mayComeFree(int errno) {
+    return errno == LinuxCalls.EAGAIN || errno == LinuxCalls.ENOBUFS || errno == LinuxCalls.EINTR;
+  }
+
+  @Override
+  public Future<?> stop() {
+    return loop.eventLoop().submit(this::drainAndClose);
+  }
+
+  private void drainAndClose() {
+    if (fd().isOpen()) {
+      for (int i = 0; i < BATCHES_PER_WAKEUP_MAX && answerOnce() > 0; i++) {}
+      close();
+    }
+  }
+
+  /// Answers that come later share the ring with those that leave at once.
+  private final class ToClient implements WayBack {
+    /// The one that the query came by.
+    private final byte[] way;
+
+    private ToClient(byte[] way) {
+      this.way = way;
+    }
+
+    @Override
+    public void write(byte[] message) {
+      ring.add(way, message);
+      if (ring.batch.size() == DatagramRing.SLOTS) {
+        flush();
+      }
+    }
+
+    @Override
+    public void flush() {
+      int late = ring.batch.size();
+      if (late > 0 && fd().isOpen()) {
+        send(ring.stage());
+      }
+      ring.recycle(late);
+    }
+  }
+}

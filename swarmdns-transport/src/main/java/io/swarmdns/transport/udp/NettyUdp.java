@@ -1,0 +1,196 @@
+package io.swarmdns.transport.udp;
+
+import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.Listener;
+import io.swarmdns.transport.core.NettyChannels;
+import io.swarmdns.transport.core.QueryIntake;
+import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.StagedBatch;
+import io.swarmdns.transport.core.UdpOptions;
+import io.swarmdns.transport.core.WayBack;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DatagramPacket;
+import io.netty.util.concurrent.Future;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.zone.answer.Batch;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.Inet4Address;
+import java.net.InetSocketAddress;
+import java.net.ProtocolFamily;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
+import java.util.concurrent.TimeUnit;
+
+/// UDP by Netty's datagram channels: the transport for systems without [NativeUdp]. Answers leave
+/// from the address that the socket is bound to, so it must not be a wildcard.
+public final class NettyUdp extends ChannelInboundHandlerAdapter {
+  private static final int SLOTS = DatagramRing.SLOTS;
+  private static final long STOP_AFTER_MILLIS = 20;
+
+  private final FrontendCounters counters;
+  private final QueryIntake intake;
+  private final StagedBatch staged;
+  private final InetSocketAddress[] clients = new InetSocketAddress[SLOTS];
+
+  @SuppressWarnings("NullAway.Init") // set before anything is read
+  private ChannelHandlerContext context;
+
+  private NettyUdp(ServingLoop loop) {
+    this.counters = loop.counters();
+    this.intake =
+        new QueryIntake(
+            loop,
+            Batch.Transport.UDP,
+            slot -> new ToClient(clients[slot]),
+            DatagramRing.ANSWER_BYTES);
+    int queryArea = SLOTS * StagedBatch.stride(DatagramRing.QUERY_BYTES);
+    this.staged = new StagedBatch(Batch.Transport.UDP, SLOTS, queryArea, DatagramRing.ANSWER_BYTES);
+  }
+
+  /// Fails when anything else receives on this address: what [LinuxUdpSocket#requireFree] does, for
+  /// the same reasons.
+  public static void requireFree(InetSocketAddress address) throws IOException {
+    ProtocolFamily family =
+        address.getAddress() instanceof Inet4Address
+            ? StandardProtocolFamily.INET
+            : StandardProtocolFamily.INET6;
+    try (DatagramChannel probe = DatagramChannel.open(family)) {
+      probe.bind(address);
+    } catch (IOException e) {
+      throw cannotListen(address, e);
+    }
+  }
+
+  /// Starts to answer on the address.
+  public static Listener open(
+      ServingLoop loop, NettyChannels channels, InetSocketAddress address, UdpOptions options)
+      throws IOException {
+    Bootstrap bootstrap =
+        new Bootstrap().group(loop.eventLoop()).handler(new NettyUdp(loop)).localAddress(address);
+    channels.configureDatagram(bootstrap, address, options);
+    ChannelFuture bound = bootstrap.bind().awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw cannotListen(address, bound.cause());
+    }
+    channels.forceBuffers(bound.channel(), options);
+    return new UdpListener(bound.channel());
+  }
+
+  private static IOException cannotListen(InetSocketAddress address, Throwable cause) {
+    String message = "cannot listen on UDP " + AddressText.of(address) + ": " + cause.getMessage();
+    return (IOException) new BindException(message).initCause(cause);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext ctx) {
+    context = ctx;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    DatagramPacket packet = (DatagramPacket) message;
+    try {
+      counters.add(Counter.UDP_RECEIVED, 1);
+      InetSocketAddress client = packet.sender();
+      int length = packet.content().readableBytes();
+      if (length > DatagramRing.QUERY_BYTES) {
+        counters.add(Counter.UDP_DROPPED_OVERSIZED, 1);
+      } else if (client.getPort() == 0) {
+        counters.add(Counter.UDP_DROPPED_PORT_ZERO, 1);
+      } else {
+        add(packet.content(), length, client);
+      }
+    } finally {
+      packet.release();
+    }
+    if (!staged.fits(DatagramRing.QUERY_BYTES)) {
+      answer();
+    }
+  }
+
+  private void add(ByteBuf content, int length, InetSocketAddress client) {
+    clients[staged.batch().size()] = client;
+    ClientPrefix address = ClientPrefix.of(client.getAddress());
+    staged.add(content, content.readerIndex(), length, address, client.getPort());
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    answer();
+    context.flush();
+  }
+
+  private void send(ByteBuf answer, InetSocketAddress client) {
+    var _ = context.write(new DatagramPacket(answer, client), context.voidPromise());
+  }
+
+  private void answer() {
+    Batch batch = staged.batch();
+    intake.answer(batch);
+    int answered = 0;
+    for (int slot = 0; slot < batch.size(); slot++) {
+      int length = batch.answerLength(slot);
+      if (length > 0) {
+        ByteBuf answer = context.alloc().directBuffer(length);
+        staged.writeAnswer(slot, answer);
+        send(answer, clients[slot]);
+        answered++;
+      }
+    }
+    counters.add(Counter.UDP_ANSWERED, answered);
+    counters.add(Counter.UDP_UNANSWERED, batch.size() - answered - batch.relayed());
+    staged.clear();
+  }
+
+  /// A datagram that cannot be sent must not end the socket.
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    counters.add(Counter.UDP_SEND_FAILED, 1);
+  }
+
+  private final class ToClient implements WayBack {
+    private final InetSocketAddress client;
+
+    private ToClient(InetSocketAddress client) {
+      this.client = client;
+    }
+
+    @Override
+    public void write(byte[] message) {
+      if (context.channel().isActive()) {
+        send(context.alloc().directBuffer(message.length).writeBytes(message), client);
+        counters.add(Counter.UDP_ANSWERED, 1);
+      }
+    }
+
+    @Override
+    public void flush() {
+      context.flush();
+    }
+  }
+
+  private record UdpListener(Channel channel) implements Listener {
+    @Override
+    public InetSocketAddress address() {
+      return (InetSocketAddress) channel.localAddress();
+    }
+
+    /// The event loop reads what has come in by now before this time is over.
+    @Override
+    public Future<?> stop() {
+      return channel.eventLoop().schedule(this::close, STOP_AFTER_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void close() {
+      var _ = channel.close();
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/// DNS over UDP.
+@NullMarked
+package io.swarmdns.transport.udp;
+
+import org.jspecify.annotations.NullMarked;

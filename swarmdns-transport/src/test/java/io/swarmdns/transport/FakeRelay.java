@@ -1,0 +1,46 @@
+package io.swarmdns.transport;
+
+import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.Relay;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/// Keeps the queries that it is given until the test says what comes of them.
+public final class FakeRelay implements Relay {
+  private static final int PATIENCE_SECONDS = 10;
+
+  /// A query that waits.
+  public record Asked(int group, Exchange exchange) {
+    int id() {
+      return Queries.id(exchange.query());
+    }
+
+    /// Answers as another node would.
+    public void answer() {
+      exchange.answered(Queries.answer(exchange.query()));
+    }
+  }
+
+  final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
+  volatile int roomForUnproven = Integer.MAX_VALUE;
+
+  @Override
+  public int roomForUnproven() {
+    return roomForUnproven;
+  }
+
+  @Override
+  public void relay(int group, Exchange exchange) {
+    asked.add(new Asked(group, exchange));
+  }
+
+  /// The query that has waited longest.
+  public Asked next() throws InterruptedException {
+    var next = asked.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    if (next == null) {
+      throw new AssertionError("no query was relayed");
+    }
+    return next;
+  }
+}

@@ -1,0 +1,488 @@
+package io.swarmdns.transport;
+
+import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientPrefix;
+import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.FrontendCounters;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.Relay;
+import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.udp.DatagramRing;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.zone.answer.Batch;
+import io.swarmdns.zone.answer.Responder;
+import io.swarmdns.zone.name.Rcode;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// What UDP does over every transport.
+@Timeout(60)
+public abstract class UdpContract {
+  private static final int RECEIVE_MILLIS = 5000;
+  private static final int SILENCE_MILLIS = 300;
+
+  public abstract IoTransport transport();
+
+  private Frontends start(String... addresses) throws IOException {
+    return start(Engines::withoutZones, Relay.NONE, addresses);
+  }
+
+  private Frontends start(Relay relay, String... addresses) throws IOException {
+    return start(Engines::withZonesElsewhere, relay, addresses);
+  }
+
+  private Frontends start(Supplier<Responder> responders, Relay relay, String... addresses)
+      throws IOException {
+    InetSocketAddress[] listen =
+        Arrays.stream(addresses)
+            .map(literal -> address(literal, 0))
+            .toArray(InetSocketAddress[]::new);
+    FrontendOptions options =
+        FrontendOptions.on(listen).withTransport(transport()).withEventLoops(2);
+    return Frontends.start(options, responders, relay, Engines::neverLost);
+  }
+
+  public static InetSocketAddress address(String literal, int port) {
+    return new InetSocketAddress(InetAddress.ofLiteral(literal), port);
+  }
+
+  private static int port(Frontends frontends) {
+    return frontends.udpAddresses().getFirst().getPort();
+  }
+
+  @Test
+  void theTransportAskedForRuns() throws IOException {
+    try (Frontends frontends = start("127.0.0.1")) {
+      assertEquals(transport(), frontends.transport());
+    }
+  }
+
+  @Test
+  void aQueryIsAnswered() throws IOException {
+    try (Frontends frontends = start("127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      assertAnswered(client, "127.0.0.1", port(frontends), 7);
+    }
+  }
+
+  @Test
+  void aQueryOverIpv6IsAnswered() throws IOException {
+    try (Frontends frontends = start("::1");
+        DatagramSocket client = new DatagramSocket()) {
+      assertAnswered(client, "::1", port(frontends), 8);
+    }
+  }
+
+  @Test
+  void everyQueryOfManyBatchesIsAnsweredOnce() throws IOException {
+    try (Frontends frontends = start("127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      for (int first = 0; first < 2000; first += 100) {
+        for (int id = first; id < first + 100; id++) {
+          send(client, Queries.query(id), "127.0.0.1", port(frontends));
+        }
+        Set<Integer> answered = new HashSet<>();
+        for (int i = 0; i < 100; i++) {
+          answered.add(Queries.id(receive(client)));
+        }
+        assertEquals(100, answered.size());
+      }
+      assertEquals(2000, total(frontends, Counter.UDP_RECEIVED));
+      assertEquals(2000, total(frontends, Counter.UDP_ANSWERED));
+    }
+  }
+
+  @Test
+  void manyClientsAreAnsweredByAllEventLoops() throws IOException {
+    try (Frontends frontends = start("127.0.0.1")) {
+      for (int id = 0; id < 200; id++) {
+        try (DatagramSocket client = new DatagramSocket()) {
+          assertAnswered(client, "127.0.0.1", port(frontends), id);
+        }
+      }
+      if (transport() != IoTransport.NIO) {
+        for (FrontendCounters counters : frontends.counters()) {
+          assertTrue(counters.value(Counter.UDP_ANSWERED) > 20);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aWildcardAnswersFromTheAddressAsked() throws IOException {
+    try (Frontends frontends = start("0.0.0.0");
+        DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      send(client, Queries.query(9), "127.0.0.1", port(frontends));
+      assertEquals(InetAddress.ofLiteral("127.0.0.1"), receivePacket(client).getAddress());
+    }
+  }
+
+  @Test
+  void anIpv6WildcardAnswersFromTheAddressAsked() throws IOException {
+    try (Frontends frontends = start("::");
+        DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      send(client, Queries.query(9), "::1", port(frontends));
+      assertEquals(InetAddress.ofLiteral("::1"), receivePacket(client).getAddress());
+    }
+  }
+
+  @Test
+  void aDatagramLongerThanTheLimitIsDroppedAndCounted() throws IOException {
+    try (Frontends frontends = start("127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      byte[] tooLong = Arrays.copyOf(Queries.query(1), DatagramRing.QUERY_BYTES + 1);
+      send(client, tooLong, "127.0.0.1", port(frontends));
+      assertSilence(client);
+      assertEquals(1, total(frontends, Counter.UDP_DROPPED_OVERSIZED));
+      byte[] longest = Arrays.copyOf(Queries.query(2), DatagramRing.QUERY_BYTES);
+      send(client, longest, "127.0.0.1", port(frontends));
+      client.setSoTimeout(RECEIVE_MILLIS);
+      assertEquals(2, Queries.id(receive(client)));
+    }
+  }
+
+  @Test
+  void whatTheEngineDoesNotAnswerStaysUnanswered() throws IOException {
+    try (Frontends frontends = start("127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      byte[] response = Queries.query(1);
+      response[2] |= (byte) 0x80;
+      send(client, response, "127.0.0.1", port(frontends));
+      send(client, new byte[0], "127.0.0.1", port(frontends));
+      send(client, new byte[11], "127.0.0.1", port(frontends));
+      assertSilence(client);
+      assertEquals(3, total(frontends, Counter.UDP_UNANSWERED));
+      assertAnswered(client, "127.0.0.1", port(frontends), 3);
+    }
+  }
+
+  @Test
+  void aSecondServerOnThePortIsRefused() throws IOException {
+    try (Frontends frontends = start("127.0.0.1")) {
+      InetSocketAddress taken = frontends.udpAddresses().getFirst();
+      FrontendOptions options = FrontendOptions.on(taken).withTransport(transport());
+      BindException refused =
+          assertThrows(
+              BindException.class,
+              () ->
+                  Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost));
+      assertTrue(refused.toString().contains("127.0.0.1"), refused.toString());
+    }
+  }
+
+  @Test
+  void aPortTakenForUdpAloneIsRefused() throws IOException {
+    BindException refused;
+    do {
+      refused = refusalWhereUdpIsTaken();
+    } while (refused.toString().contains("TCP")); // somebody has that port for TCP
+    assertTrue(refused.toString().contains("UDP"), refused.toString());
+  }
+
+  private BindException refusalWhereUdpIsTaken() throws IOException {
+    try (DatagramSocket other = new DatagramSocket(null)) {
+      other.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+      other.bind(address("127.0.0.1", 0));
+      InetSocketAddress taken = (InetSocketAddress) other.getLocalSocketAddress();
+      FrontendOptions options = FrontendOptions.on(taken).withTransport(transport());
+      return assertThrows(
+          BindException.class,
+          () -> Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost));
+    }
+  }
+
+  @Test
+  void theSameAddressCanBeHadAgainAfterClosing() throws IOException {
+    Frontends first = start("127.0.0.1");
+    InetSocketAddress address = first.udpAddresses().getFirst();
+    first.close();
+    FrontendOptions options = FrontendOptions.on(address).withTransport(transport());
+    try (Frontends second =
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+        DatagramSocket client = new DatagramSocket()) {
+      assertAnswered(client, "127.0.0.1", port(second), 1);
+    }
+  }
+
+  @Test
+  void drainingAnswersWhatHasComeIn() throws IOException {
+    Frontends frontends = start("127.0.0.1");
+    int port = port(frontends);
+    try (DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      for (int id = 0; id < 50; id++) {
+        send(client, Queries.query(id), "127.0.0.1", port);
+      }
+      frontends.drain(Duration.ofSeconds(1));
+      for (int i = 0; i < 50; i++) {
+        assertTrue(Queries.isResponse(receive(client)));
+      }
+    }
+  }
+
+  @Test
+  void anotherNodesAnswerComesBackAsItIs() throws Exception {
+    for (String host : new String[] {"127.0.0.1", "::1"}) {
+      FakeRelay relay = new FakeRelay();
+      try (Frontends frontends = start(relay, host);
+          DatagramSocket client = new DatagramSocket()) {
+        client.setSoTimeout(RECEIVE_MILLIS);
+        send(client, Queries.query(5), host, port(frontends));
+        FakeRelay.Asked asked = relay.next();
+        assertEquals(Engines.GROUP, asked.group());
+        assertArrayEquals(Queries.query(5), asked.exchange().query());
+        ClientPrefix address = ClientPrefix.of(InetAddress.ofLiteral(host));
+        assertEquals(
+            new Client(Batch.Transport.UDP, address.high(), address.low(), client.getLocalPort()),
+            asked.exchange().client());
+        asked.answer();
+        assertArrayEquals(Queries.answer(Queries.query(5)), receive(client));
+        awaitTotal(1, frontends, Counter.RELAY_ANSWERED);
+        awaitTotal(1, frontends, Counter.UDP_ANSWERED);
+        assertEquals(0, total(frontends, Counter.UDP_UNANSWERED));
+      }
+    }
+  }
+
+  /// An answer is counted after it was sent: its client may be faster.
+  public static void awaitTotal(long expected, Frontends frontends, Counter counter) {
+    Poll.until(counter + " reaches " + expected, () -> total(frontends, counter) >= expected);
+    assertEquals(expected, total(frontends, counter));
+  }
+
+  @Test
+  void lateAnswersFindTheirClientsInWhateverOrderTheyCome() throws Exception {
+    int clients = 10;
+    int queries = 500;
+    FakeRelay relay = new FakeRelay();
+    List<DatagramSocket> sockets = new ArrayList<>();
+    try (Frontends frontends = start(relay, "127.0.0.1", "::1")) {
+      List<FakeRelay.Asked> asked = new ArrayList<>();
+      for (int i = 0; i < clients; i++) {
+        sockets.add(new DatagramSocket());
+      }
+      for (int id = 0; id < queries; id++) {
+        InetSocketAddress server = frontends.udpAddresses().get(id % 2);
+        DatagramSocket client = sockets.get(id % clients);
+        send(client, Queries.query(id), server.getAddress().getHostAddress(), server.getPort());
+        asked.add(relay.next());
+      }
+      Collections.shuffle(asked, new Random(1));
+      asked.parallelStream().forEach(FakeRelay.Asked::answer);
+      Set<Integer> answered = new HashSet<>();
+      for (int i = 0; i < queries; i++) {
+        DatagramSocket client = sockets.get(i % clients);
+        client.setSoTimeout(RECEIVE_MILLIS);
+        int id = Queries.id(receive(client));
+        assertEquals(i % clients, id % clients);
+        assertTrue(answered.add(id));
+      }
+    } finally {
+      sockets.forEach(DatagramSocket::close);
+    }
+  }
+
+  @Test
+  void aWildcardSendsLateAnswersFromTheAddressAsked() throws Exception {
+    for (String[] addresses : new String[][] {{"0.0.0.0", "127.0.0.1"}, {"::", "::1"}}) {
+      FakeRelay relay = new FakeRelay();
+      try (Frontends frontends = start(relay, addresses[0]);
+          DatagramSocket client = new DatagramSocket()) {
+        client.setSoTimeout(RECEIVE_MILLIS);
+        send(client, Queries.query(9), addresses[1], port(frontends));
+        relay.next().answer();
+        assertEquals(InetAddress.ofLiteral(addresses[1]), receivePacket(client).getAddress());
+      }
+    }
+  }
+
+  @Test
+  void aRelayMayAnswerAtOnce() throws IOException {
+    Relay relay = atOnce(exchange -> exchange.answered(Queries.answer(exchange.query())));
+    try (Frontends frontends = start(relay, "127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      for (int id = 0; id < 100; id++) {
+        assertAnswered(client, "127.0.0.1", port(frontends), id);
+      }
+      assertEquals(100, total(frontends, Counter.RELAY_ANSWERED));
+    }
+  }
+
+  @Test
+  void whatNobodyAnswersFails() throws IOException {
+    List<Relay> failing =
+        List.of(
+            Relay.NONE,
+            atOnce(Exchange::failed),
+            atOnce(exchange -> exchange.answered(new byte[DatagramRing.ANSWER_BYTES + 1])),
+            atOnce(_ -> {
+              throw new IllegalStateException("no relay");
+            }));
+    for (Relay relay : failing) {
+      try (Frontends frontends = start(relay, "127.0.0.1");
+          DatagramSocket client = new DatagramSocket()) {
+        client.setSoTimeout(RECEIVE_MILLIS);
+        send(client, Queries.query(3), "127.0.0.1", port(frontends));
+        byte[] answer = receive(client);
+        assertEquals(3, Queries.id(answer));
+        assertEquals(Rcode.SERVFAIL, Queries.rcode(answer));
+        assertEquals(relay.equals(Relay.NONE) ? 0 : 1, total(frontends, Counter.RELAY_FAILED));
+      }
+    }
+  }
+
+  @Test
+  void whatAnotherNodeDoesNotAnswerStaysUnanswered() throws IOException {
+    try (Frontends frontends = start(atOnce(Exchange::unanswered), "127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      send(client, Queries.query(3), "127.0.0.1", port(frontends));
+      assertSilence(client);
+      assertEquals(1, total(frontends, Counter.RELAY_UNANSWERED));
+    }
+  }
+
+  @Test
+  void oneMessageIsAllThatUdpCarries() throws Exception {
+    FakeRelay relay = new FakeRelay();
+    try (Frontends frontends = start(relay, "127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      send(client, Queries.query(3), "127.0.0.1", port(frontends));
+      FakeRelay.Asked asked = relay.next();
+      byte[] one = Queries.answer(Queries.query(3));
+      assertThrows(IllegalStateException.class, () -> asked.exchange().send(one));
+      asked.answer();
+      asked.answer();
+      asked.exchange().failed();
+      assertArrayEquals(one, receive(client));
+      assertSilence(client);
+      assertEquals(1, total(frontends, Counter.UDP_ANSWERED));
+    }
+  }
+
+  @Test
+  void withoutRoomForThemClientsAreToldToComeByTcp() throws IOException {
+    FakeRelay relay = new FakeRelay();
+    relay.roomForUnproven = 0;
+    try (Frontends frontends = start(relay, "127.0.0.1");
+        DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      send(client, Queries.query(3), "127.0.0.1", port(frontends));
+      assertTrue(Queries.isTruncated(receive(client)));
+    }
+  }
+
+  @Test
+  void anEventLoopWaitsForSoManyAnswersAndNoMore() throws Exception {
+    FakeRelay relay = new FakeRelay();
+    FrontendOptions options =
+        FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
+    try (Frontends frontends =
+            Frontends.start(options, Engines::withZonesElsewhere, relay, Engines::neverLost);
+        DatagramSocket client = new DatagramSocket()) {
+      client.setSoTimeout(RECEIVE_MILLIS);
+      List<FakeRelay.Asked> asked = new ArrayList<>();
+      for (int id = 0; id < ServingLoop.RELAYED_MAX; id++) {
+        send(client, Queries.query(id), "127.0.0.1", port(frontends));
+        asked.add(relay.next());
+      }
+      send(client, Queries.query(1), "127.0.0.1", port(frontends));
+      assertTrue(Queries.isTruncated(receive(client)));
+      asked.getLast().answer();
+      assertFalse(Queries.isTruncated(receive(client)));
+      send(client, Queries.query(2), "127.0.0.1", port(frontends));
+      assertEquals(2, relay.next().id());
+    }
+  }
+
+  @Test
+  void anAnswerThatComesAfterTheEndHarmsNobody() throws Exception {
+    FakeRelay relay = new FakeRelay();
+    try (DatagramSocket client = new DatagramSocket()) {
+      Frontends frontends = start(relay, "127.0.0.1");
+      send(client, Queries.query(1), "127.0.0.1", port(frontends));
+      FakeRelay.Asked asked = relay.next();
+      frontends.close();
+      asked.answer();
+      assertSilence(client);
+    }
+  }
+
+  /// A relay that has decided when it is asked.
+  static Relay atOnce(Consumer<Exchange> decision) {
+    return new Relay() {
+      @Override
+      public int roomForUnproven() {
+        return Integer.MAX_VALUE;
+      }
+
+      @Override
+      public void relay(int group, Exchange exchange) {
+        decision.accept(exchange);
+      }
+    };
+  }
+
+  public static long total(Frontends frontends, Counter counter) {
+    return frontends.counters().stream().mapToLong(counters -> counters.value(counter)).sum();
+  }
+
+  public static void assertAnswered(DatagramSocket client, String host, int port, int id)
+      throws IOException {
+    client.setSoTimeout(RECEIVE_MILLIS);
+    send(client, Queries.query(id), host, port);
+    byte[] answer = receive(client);
+    assertEquals(id, Queries.id(answer));
+    assertTrue(Queries.isResponse(answer));
+  }
+
+  private static void assertSilence(DatagramSocket client) throws IOException {
+    client.setSoTimeout(SILENCE_MILLIS);
+    assertThrows(SocketTimeoutException.class, () -> receivePacket(client));
+  }
+
+  public static void send(DatagramSocket client, byte[] message, String host, int port)
+      throws IOException {
+    client.send(new DatagramPacket(message, message.length, InetAddress.ofLiteral(host), port));
+  }
+
+  static byte[] receive(DatagramSocket client) throws IOException {
+    DatagramPacket packet = receivePacket(client);
+    return Arrays.copyOf(packet.getData(), packet.getLength());
+  }
+
+  public static DatagramPacket receivePacket(DatagramSocket client) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[4096], 4096);
+    client.receive(packet);
+    return packet;
+  }
+}

@@ -1,0 +1,314 @@
+package io.swarmdns.transport.core;
+
+import io.swarmdns.transport.Engines;
+import io.swarmdns.transport.FakeRelay;
+import io.swarmdns.transport.Frontends;
+import io.swarmdns.transport.Queries;
+import io.swarmdns.transport.StreamClient;
+import io.swarmdns.transport.TlsContract;
+import io.swarmdns.transport.UdpContract;
+import static io.swarmdns.transport.UdpContract.address;
+import static io.swarmdns.transport.UdpContract.total;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetricProvider;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import io.swarmdns.zone.name.Rcode;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Answers of many messages, over every kind of connection.
+@Timeout(120)
+class ExchangeTest {
+  private static final int MESSAGE_BYTES = 16 << 10;
+  private static final int MANY = 5_000;
+  private static final Duration SHORT = Duration.ofMillis(400);
+  private static final int LONG_MILLIS = 10_000;
+  private static final int SILENCE_MILLIS = 300;
+
+  /// What the kernel may take for a client that does not read, with room to spare.
+  private static final int KERNEL_BYTES_MAX = 64 << 20;
+
+  private static final int MEMORY_BYTES_MAX = 8 << 20;
+
+  /// A kind of connection, and what serves it.
+  enum Wire {
+    NATIVE_TCP(IoTransport.NATIVE, null),
+    NETTY_TCP(IoTransport.NETTY, null),
+    NIO_TCP(IoTransport.NIO, null),
+    JDK_TLS(IoTransport.NIO, TlsOptions.Engine.JDK),
+    OPENSSL_TLS(IoTransport.NATIVE, TlsOptions.Engine.OPENSSL);
+
+    private final IoTransport transport;
+    private final TlsOptions.@Nullable Engine engine;
+
+    Wire(IoTransport transport, TlsOptions.@Nullable Engine engine) {
+      this.transport = transport;
+      this.engine = engine;
+    }
+
+    Frontends start(Relay relay, StreamOptions streams) throws IOException {
+      FrontendOptions options =
+          FrontendOptions.on(address("127.0.0.1", 0))
+              .withTransport(transport)
+              .withEventLoops(2)
+              .withStreams(streams);
+      if (engine != null) {
+        options =
+            options.withTls(
+                new TlsOptions(
+                    List.of(address("127.0.0.1", 0)),
+                    new TlsOptions.SelfSigned("ns1.example"),
+                    engine,
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(5)));
+      }
+      return Frontends.start(options, Engines::withZonesElsewhere, relay, Engines::neverLost);
+    }
+
+    StreamClient connect(Frontends frontends) throws Exception {
+      return engine == null
+          ? StreamClient.connect(frontends.tcpAddresses().getFirst())
+          : new StreamClient(TlsContract.connect(frontends, TlsContract.trusting()));
+    }
+  }
+
+  /// Sends numbered messages on a thread of its own, and counts those that were taken.
+  private static final class Sending {
+    final AtomicInteger sent = new AtomicInteger();
+    final CompletableFuture<Boolean> toItsEnd = new CompletableFuture<>();
+    volatile long bytesMax;
+
+    Sending(Exchange exchange, int count) {
+      Thread.startVirtualThread(() -> {
+        try {
+          toItsEnd.complete(sendAll(exchange, count));
+        } catch (InterruptedException | RuntimeException e) {
+          toItsEnd.completeExceptionally(e);
+        }
+      });
+    }
+
+    private boolean sendAll(Exchange exchange, int count) throws InterruptedException {
+      while (sent.get() < count) {
+        ByteBuffer message = ByteBuffer.allocate(MESSAGE_BYTES);
+        message.put(exchange.query(), 0, 2).putInt(sent.get());
+        if (!exchange.send(message.array())) {
+          exchange.done();
+          return false;
+        }
+        sent.incrementAndGet();
+        bytesMax = Math.max(bytesMax, bytesOfBuffers());
+      }
+      exchange.done();
+      return true;
+    }
+
+    /// Returns when nothing more has been taken for a while.
+    void awaitStandstill() throws InterruptedException {
+      int before = -1;
+      while (sent.get() != before) {
+        before = sent.get();
+        Thread.sleep(SILENCE_MILLIS);
+      }
+    }
+  }
+
+  private static long bytesOfBuffers() {
+    return ((ByteBufAllocatorMetricProvider) ByteBufAllocator.DEFAULT).metric().usedDirectMemory();
+  }
+
+  private static int number(byte[] message) {
+    assertEquals(MESSAGE_BYTES, message.length);
+    return ByteBuffer.wrap(message).getInt(2);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aSlowReaderGetsEveryMessageAndFewWaitInMemory(Wire wire) throws Exception {
+    FakeRelay relay = new FakeRelay();
+    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+        StreamClient client = wire.connect(frontends)) {
+      client.send(Queries.framed(7));
+      Exchange exchange = relay.next().exchange();
+      long before = bytesOfBuffers();
+      Sending sending = new Sending(exchange, MANY);
+      sending.awaitStandstill();
+      assertTrue(sending.sent.get() < KERNEL_BYTES_MAX / MESSAGE_BYTES, sending.sent + " sent");
+      for (int i = 0; i < MANY; i++) {
+        byte[] message = client.receive();
+        assertEquals(7, Queries.id(message));
+        assertEquals(i, number(message));
+      }
+      assertTrue(sending.toItsEnd.get());
+      long more = sending.bytesMax - before;
+      assertTrue(more < MEMORY_BYTES_MAX, more + " bytes more");
+      UdpContract.awaitTotal(1, frontends, Counter.RELAY_ANSWERED);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aClientThatLeavesEndsTheSending(Wire wire) throws Exception {
+    FakeRelay relay = new FakeRelay();
+    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS)) {
+      StreamClient client = wire.connect(frontends);
+      client.send(Queries.framed(7));
+      Sending sending = new Sending(relay.next().exchange(), MANY);
+      for (int i = 0; i < 10; i++) {
+        assertEquals(i, number(client.receive()));
+      }
+      sending.awaitStandstill();
+      client.reset();
+      assertFalse(sending.toItsEnd.get());
+      try (StreamClient next = wire.connect(frontends)) {
+        next.send(Queries.framed(8));
+        relay.next().answer();
+        assertEquals(8, Queries.id(next.receive()));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void exchangesAndQueriesShareAConnection(Wire wire) throws Exception {
+    int exchanges = 5;
+    int messages = 500;
+    FakeRelay relay = new FakeRelay();
+    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+        StreamClient client = wire.connect(frontends)) {
+      client.send(Queries.pipeline(0, exchanges));
+      for (int i = 0; i < exchanges; i++) {
+        var _ = new Sending(relay.next().exchange(), messages);
+      }
+      Map<Integer, Integer> next = new HashMap<>();
+      int answered = 0;
+      for (int i = 0; i < exchanges * messages + exchanges * messages / 50; i++) {
+        if (i % 50 == 0 && i / 50 < exchanges * messages / 50) {
+          client.send(answeredAtOnce(1000 + i / 50));
+        }
+        byte[] message = client.receive();
+        int id = Queries.id(message);
+        if (id < exchanges) {
+          assertEquals(next.merge(id, 1, Integer::sum) - 1, number(message));
+        } else {
+          assertEquals(1000 + answered++, id);
+          assertEquals(Rcode.REFUSED, Queries.rcode(message));
+        }
+      }
+      assertEquals(exchanges * messages / 50, answered);
+    }
+  }
+
+  /// A query for a name below `xxample.`, which no node has.
+  private static byte[] answeredAtOnce(int id) {
+    byte[] query = Queries.framed(id);
+    query[query.length - "example".length() - 5] = 'x';
+    return query;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void whatFailsInTheMiddleIsSaid(Wire wire) throws Exception {
+    FakeRelay relay = new FakeRelay();
+    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+        StreamClient client = wire.connect(frontends)) {
+      client.send(Queries.framed(7));
+      Exchange exchange = relay.next().exchange();
+      assertTrue(exchange.send(new byte[MESSAGE_BYTES]));
+      assertTrue(exchange.send(new byte[MESSAGE_BYTES]));
+      exchange.failed();
+      assertFalse(exchange.send(new byte[MESSAGE_BYTES]));
+      assertEquals(MESSAGE_BYTES, client.receive().length);
+      assertEquals(MESSAGE_BYTES, client.receive().length);
+      byte[] last = client.receive();
+      assertEquals(7, Queries.id(last));
+      assertEquals(Rcode.SERVFAIL, Queries.rcode(last));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void whoDoesNotReadIsClosedAndEndsTheSending(Wire wire) throws Exception {
+    FakeRelay relay = new FakeRelay();
+    try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
+        StreamClient client = wire.connect(frontends)) {
+      client.send(Queries.framed(7));
+      assertFalse(new Sending(relay.next().exchange(), MANY).toItsEnd.get());
+      assertEquals(1, total(frontends, Counter.STREAM_SLOW_READER));
+    }
+  }
+
+  /// Each message is sent long before the kernel would have had room for it by itself.
+  @ParameterizedTest
+  @EnumSource(names = {"NATIVE_TCP", "NETTY_TCP", "OPENSSL_TLS"})
+  void whoReadsSlowlyAllTheTimeGetsEverything(Wire wire) throws Exception {
+    int messages = 320;
+    StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofSeconds(1));
+    FakeRelay relay = new FakeRelay();
+    try (Frontends frontends = wire.start(relay, streams);
+        StreamClient client = wire.connect(frontends)) {
+      client.send(Queries.framed(7));
+      Sending sending = new Sending(relay.next().exchange(), messages);
+      for (int i = 0; i < messages; i++) {
+        assertEquals(i, number(client.receive()));
+        Thread.sleep(20);
+      }
+      assertTrue(sending.toItsEnd.get());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void closingEndsTheSending(Wire wire) throws Exception {
+    FakeRelay relay = new FakeRelay();
+    Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+    try (StreamClient client = wire.connect(frontends)) {
+      client.send(Queries.pipeline(7, 2));
+      Sending stuck = new Sending(relay.next().exchange(), MANY);
+      Exchange silent = relay.next().exchange();
+      stuck.awaitStandstill();
+      frontends.close();
+      assertFalse(stuck.toItsEnd.get());
+      assertFalse(silent.send(new byte[MESSAGE_BYTES]));
+      silent.failed();
+    } finally {
+      frontends.close();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void drainingWaitsForTheLastMessage(Wire wire) throws Exception {
+    int messages = 2000;
+    FakeRelay relay = new FakeRelay();
+    Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
+    try (StreamClient client = wire.connect(frontends)) {
+      client.send(Queries.framed(7));
+      Sending sending = new Sending(relay.next().exchange(), messages);
+      CompletableFuture<Void> drained =
+          CompletableFuture.runAsync(() -> frontends.drain(Duration.ofMillis(LONG_MILLIS)));
+      sending.awaitStandstill();
+      for (int i = 0; i < messages; i++) {
+        assertEquals(i, number(client.receive()));
+      }
+      assertTrue(client.isClosedWithin(LONG_MILLIS));
+      drained.join();
+    } finally {
+      frontends.close();
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package io.swarmdns.transport.tcp;
+
+import io.swarmdns.transport.Engines;
+import io.swarmdns.transport.FakeRelay;
+import io.swarmdns.transport.Frontends;
+import io.swarmdns.transport.Queries;
+import io.swarmdns.transport.StreamClient;
+import io.swarmdns.transport.TcpContract;
+import io.swarmdns.transport.UdpContract;
+import io.swarmdns.transport.core.FrontendOptions;
+import io.swarmdns.transport.core.IoTransport;
+import io.swarmdns.transport.core.Relay;
+import io.swarmdns.transport.core.StreamOptions;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.swarmdns.transport.core.FrontendCounters.Counter;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NativeTcpTest extends TcpContract {
+  private static final int QUERIES_PER_ROUND = 20_000;
+  private static final int ROUNDS_MAX = 20;
+  private static final int CONNECTIONS = 3_000;
+
+  @Override
+  public IoTransport transport() {
+    return IoTransport.NATIVE;
+  }
+
+  /// Nothing is read from it and nothing waits to be sent to it, so that only epoll can tell.
+  @Test
+  void aResetEndsAConnectionThatWaitsForOtherNodes() throws Exception {
+    FakeRelay relay = new FakeRelay();
+    StreamOptions patient = StreamOptions.DEFAULTS.withIdleTimeout(StreamOptions.IDLE_TIMEOUT_MAX);
+    try (Frontends frontends = start(patient, relay)) {
+      StreamClient client = StreamClient.connect(frontends.tcpAddresses().getFirst());
+      client.send(Queries.pipeline(0, 1000));
+      relay.next();
+      client.reset();
+      awaitOpen(frontends, 0);
+    }
+  }
+
+  /// The loop finds thousands of ends of connections first, and behind them a datagram.
+  @Test
+  void aDatagramDoesNotWaitForThousandsOfConnections() throws Exception {
+    FrontendOptions options =
+        FrontendOptions.on(UdpContract.address("127.0.0.1", 0))
+            .withTransport(transport())
+            .withEventLoops(1)
+            .withStreams(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(CONNECTIONS));
+    try (Frontends frontends =
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+        DatagramSocket client = new DatagramSocket()) {
+      client.connect(frontends.udpAddresses().getFirst());
+      client.setSoTimeout(5000);
+      long closed = CONNECTIONS;
+      // This thread may sleep while the rest is closed, but not every time.
+      for (int round = 0; round < 5 && closed == CONNECTIONS; round++) {
+        closed = closedBeforeAnAnswer(frontends, client);
+      }
+      assertTrue(closed < CONNECTIONS, "all were closed before the answer came");
+    }
+  }
+
+  private static long closedBeforeAnAnswer(Frontends frontends, DatagramSocket client)
+      throws Exception {
+    List<StreamClient> connections = new ArrayList<>();
+    for (int i = 0; i < CONNECTIONS; i++) {
+      connections.add(StreamClient.connect(frontends.tcpAddresses().getFirst()));
+    }
+    awaitOpen(frontends, CONNECTIONS);
+    CountDownLatch goOn = new CountDownLatch(1);
+    var _ = frontends.loops().getFirst().eventLoop().submit(() -> goOn.await(10, TimeUnit.SECONDS));
+    for (StreamClient connection : connections) {
+      connection.reset(); // closed, each would keep its port for a minute
+    }
+    byte[] query = Queries.query(1);
+    client.send(new DatagramPacket(query, query.length));
+    long before = UdpContract.total(frontends, Counter.TCP_CLOSED);
+    goOn.countDown();
+    client.receive(new DatagramPacket(new byte[512], 512));
+    long closed = UdpContract.total(frontends, Counter.TCP_CLOSED) - before;
+    awaitOpen(frontends, 0);
+    return closed;
+  }
+
+  /// Measured: 77 bytes a read and write, for Netty's buffers, which pipelined queries share.
+  ///
+  /// Code that is not compiled yet allocates; how many rounds that takes depends on the machine.
+  @ParameterizedTest
+  @CsvSource({"1, 128", "20, 16"})
+  void aQueryAllocatesNextToNothingOnceCompiled(int pipelined, int bytesMax) throws Exception {
+    FrontendOptions options =
+        FrontendOptions.on(UdpContract.address("127.0.0.1", 0))
+            .withTransport(transport())
+            .withEventLoops(1);
+    AtomicLong thread = new AtomicLong();
+    try (Frontends frontends =
+            Frontends.start(
+                options,
+                () -> {
+                  thread.set(Thread.currentThread().threadId());
+                  return Engines.withoutZones();
+                },
+                Relay.NONE,
+                Engines::neverLost);
+        StreamClient client = StreamClient.connect(frontends.tcpAddresses().getFirst())) {
+      long each = Long.MAX_VALUE;
+      for (int round = 0; round < ROUNDS_MAX && each > bytesMax; round++) {
+        long before = allocatedBytes(thread.get());
+        exchange(client, pipelined);
+        each = (allocatedBytes(thread.get()) - before) / QUERIES_PER_ROUND;
+      }
+      assertTrue(each <= bytesMax, each + " bytes a query");
+    }
+  }
+
+  private static void exchange(StreamClient client, int pipelined) throws IOException {
+    byte[] queries = Queries.pipeline(1, pipelined);
+    for (int done = 0; done < QUERIES_PER_ROUND; done += pipelined) {
+      client.send(queries);
+      for (int i = 0; i < pipelined; i++) {
+        client.receive();
+      }
+    }
+  }
+
+  private static long allocatedBytes(long thread) {
+    return ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getThreadAllocatedBytes(thread);
+  }
+}

@@ -1,0 +1,11 @@
+package io.swarmdns.transport.udp;
+
+import io.swarmdns.transport.UdpContract;
+import io.swarmdns.transport.core.IoTransport;
+
+class NettyUdpTest extends UdpContract {
+  @Override
+  public IoTransport transport() {
+    return IoTransport.NETTY;
+  }
+}
