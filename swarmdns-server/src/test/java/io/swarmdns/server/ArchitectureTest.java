@@ -1,7 +1,11 @@
 package io.swarmdns.server;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -13,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
   private static final JavaClasses WITH_COMMAND_LINE =
       new ClassFileImporter()
-          .withImportOption(location -> !location.contains("/test-classes/"))
+          .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
           .importPackages("io.swarmdns");
 
   /// Without the command line, which tests start as a program: it depends on proto, zone and
@@ -22,8 +26,20 @@ class ArchitectureTest {
       WITH_COMMAND_LINE.that(not(resideInAPackage("io.swarmdns.ctl..")));
 
   private static final String SERVER = "io.swarmdns.server";
-  private static final String AUTHORITY = "io.swarmdns.authority";
+  
   private static final String GOSSIP = "io.swarmdns.gossip";
+
+/// The modules that each module may use, by the package below `io.swarmdns`.
+private static final Map<String, List<String>> LAYERS = Map.of(
+"system", List.of(),
+"zone", List.of("system"),
+"backup", List.of("proto", "system"),
+"gossip", List.of("proto", "system"),
+"authority", List.of("gossip", "zone", "proto", "system"),
+"transport", List.of("gossip", "zone", "system"),
+"cluster", List.of("transport", "authority", "backup", "gossip", "zone", "proto", "system"),
+"admin", List.of("cluster", "transport", "authority", "backup", "gossip", "zone", "proto", "system"),
+"ctl", List.of("backup", "zone", "proto", "system"));
 
   @Test
   void noPackagesDependOnEachOtherInACircle() {
@@ -36,71 +52,17 @@ class ArchitectureTest {
   }
 
   @Test
-  void zoneDependsOnNothingOfOurs() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.swarmdns.zone..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "io.swarmdns.server..",
-            AUTHORITY + "..",
-            "io.swarmdns.gossip..",
-            "io.swarmdns.proto..",
-            "io.swarmdns.testkit..",
-            "io.swarmdns.bench..")
-        .check(CLASSES);
-  }
+void eachModuleUsesOnlyTheModulesBelowIt() {
+LAYERS.forEach((module, below) -> {
+var allowed = Stream.concat(Stream.of(module), below.stream()).map(name -> "io.swarmdns." + name + "..").toArray(String[]::new);
+noClasses().that().resideInAPackage("io.swarmdns." + module + "..").should()
+.dependOnClassesThat(resideInAPackage("io.swarmdns..").and(resideOutsideOfPackages(allowed))).check(WITH_COMMAND_LINE);
+});
+}
 
-  @Test
-  void gossipKnowsNoDns() {
-    noClasses()
-        .that()
-        .resideInAPackage(GOSSIP + "..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "io.swarmdns.server..",
-            AUTHORITY + "..",
-            "io.swarmdns.zone..",
-            "io.swarmdns.testkit..",
-            "io.swarmdns.bench..")
-        .check(CLASSES);
-  }
-
-  /// Whoever opens a way into a zone finds all that it takes there.
-  @Test
-  void theAuthorityKnowsNoDaemon() {
-    noClasses()
-        .that()
-        .resideInAPackage(AUTHORITY + "..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "io.swarmdns.server..",
-            "io.swarmdns.backup..",
-            "io.swarmdns.testkit..",
-            "io.swarmdns.bench..")
-        .check(CLASSES);
-  }
-
-  /// Backups could be of anything.
-  @Test
-  void quantumbackupKnowsMessagesAndNothingElseOfOurs() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.swarmdns.backup..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "io.swarmdns.server..",
-            AUTHORITY + "..",
-            GOSSIP + "..",
-            "io.swarmdns.zone..",
-            "io.swarmdns.testkit..",
-            "io.swarmdns.bench..")
-        .check(CLASSES);
-    confine("org.bouncycastle.pqc..", "io.swarmdns.backup.keys");
+@Test
+void theLibrariesOfQuantumbackupStayInTheirPackages() {
+confine("org.bouncycastle.pqc..", "io.swarmdns.backup.keys");
     confine("org.bouncycastle.crypto..", "io.swarmdns.backup.keys");
     confine("software.amazon..", "io.swarmdns.backup.vault");
   }
@@ -124,24 +86,12 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /// What people ask of a node is answered from the swarm's parts, not from the daemon's.
-  @Test
-  void theAdminServiceKnowsNothingElseOfTheServer() {
-    noClasses()
-        .that()
-        .resideInAPackage(SERVER + ".admin")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            SERVER,
-            SERVER + ".config",
-            SERVER + ".frontend..",
-            SERVER + ".log",
-            SERVER + ".observe",
-            SERVER + ".swarm",
-            SERVER + ".zones")
-        .check(CLASSES);
-  }
+  /// Admin calls work with placement groups, whatever runs them, so that tests need no whole node.
+@Test
+void theAdminServiceKnowsNeitherTheNodeNorItsSockets() {
+noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOfPackage("io.swarmdns.admin.http..").should().dependOnClassesThat()
+.resideInAnyPackage("io.swarmdns.cluster.node", "io.swarmdns.cluster.status", "io.swarmdns.transport..").check(CLASSES);
+}
 
   @Test
   void zoneOpensNoSocketsAndStartsNoThreads() {
@@ -195,9 +145,7 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            SERVER,
-            SERVER + ".frontend",
-            SERVER + ".log",
+            SERVER + ".cli", SERVER + ".daemon", "io.swarmdns.transport..", SERVER + ".log",
             SERVER + ".observe",
             SERVER + ".zones",
             "io.netty..")
@@ -219,7 +167,7 @@ class ArchitectureTest {
   void onlyFrontendsAndChannelsKnowNetty() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(SERVER + ".frontend..", GOSSIP + ".channel", GOSSIP + ".identity")
+        .resideOutsideOfPackages("io.swarmdns.transport..", GOSSIP + ".channel", GOSSIP + ".identity")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")
@@ -230,7 +178,7 @@ class ArchitectureTest {
   void onlyTheCommandLineKnowsPicocli() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(SERVER, "io.swarmdns.testkit..")
+        .resideOutsideOfPackages(SERVER, SERVER + ".cli", SERVER + ".daemon", "io.swarmdns.testkit..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("picocli..")
