@@ -186,29 +186,29 @@ import java.util.function.Supplier;
 /// takes any request, and other nodes those that [RoleGate] lets through; edits and settings go to
 /// whoever leads. Thread-safe.
 public final class AdminService extends AdminGrpc.AdminImplBase {
-  private static final String TEXTS = "imports";
+  private static final String IMPORT_DIRECTORY = "imports";
 
-  private final AdminParts parts;
+  private final AdminParts context;
   private final Calls calls;
 
   /// Calls whose work does not end before their client has read it all.
-  private final Calls exports;
+  private final Calls streamingCalls;
 
   private final Access access;
-  private final RoleGate gate;
+  private final RoleGate roleInterceptor;
   private final StatusCalls status;
   private final ZonePlaces places;
-  private final GroupHolders holders;
-  private final GroupDesks desks;
-  private final AwaitedZones awaited;
-  private final ZoneListing listing;
-  private final DeletedListing deleted;
-  private final FollowCalls following;
+  private final GroupHolders remoteGroups;
+  private final GroupDesks groupHandlers;
+  private final AwaitedZones pendingZones;
+  private final ZoneListing zoneList;
+  private final DeletedListing deletedZoneList;
+  private final FollowCalls followFiles;
   private final PrimaryCalls primaries;
   private final CatalogCalls catalogs;
-  private final MoveCalls moving;
+  private final MoveCalls moves;
   private final BatchCalls batches;
-  private final GroupCare care;
+  private final GroupCare maintenance;
   private final ImportCalls imports;
   private final NodeCalls nodes;
   private final PlacementCalls placement;
@@ -218,114 +218,114 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final IssuerCalls issuer;
   private final PolicyCalls policy;
   private final SecondaryCalls secondaries;
-  private final SecondaryListing secondaryListing;
-  private final ZoneAtSecondariesCall atSecondaries;
+  private final SecondaryListing secondaryList;
+  private final ZoneAtSecondariesCall sendNotify;
   private final BackupCalls backups;
-  private final SavedCalls saved;
+  private final SavedCalls restore;
   private final AuditCalls audit;
-  private final EnrolmentDesk desk;
+  private final EnrolmentDesk enrolment;
   private final SigningCalls signing;
-  private final SharedZoneCalls shared;
-  private final KeyCalls keys;
+  private final SharedZoneCalls externalKeys;
+  private final KeyCalls tsigKeys;
   private final GrantCalls grants;
   private final ApiKeyCalls apiKeys;
   private final MetadataCalls metadata;
 
-  /// @param parts of the node, which has joined its swarm
-  public AdminService(AdminParts parts) {
-    this.parts = parts;
-    var settings = parts.settings();
-    var table = new NodeTable(parts.sightings());
-    calls = new Calls(parts.workers(), Calls.CONCURRENT_MAX, Calls.WAITING_MAX);
-    exports = new Calls(parts.workers(), Calls.CONCURRENT_MAX, 0);
-    access = new Access(parts.state()::settings);
-    gate = new RoleGate(parts.node(), parts.state()::settings, parts.log()::status, table);
-    places = new ZonePlaces(parts.state()::settings, parts.store());
-    holders = new GroupHolders(parts.holders());
-    desks = new GroupDesks(parts, table, places, calls);
-    awaited = new AwaitedZones(parts.state()::settings, places);
-    listing = new ZoneListing(desks, holders, awaited, parts.state()::settings, parts.workers());
-    deleted = new DeletedListing(desks, holders, places, parts.state()::settings, parts.workers());
-    following =
+  /// @param context of the node, which has joined its swarm
+  public AdminService(AdminParts context) {
+    this.context = context;
+    var settings = context.settings();
+    var table = new NodeTable(context.sightings());
+    calls = new Calls(context.workers(), Calls.CONCURRENT_MAX, Calls.WAITING_MAX);
+    streamingCalls = new Calls(context.workers(), Calls.CONCURRENT_MAX, 0);
+    access = new Access(context.state()::settings);
+    roleInterceptor = new RoleGate(context.node(), context.state()::settings, context.log()::status, table);
+    places = new ZonePlaces(context.state()::settings, context.store());
+    remoteGroups = new GroupHolders(context.holders());
+    groupHandlers = new GroupDesks(context, table, places, calls);
+    pendingZones = new AwaitedZones(context.state()::settings, places);
+    zoneList = new ZoneListing(groupHandlers, remoteGroups, pendingZones, context.state()::settings, context.workers());
+    deletedZoneList = new DeletedListing(groupHandlers, remoteGroups, places, context.state()::settings, context.workers());
+    followFiles =
         new FollowCalls(
-            places, settings, table, new ZoneAdoption(parts.everywhere(), parts.random()));
+            places, settings, table, new ZoneAdoption(context.everywhere(), context.random()));
     primaries = new PrimaryCalls(places, settings);
     catalogs = new CatalogCalls(places, settings, primaries);
-    moving = new MoveCalls(parts, desks, holders);
+    moves = new MoveCalls(context, groupHandlers, remoteGroups);
     batches =
         new BatchCalls(
-            desks,
-            holders,
+            groupHandlers,
+            remoteGroups,
             places,
-            new BatchItems(access, gate, parts.loader(), moving),
-            parts.workers());
-    care = new GroupCare(parts, desks, moving.moves());
-    care.start();
+            new BatchItems(access, roleInterceptor, context.loader(), moves),
+            context.workers());
+    maintenance = new GroupCare(context, groupHandlers, moves.moves());
+    maintenance.start();
     status =
         new StatusCalls(
-            new StatusReport(parts, table, desks, parts.clock().millis()),
-            parts.workers(),
-            parts.timer());
+            new StatusReport(context, table, groupHandlers, context.clock().millis()),
+            context.workers(),
+            context.timer());
     imports =
         new ImportCalls(
             calls,
             access,
-            desks,
-            parts.loader(),
+            groupHandlers,
+            context.loader(),
             new ImportText.Spool(
-                parts.dataDirectory().resolve(TEXTS), parts.facts().diskReserveBytes()),
-            parts.timer());
+                context.dataDirectory().resolve(IMPORT_DIRECTORY), context.facts().diskReserveBytes()),
+            context.timer());
     nodes =
         new NodeCalls(
             settings,
             table,
-            new NodeNeeds(() -> desks.all().stream().map(GroupDesk::group).toList(), table),
-            parts.state()::settings,
-            parts.clock());
-    placement = new PlacementCalls(parts.store(), parts.state(), settings, table);
-    recovery = new GroupRecoveryCall(parts.state()::settings, settings, table);
-    tokens = new TokenCalls(parts, settings, table);
-    administrators = new AdministratorCalls(parts, settings, table);
-    issuer = new IssuerCalls(parts, table);
-    policy = new PolicyCalls(parts.state()::settings, settings);
-    secondaries = new SecondaryCalls(parts, settings);
-    secondaryListing = new SecondaryListing(parts, holders);
-    atSecondaries = new ZoneAtSecondariesCall(parts.secondaries(), places);
-    backups = new BackupCalls(parts, settings);
-    saved = new SavedCalls(parts, settings);
-    audit = new AuditCalls(AuditReader.of(parts.dataDirectory()), holders);
-    desk = new TokenDesk(parts.state(), settings, table::gossip, parts.clock());
-    var signed = new SignedZones(settings, parts.zoneKeys());
+            new NodeNeeds(() -> groupHandlers.all().stream().map(GroupDesk::group).toList(), table),
+            context.state()::settings,
+            context.clock());
+    placement = new PlacementCalls(context.store(), context.state(), settings, table);
+    recovery = new GroupRecoveryCall(context.state()::settings, settings, table);
+    tokens = new TokenCalls(context, settings, table);
+    administrators = new AdministratorCalls(context, settings, table);
+    issuer = new IssuerCalls(context, table);
+    policy = new PolicyCalls(context.state()::settings, settings);
+    secondaries = new SecondaryCalls(context, settings);
+    secondaryList = new SecondaryListing(context, remoteGroups);
+    sendNotify = new ZoneAtSecondariesCall(context.secondaries(), places);
+    backups = new BackupCalls(context, settings);
+    restore = new SavedCalls(context, settings);
+    audit = new AuditCalls(AuditReader.of(context.dataDirectory()), remoteGroups);
+    enrolment = new TokenDesk(context.state(), settings, table::gossip, context.clock());
+    var signed = new SignedZones(settings, context.zoneKeys());
     signing =
         new SigningCalls(
             places,
             settings,
             signed,
-            DeviceReport.of(parts),
-            new BroughtKeys(parts.state()::settings, parts.nameServers().line()),
-            parts.nameServers(),
-            parts.groups());
-    shared = new SharedZoneCalls(settings, signing, new SharedZones(signed));
-    keys = new KeyCalls(parts.state()::settings, settings, parts.random(), parts.clock());
-    apiKeys = new ApiKeyCalls(new ApiKeys(settings, parts.random(), parts.clock()), parts.facts());
+            DeviceReport.of(context),
+            new BroughtKeys(context.state()::settings, context.nameServers().line()),
+            context.nameServers(),
+            context.groups());
+    externalKeys = new SharedZoneCalls(settings, signing, new SharedZones(signed));
+    tsigKeys = new KeyCalls(context.state()::settings, settings, context.random(), context.clock());
+    apiKeys = new ApiKeyCalls(new ApiKeys(settings, context.random(), context.clock()), context.facts());
     metadata = new MetadataCalls(settings, places);
-    grants = new GrantCalls(parts.state()::settings, settings, places, parts.clock());
+    grants = new GrantCalls(context.state()::settings, settings, places, context.clock());
   }
 
   /// This, for callers whom this node's role lets ask, and with calls about zones that it does not
   /// hold brought to one that does.
-  public BindableService forAllZones() {
-    return ZoneRouting.of(this, gate, places, group -> desks.find(group).isPresent(), holders);
+  public BindableService withRouting() {
+    return ZoneRouting.of(this, roleInterceptor, places, group -> groupHandlers.find(group).isPresent(), remoteGroups);
   }
 
   /// Looks after the placement groups that this node leads.
-  GroupCare care() {
-    return care;
+  GroupCare maintenance() {
+    return maintenance;
   }
 
   /// Decides who may join, by the tokens that this service makes.
-  public EnrolmentDesk desk() {
-    return desk;
+  public EnrolmentDesk enrolment() {
+    return enrolment;
   }
 
   /// What needs somebody's attention now, the most urgent first.
@@ -345,110 +345,110 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void watchStatus(StatusRequest request, StreamObserver<SwarmStatus> observer) {
-    var outlet = new Outlet<>(observer);
-    allowed(
-        outlet,
+    var responses = new Outlet<>(observer);
+    runInline(
+        responses,
         () -> {
           access.requireStatus();
-          status.watch(outlet);
+          status.watch(responses);
         });
   }
 
   /// Does what does not block: it needs no place among the [Calls].
-  private static void allowed(Outlet<?> outlet, Runnable work) {
+  private static void runInline(Outlet<?> responses, Runnable work) {
     try {
       work.run();
     } catch (RuntimeException e) {
-      outlet.fail(Calls.status(e));
+      responses.fail(Calls.status(e));
     }
   }
 
   @Override
   public void listZones(ListZonesRequest request, StreamObserver<ListZonesReply> observer) {
-    answer(observer, Level.READER, _ -> listing.list(request));
+    respond(observer, Level.READER, _ -> zoneList.list(request));
   }
 
   @Override
   public void listDeletedZones(
       ListDeletedZonesRequest request, StreamObserver<ListDeletedZonesReply> observer) {
-    answer(observer, Level.READER, _ -> deleted.list(request));
+    respond(observer, Level.READER, _ -> deletedZoneList.list(request));
   }
 
   @Override
   public void getZone(ZoneRequest request, StreamObserver<ZoneInfo> observer) {
-    answer(
+    respond(
         observer,
         Level.READER,
         _ -> {
           var origin = Arguments.origin(request.getOrigin());
-          return awaited.get(origin).orElseGet(() -> desks.current().zones().get(origin));
+          return pendingZones.get(origin).orElseGet(() -> groupHandlers.current().zones().get(origin));
         });
   }
 
   @Override
   public void exportZone(ExportRequest request, StreamObserver<TextPiece> observer) {
-    var outlet = new Outlet<>(observer);
+    var responses = new Outlet<>(observer);
     var _ =
-        exports.run(
-            outlet,
+        streamingCalls.run(
+            responses,
             () -> {
               access.require(Level.READER);
-              desks.current().export().export(request, outlet);
+              groupHandlers.current().export().export(request, responses);
             });
   }
 
   @Override
   public void edit(EditRequest request, StreamObserver<EditProgress> observer) {
-    var outlet = new Outlet<>(observer);
+    var responses = new Outlet<>(observer);
     try {
       var actor = access.require(Level.EDITOR);
-      var desk = desks.current();
+      var handlers = groupHandlers.current();
       if (Undeletion.isAskedFor(request.getChangeset())) {
-        var _ = calls.run(outlet, () -> desk.undeletion().run(actor, request, outlet));
+        var _ = calls.run(responses, () -> handlers.undeletion().run(actor, request, responses));
       } else {
-        desk.edits().edit(actor, request, outlet);
+        handlers.edits().edit(actor, request, responses);
       }
     } catch (RuntimeException e) {
-      Replies.fail(outlet, Calls.status(e));
+      Replies.fail(responses, Calls.status(e));
     }
   }
 
   @Override
   public void batch(BatchRequest request, StreamObserver<BatchResult> observer) {
-    var outlet = new Outlet<>(observer);
+    var responses = new Outlet<>(observer);
     try {
       access.require(Level.READER);
-      batches.take(request, outlet);
+      batches.take(request, responses);
     } catch (RuntimeException e) {
-      outlet.fail(Calls.status(e));
+      responses.fail(Calls.status(e));
     }
   }
 
   @Override
   public void planEdit(EditRequest request, StreamObserver<PlanPiece> observer) {
-    var outlet = new Outlet<>(observer);
+    var responses = new Outlet<>(observer);
     var _ =
-        exports.run(
-            outlet,
+        streamingCalls.run(
+            responses,
             () -> {
               var actor = access.require(Level.EDITOR);
-              desks.current().plan().run(actor, request.getChangeset(), outlet);
+              groupHandlers.current().plan().run(actor, request.getChangeset(), responses);
             });
   }
 
   @Override
   public StreamObserver<ImportRequest> import_(StreamObserver<EditProgress> observer) {
-    var outlet = new Outlet<>(observer);
-    return inlet(() -> imports.importZone(outlet), status -> Replies.fail(outlet, status));
+    var responses = new Outlet<>(observer);
+    return openRequestStream(() -> imports.importZone(responses), status -> Replies.fail(responses, status));
   }
 
   @Override
   public StreamObserver<ImportRequest> planImport(StreamObserver<PlanPiece> observer) {
-    var outlet = new Outlet<>(observer);
-    return inlet(() -> imports.plan(outlet), outlet::fail);
+    var responses = new Outlet<>(observer);
+    return openRequestStream(() -> imports.plan(responses), responses::fail);
   }
 
-  private static StreamObserver<ImportRequest> inlet(
+  private static StreamObserver<ImportRequest> openRequestStream(
       Supplier<StreamObserver<ImportRequest>> open, Consumer<Status> fail) {
     try {
       return open.get();
@@ -460,277 +460,277 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void getHistory(HistoryRequest request, StreamObserver<HistoryReply> observer) {
-    answer(observer, Level.READER, _ -> desks.current().history().history(request));
+    respond(observer, Level.READER, _ -> groupHandlers.current().history().history(request));
   }
 
   @Override
   public void getDiff(DiffRequest request, StreamObserver<PlanPiece> observer) {
-    var outlet = new Outlet<>(observer);
+    var responses = new Outlet<>(observer);
     var _ =
-        exports.run(
-            outlet,
+        streamingCalls.run(
+            responses,
             () -> {
               access.require(Level.READER);
-              desks.current().history().diff(request, outlet);
+              groupHandlers.current().history().diff(request, responses);
             });
   }
 
   @Override
   public void getAudit(AuditRequest request, StreamObserver<AuditReply> observer) {
-    answer(observer, Level.READER, _ -> audit.get(request));
+    respond(observer, Level.READER, _ -> audit.get(request));
   }
 
   @Override
   public void drainNode(NodeRequest request, StreamObserver<Done> observer) {
-    answer(
+    respond(
         observer,
         Level.OWNER,
         actor -> {
-          gate.requireFor(request.getNode());
+          roleInterceptor.requireFor(request.getNode());
           return nodes.drain(actor, request);
         });
   }
 
   @Override
   public void undrainNode(NodeRequest request, StreamObserver<Done> observer) {
-    answer(
+    respond(
         observer,
         Level.OWNER,
         actor -> {
-          gate.requireFor(request.getNode());
+          roleInterceptor.requireFor(request.getNode());
           return nodes.undrain(actor, request);
         });
   }
 
   @Override
   public void removeNode(NodeRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> nodes.remove(actor, request));
+    respond(observer, Level.OWNER, actor -> nodes.remove(actor, request));
   }
 
   @Override
   public void spreadZones(SpreadZonesRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> placement.spread(actor, request));
+    respond(observer, Level.OWNER, actor -> placement.spread(actor, request));
   }
 
   @Override
   public void recoverGroup(
       RecoverGroupRequest request, StreamObserver<RecoverGroupReply> observer) {
-    answer(observer, Level.OWNER, actor -> recovery.recover(actor, request));
+    respond(observer, Level.OWNER, actor -> recovery.recover(actor, request));
   }
 
   @Override
   public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsReply> observer) {
-    answer(observer, Level.READER, _ -> placement.list());
+    respond(observer, Level.READER, _ -> placement.list());
   }
 
   @Override
   public void createToken(CreateTokenRequest request, StreamObserver<CreateTokenReply> observer) {
-    answer(observer, Level.OWNER, actor -> tokens.create(actor, request));
+    respond(observer, Level.OWNER, actor -> tokens.create(actor, request));
   }
 
   @Override
   public void listTokens(ListTokensRequest request, StreamObserver<ListTokensReply> observer) {
-    answer(observer, Level.OWNER, _ -> tokens.list());
+    respond(observer, Level.OWNER, _ -> tokens.list());
   }
 
   @Override
   public void revokeToken(RevokeTokenRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> tokens.revoke(actor, request.getId()));
+    respond(observer, Level.OWNER, actor -> tokens.revoke(actor, request.getId()));
   }
 
   @Override
   public void createAdmin(CreateAdminRequest request, StreamObserver<CreateAdminReply> observer) {
-    answer(observer, Level.OWNER, actor -> administrators.create(actor, request));
+    respond(observer, Level.OWNER, actor -> administrators.create(actor, request));
   }
 
   @Override
   public void listAdmins(ListAdminsRequest request, StreamObserver<ListAdminsReply> observer) {
-    answer(observer, Level.READER, _ -> administrators.list());
+    respond(observer, Level.READER, _ -> administrators.list());
   }
 
   @Override
   public void revokeAdmin(RevokeAdminRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> administrators.revoke(actor, request));
+    respond(observer, Level.OWNER, actor -> administrators.revoke(actor, request));
   }
 
   @Override
   public void showIssuer(ShowIssuerRequest request, StreamObserver<IssuerStatus> observer) {
-    answer(observer, Level.READER, _ -> issuer.show());
+    respond(observer, Level.READER, _ -> issuer.show());
   }
 
   @Override
   public void replaceIssuer(ReplaceIssuerRequest request, StreamObserver<IssuerStatus> observer) {
-    answer(observer, Level.OWNER, actor -> issuer.replace(actor, request));
+    respond(observer, Level.OWNER, actor -> issuer.replace(actor, request));
   }
 
   @Override
   public void getSockets(GetSocketsRequest request, StreamObserver<Sockets> observer) {
-    answer(observer, Level.READER, _ -> policy.sockets());
+    respond(observer, Level.READER, _ -> policy.sockets());
   }
 
   @Override
   public void setSockets(Sockets request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> policy.sockets(actor, request));
+    respond(observer, Level.OWNER, actor -> policy.sockets(actor, request));
   }
 
   @Override
   public void getZoneDefaults(
       GetZoneDefaultsRequest request, StreamObserver<ZoneDefaults> observer) {
-    answer(observer, Level.READER, _ -> policy.zoneDefaults());
+    respond(observer, Level.READER, _ -> policy.zoneDefaults());
   }
 
   @Override
   public void setZoneDefaults(ZoneDefaults request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> policy.zoneDefaults(actor, request));
+    respond(observer, Level.OWNER, actor -> policy.zoneDefaults(actor, request));
   }
 
   @Override
   public void getBackups(BackupsRequest request, StreamObserver<BackupsReply> observer) {
-    answer(observer, Level.READER, _ -> backups.get());
+    respond(observer, Level.READER, _ -> backups.get());
   }
 
   @Override
   public void getBackupHistory(BackupsRequest request, StreamObserver<BackupHistory> observer) {
-    answer(observer, Level.READER, _ -> BackupHistoryCall.answer(parts));
+    respond(observer, Level.READER, _ -> BackupHistoryCall.answer(context));
   }
 
   @Override
   public void addRecipient(AddRecipientRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> backups.add(actor, request));
+    respond(observer, Level.OWNER, actor -> backups.add(actor, request));
   }
 
   @Override
   public void removeRecipient(RemoveRecipientRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> backups.remove(actor, request.getName()));
+    respond(observer, Level.OWNER, actor -> backups.remove(actor, request.getName()));
   }
 
   @Override
   public void backUpNow(BackupsRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, backups::backUpNow);
+    respond(observer, Level.OWNER, backups::backUpNow);
   }
 
   @Override
   public void listObjects(ObjectName request, StreamObserver<ObjectNames> observer) {
-    reading(observer, Level.READER, outlet -> saved.list(request.getName(), outlet));
+    respondStreaming(observer, Level.READER, responses -> restore.list(request.getName(), responses));
   }
 
   @Override
   public void getObject(ObjectName request, StreamObserver<ObjectPiece> observer) {
-    reading(observer, Level.READER, outlet -> saved.get(request.getName(), outlet));
+    respondStreaming(observer, Level.READER, responses -> restore.get(request.getName(), responses));
   }
 
   @Override
   public void getSavedZoneEpochs(
       SavedZoneRequest request, StreamObserver<SavedZoneEpochs> observer) {
-    answer(observer, Level.EDITOR, _ -> saved.epochs(request));
+    respond(observer, Level.EDITOR, _ -> restore.epochs(request));
   }
 
   @Override
   public void drillBackups(DrillRequest request, StreamObserver<BackupDrill> observer) {
-    answer(observer, Level.OWNER, actor -> saved.drill(actor, request));
+    respond(observer, Level.OWNER, actor -> restore.drill(actor, request));
   }
 
   @Override
   public void exportSavedZone(SavedZoneRequest request, StreamObserver<TextPiece> observer) {
-    reading(observer, Level.EDITOR, outlet -> saved.export(request, outlet));
+    respondStreaming(observer, Level.EDITOR, responses -> restore.export(request, responses));
   }
 
   /// Sends answers that do not end before the client has read them all.
-  private <T> void reading(StreamObserver<T> observer, Level least, Sending<T> sending) {
-    var outlet = new Outlet<>(observer);
+  private <T> void respondStreaming(StreamObserver<T> observer, Level least, StreamingAction<T> sending) {
+    var responses = new Outlet<>(observer);
     var _ =
-        exports.run(
-            outlet,
+        streamingCalls.run(
+            responses,
             () -> {
               access.require(least);
-              sending.to(outlet);
+              sending.run(responses);
             });
   }
 
   @FunctionalInterface
-  private interface Sending<T> {
-    void to(Outlet<T> outlet) throws Exception;
+  private interface StreamingAction<T> {
+    void run(Outlet<T> responses) throws Exception;
   }
 
   @Override
   public void addSecondary(SecondarySetting request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> secondaries.add(actor, request));
+    respond(observer, Level.OWNER, actor -> secondaries.add(actor, request));
   }
 
   @Override
   public void removeSecondary(RemoveSecondaryRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> secondaries.remove(actor, request.getAddress()));
+    respond(observer, Level.OWNER, actor -> secondaries.remove(actor, request.getAddress()));
   }
 
   @Override
   public void listSecondaries(
       ListSecondariesRequest request, StreamObserver<ListSecondariesReply> observer) {
-    answer(observer, Level.READER, _ -> secondaryListing.list());
+    respond(observer, Level.READER, _ -> secondaryList.list());
   }
 
   @Override
   public void notifyZone(ZoneRequest request, StreamObserver<ZoneAtSecondaries> observer) {
-    answer(
+    respond(
         observer,
         Level.EDITOR,
         actor -> {
           var origin = Arguments.origin(request.getOrigin());
           actor.requireZone(origin);
-          return atSecondaries.send(Step.TELL, desks.current().group(), origin);
+          return sendNotify.send(Step.TELL, groupHandlers.current().group(), origin);
         });
   }
 
   @Override
   public void getZoneAtSecondaries(
       ZoneRequest request, StreamObserver<ZoneAtSecondaries> observer) {
-    answer(
+    respond(
         observer,
         Level.READER,
         _ ->
-            atSecondaries.send(
-                Step.ASK, desks.current().group(), Arguments.origin(request.getOrigin())));
+            sendNotify.send(
+                Step.ASK, groupHandlers.current().group(), Arguments.origin(request.getOrigin())));
   }
 
   @Override
   public void moveZone(MoveZoneRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.EDITOR, actor -> moving.move(actor, request));
+    respond(observer, Level.EDITOR, actor -> moves.move(actor, request));
   }
 
   @Override
   public void releaseZone(ZoneRequest request, StreamObserver<Done> observer) {
-    answer(
+    respond(
         observer,
         Level.EDITOR,
-        actor -> following.release(actor, Arguments.origin(request.getOrigin())));
+        actor -> followFiles.release(actor, Arguments.origin(request.getOrigin())));
   }
 
   @Override
   public void followZone(FollowRequest request, StreamObserver<Done> observer) {
-    answer(
+    respond(
         observer,
         Level.EDITOR,
         actor ->
-            following.follow(
+            followFiles.follow(
                 actor,
                 Arguments.origin(request.getOrigin()),
-                request.getNode().isEmpty() ? parts.node() : request.getNode()));
+                request.getNode().isEmpty() ? context.node() : request.getNode()));
   }
 
   // Catalog zones.
 
   @Override
   public void followCatalog(FollowCatalogRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> catalogs.follow(actor, request));
+    respond(observer, Level.OWNER, actor -> catalogs.follow(actor, request));
   }
 
   @Override
   public void offerCatalog(OfferCatalogRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> catalogs.offer(actor, request));
+    respond(observer, Level.OWNER, actor -> catalogs.offer(actor, request));
   }
 
   @Override
   public void forgetCatalog(ZoneRequest request, StreamObserver<Done> observer) {
-    answer(
+    respond(
         observer,
         Level.OWNER,
         actor -> catalogs.forget(actor, Arguments.origin(request.getOrigin())));
@@ -739,12 +739,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void listCatalogs(
       ListCatalogsRequest request, StreamObserver<ListCatalogsReply> observer) {
-    answer(observer, Level.READER, _ -> catalogs.list());
+    respond(observer, Level.READER, _ -> catalogs.list());
   }
 
   @Override
   public void allowCatalogRemovals(ZoneRequest request, StreamObserver<Done> observer) {
-    answer(
+    respond(
         observer,
         Level.OWNER,
         actor -> catalogs.allowRemovals(actor, Arguments.origin(request.getOrigin())));
@@ -752,54 +752,54 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void setCatalogTemplate(CatalogTemplateSetting request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> catalogs.template(actor, request));
+    respond(observer, Level.OWNER, actor -> catalogs.template(actor, request));
   }
 
   // Signing zones.
 
   @Override
   public void signZone(SignZoneRequest request, StreamObserver<ZoneSigning> observer) {
-    answer(observer, Level.OWNER, actor -> signing.sign(actor, request));
+    respond(observer, Level.OWNER, actor -> signing.sign(actor, request));
   }
 
   @Override
   public void endSigning(EndSigningRequest request, StreamObserver<ZoneSigning> observer) {
-    answer(observer, Level.OWNER, actor -> signing.end(actor, request));
+    respond(observer, Level.OWNER, actor -> signing.end(actor, request));
   }
 
   @Override
   public void getSigning(ZoneRequest request, StreamObserver<ZoneSigning> observer) {
-    answer(observer, Level.READER, _ -> signing.status(request));
+    respond(observer, Level.READER, _ -> signing.status(request));
   }
 
   @Override
   public void listSigning(ListSigningRequest request, StreamObserver<ListSigningReply> observer) {
-    answer(observer, Level.READER, _ -> signing.list());
+    respond(observer, Level.READER, _ -> signing.list());
   }
 
   @Override
   public void rollKeys(RollKeysRequest request, StreamObserver<ZoneSigning> observer) {
-    answer(observer, Level.OWNER, actor -> signing.roll(actor, request));
+    respond(observer, Level.OWNER, actor -> signing.roll(actor, request));
   }
 
   @Override
   public void requestSignatures(SignatureRequest request, StreamObserver<SignatureText> observer) {
-    answer(observer, Level.OWNER, actor -> shared.request(actor, request));
+    respond(observer, Level.OWNER, actor -> externalKeys.request(actor, request));
   }
 
   @Override
   public void takeSignatures(SignatureText request, StreamObserver<ZoneSigning> observer) {
-    answer(observer, Level.OWNER, actor -> shared.take(actor, request));
+    respond(observer, Level.OWNER, actor -> externalKeys.take(actor, request));
   }
 
   @Override
   public void changeForeignKeys(ForeignKeysChange request, StreamObserver<ZoneSigning> observer) {
-    answer(observer, Level.OWNER, actor -> shared.change(actor, request));
+    respond(observer, Level.OWNER, actor -> externalKeys.change(actor, request));
   }
 
   @Override
   public void confirmDelegation(ZoneRequest request, StreamObserver<ZoneSigning> observer) {
-    answer(
+    respond(
         observer,
         Level.OWNER,
         actor -> signing.confirm(actor, Arguments.origin(request.getOrigin())));
@@ -807,7 +807,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void exportZoneKeys(ZoneRequest request, StreamObserver<ZoneKeyPairs> observer) {
-    answer(
+    respond(
         observer,
         Level.OWNER,
         actor -> signing.export(actor, Arguments.origin(request.getOrigin())));
@@ -815,55 +815,55 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void setSigningPolicy(SigningPolicySetting request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> signing.policy(actor, request));
+    respond(observer, Level.OWNER, actor -> signing.policy(actor, request));
   }
 
   @Override
   public void listSigningPolicies(
       ListSigningPoliciesRequest request, StreamObserver<ListSigningPoliciesReply> observer) {
-    answer(observer, Level.READER, _ -> signing.policies());
+    respond(observer, Level.READER, _ -> signing.policies());
   }
 
   // Keys and rights.
 
   @Override
   public void putKeys(PutKeysRequest request, StreamObserver<PutKeysReply> observer) {
-    answer(observer, Level.OWNER, actor -> keys.put(actor, request));
+    respond(observer, Level.OWNER, actor -> tsigKeys.put(actor, request));
   }
 
   @Override
   public void listKeys(ListKeysRequest request, StreamObserver<ListKeysReply> observer) {
-    answer(observer, Level.READER, _ -> keys.list());
+    respond(observer, Level.READER, _ -> tsigKeys.list());
   }
 
   @Override
   public void showKey(KeyRequest request, StreamObserver<SharedKeyInfo> observer) {
-    answer(observer, Level.OWNER, actor -> keys.show(actor, request));
+    respond(observer, Level.OWNER, actor -> tsigKeys.show(actor, request));
   }
 
   @Override
   public void deleteKey(KeyRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> keys.delete(actor, request));
+    respond(observer, Level.OWNER, actor -> tsigKeys.delete(actor, request));
   }
 
   @Override
   public void addGrant(Grant request, StreamObserver<GrantInfo> observer) {
-    answer(observer, Level.OWNER, actor -> grants.add(actor, request));
+    respond(observer, Level.OWNER, actor -> grants.add(actor, request));
   }
 
   @Override
   public void listGrants(ListGrantsRequest request, StreamObserver<ListGrantsReply> observer) {
-    answer(observer, Level.READER, _ -> grants.list());
+    respond(observer, Level.READER, _ -> grants.list());
   }
 
   @Override
   public void removeGrants(RemoveGrantsRequest request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> grants.remove(actor, request));
+    respond(observer, Level.OWNER, actor -> grants.remove(actor, request));
   }
 
   @Override
   public void decideRight(RightRequest request, StreamObserver<RightDecision> observer) {
-    answer(observer, Level.READER, _ -> grants.decide(request));
+    respond(observer, Level.READER, _ -> grants.decide(request));
   }
 
   // Zones from primaries.
@@ -871,83 +871,83 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void followPrimaries(
       FollowPrimariesRequest request, StreamObserver<PrimaryStatus> observer) {
-    answer(observer, Level.OWNER, actor -> primaries.follow(actor, request));
+    respond(observer, Level.OWNER, actor -> primaries.follow(actor, request));
   }
 
   @Override
   public void refreshZone(ZoneRequest request, StreamObserver<PrimaryStatus> observer) {
-    answer(observer, Level.EDITOR, actor -> primaries.refresh(actor, request));
+    respond(observer, Level.EDITOR, actor -> primaries.refresh(actor, request));
   }
 
   @Override
   public void getPrimaries(ZoneRequest request, StreamObserver<PrimaryStatus> observer) {
-    answer(
+    respond(
         observer,
         Level.READER,
         _ ->
             primaries.status(
-                Arguments.origin(request.getOrigin()), desks.current().group().store()));
+                Arguments.origin(request.getOrigin()), groupHandlers.current().group().store()));
   }
 
   // What the HTTP API needs beside.
 
   @Override
   public void readZone(ReadZoneRequest request, StreamObserver<ZonePiece> observer) {
-    reading(
+    respondStreaming(
         observer,
         Level.READER,
-        outlet -> new ReadCall(request, outlet).run(desks.current(), awaited));
+        responses -> new ReadCall(request, responses).run(groupHandlers.current(), pendingZones));
   }
 
   @Override
   public void search(SearchRequest request, StreamObserver<SearchReply> observer) {
-    reading(
+    respondStreaming(
         observer,
         Level.READER,
-        outlet ->
-            outlet.end(new SearchCall(request).run(desks, holders, parts.state().settings())));
+        responses ->
+            responses.end(new SearchCall(request).run(groupHandlers, remoteGroups, context.state().settings())));
   }
 
   @Override
   public void changeMetadata(MetadataChange request, StreamObserver<Done> observer) {
-    answer(observer, Level.EDITOR, actor -> metadata.change(actor, request));
+    respond(observer, Level.EDITOR, actor -> metadata.change(actor, request));
   }
 
   @Override
   public void changeAutoPrimary(AutoPrimaryChange request, StreamObserver<Done> observer) {
-    answer(observer, Level.OWNER, actor -> primaries.changeAutoPrimary(actor, request));
+    respond(observer, Level.OWNER, actor -> primaries.changeAutoPrimary(actor, request));
   }
 
   @Override
   public void createApiKey(ApiKey request, StreamObserver<NewApiKey> observer) {
-    answer(observer, Level.OWNER, actor -> apiKeys.create(actor, request));
+    respond(observer, Level.OWNER, actor -> apiKeys.create(actor, request));
   }
 
   @Override
   public void listApiKeys(ListApiKeysRequest request, StreamObserver<ListApiKeysReply> observer) {
-    answer(observer, Level.OWNER, _ -> apiKeys.keys().list());
+    respond(observer, Level.OWNER, _ -> apiKeys.keys().list());
   }
 
   @Override
   public void revokeApiKey(KeyRequest request, StreamObserver<Done> observer) {
-    answer(
+    respond(
         observer, Level.OWNER, actor -> apiKeys.keys().revoke(actor.author(), request.getName()));
   }
 
   @Override
   public void createLink(CreateLinkRequest request, StreamObserver<PageLink> observer) {
-    answer(observer, Level.READER, apiKeys::link);
+    respond(observer, Level.READER, apiKeys::link);
   }
 
   /// What a call is answered with, when it is the actor who asks.
   @FunctionalInterface
-  private interface Answer<T> {
-    T of(Actor actor) throws Exception;
+  private interface UnaryAction<T> {
+    T run(Actor actor) throws Exception;
   }
 
   /// Answers callers who have this level at least.
-  private <T> void answer(StreamObserver<T> observer, Level least, Answer<T> answer) {
-    var levels = new FeatureLevelWait(parts.state()::settings, new NodeTable(parts.sightings()));
-    calls.answer(new Outlet<>(observer), levels, () -> answer.of(access.require(least)));
+  private <T> void respond(StreamObserver<T> observer, Level least, UnaryAction<T> answer) {
+    var levels = new FeatureLevelWait(context.state()::settings, new NodeTable(context.sightings()));
+    calls.answer(new Outlet<>(observer), levels, () -> answer.run(access.require(least)));
   }
 }

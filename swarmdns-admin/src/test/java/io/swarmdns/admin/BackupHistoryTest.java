@@ -22,7 +22,7 @@ class BackupHistoryTest {
   }
 
   @Test
-  void damagedBackupsAreNamedBesideTheOthers() throws Exception {
+  void damagedBackupsAreListedSeparately() throws Exception {
     try (var node = new TestNode(directory)) {
       var alice = WrappedKey.newBuilder().setName("alice");
       node.vault.put(

@@ -48,16 +48,16 @@ class CatalogsTest {
 
   @BeforeEach
   void start() throws Exception {
-    node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
-    var parts = node.parts;
+    node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")));
+    var context = node.context;
     new CatalogWatch(
             new Surroundings(
-                parts.everywhere(),
-                parts.groups(),
-                parts.settings(),
+                context.everywhere(),
+                context.groups(),
+                context.settings(),
                 node.workers,
-                parts.timer(),
-                parts.random()))
+                context.timer(),
+                context.random()))
         .start();
   }
 
@@ -99,7 +99,7 @@ class CatalogsTest {
                     .build());
   }
 
-  private CatalogInfo standing(String catalog) {
+  private CatalogInfo catalogInfo(String catalog) {
     return node
         .admin()
         .listCatalogs(ListCatalogsRequest.getDefaultInstance())
@@ -120,13 +120,13 @@ class CatalogsTest {
     resolver.setTSIGKey(new TSIG(TSIG.HMAC_SHA256, PrimaryServer.KEY, PrimaryServer.SECRET));
     resolver.setTCP(true);
     var update = new Update(Name.fromString(catalog));
-    change.to(update);
+    change.applyTo(update);
     assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
     var _ = node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(catalog).build());
   }
 
   private interface Change {
-    void to(Update update) throws IOException;
+    void applyTo(Update update) throws IOException;
   }
 
   private static Name entry(String id) throws IOException {
@@ -134,7 +134,7 @@ class CatalogsTest {
   }
 
   @Test
-  void zonesComeAndGoWithTheCatalogThatKnotMakes() throws Exception {
+  void memberZonesFollowKnotsCatalog() throws Exception {
     var home = directory.resolve("peer");
     int port = FreePort.choose();
     var one = zone("one.example.");
@@ -149,7 +149,7 @@ class CatalogsTest {
         return has("three.example.") && !has("one.example.");
       });
       assertTrue(has("two.example."));
-      Poll.until(() -> standing(CATALOG).getStanding().getMembers() == 2);
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getMembers() == 2);
       assertTrue(node.state.settings().primarySource(DomainName.parse("one.example.")).isEmpty());
     }
   }
@@ -166,9 +166,9 @@ class CatalogsTest {
       follow(bind, CATALOG);
       Poll.until(() -> has("one.example."));
       update(bind, CATALOG, update -> update.add(entry("b"), Type.PTR, 0, "one.example."));
-      Poll.until(() -> standing(CATALOG).getStanding().getProblem().contains("twice"));
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getProblem().contains("twice"));
       update(bind, CATALOG, update -> update.delete(entry("b")));
-      Poll.until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getProblem().isEmpty());
       update(
           bind,
           CATALOG,
@@ -176,19 +176,19 @@ class CatalogsTest {
             update.delete(entry("a"));
             update.add(Name.fromString("version." + CATALOG), Type.TXT, 0, "3");
           });
-      Poll.until(() -> standing(CATALOG).getStanding().getProblem().contains("version."));
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getProblem().contains("version."));
       assertTrue(has("one.example."));
       update(
           bind,
           CATALOG,
           update -> update.delete(Name.fromString("version." + CATALOG), Type.TXT, "3"));
       Poll.until(() -> !has("one.example."));
-      Poll.until(() -> standing(CATALOG).getStanding().getProblem().isEmpty());
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getProblem().isEmpty());
     }
   }
 
   @Test
-  void manyZonesAreDeletedOnlyWhenSomebodyAllowsIt() throws Exception {
+  void aMassDeletionNeedsConfirmation() throws Exception {
     var members = IntStream.range(0, 12).mapToObj(i -> "n" + i + ".example.").toList();
     var entries = IntStream.range(0, 12).mapToObj(i -> entry("n" + i, members.get(i))).toList();
     var zones = new ArrayList<ZoneFile>();
@@ -209,19 +209,19 @@ class CatalogsTest {
               update.delete(entry("n" + i));
             }
           });
-      Poll.until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 11);
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getRemovalsWaiting() == 11);
       assertTrue(members.stream().allMatch(this::has));
       assertTrue(node.service.warnings().stream().anyMatch(warning -> warning.contains("confirm")));
       var _ =
           node.admin().allowCatalogRemovals(ZoneRequest.newBuilder().setOrigin(CATALOG).build());
       Poll.until(() -> members.stream().filter(this::has).count() == 1);
-      Poll.until(() -> standing(CATALOG).getStanding().getRemovalsWaiting() == 0);
-      Poll.until(() -> standing(CATALOG).getFollowed().getRemovalsAllowed() == 0);
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getRemovalsWaiting() == 0);
+      Poll.until(() -> catalogInfo(CATALOG).getFollowed().getRemovalsAllowed() == 0);
     }
   }
 
   /// Where all zones come from that the catalog has brought: their entries' labels, by name.
-  private Map<String, String> brought() {
+  private Map<String, String> memberLabels() {
     return node.state.settings().all(Kind.PRIMARY_SOURCE).stream()
         .filter(setting -> setting.getPrimarySource().getMember().getCatalog().equals(CATALOG))
         .collect(
@@ -234,7 +234,7 @@ class CatalogsTest {
   }
 
   @Test
-  void afterManyChangesTheZonesAreThoseOfTheCatalog() throws Exception {
+  void memberZonesMatchTheCatalogAfterManyChanges() throws Exception {
     var random = new Random(3);
     var listed = new HashMap<String, String>();
     try (var bind =
@@ -248,8 +248,8 @@ class CatalogsTest {
         int edit = i;
         update(bind, CATALOG, update -> change(update, listed, random, edit));
         if (i % 5 == 0) {
-          Poll.until(() -> brought().equals(listed));
-          Poll.until(() -> standing(CATALOG).getStanding().getMembers() == listed.size());
+          Poll.until(() -> memberLabels().equals(listed));
+          Poll.until(() -> catalogInfo(CATALOG).getStanding().getMembers() == listed.size());
         }
       }
     }
@@ -287,7 +287,7 @@ class CatalogsTest {
   }
 
   @Test
-  void aZoneGoesFromOneCatalogToAnotherAndBeginsAnewUnderAnotherLabel() throws Exception {
+  void cooMigratesAMemberAndANewLabelResetsIt() throws Exception {
     var catalog = zone(CATALOG, catalog(entry("a", "one.example.")).toArray(String[]::new));
     var other = zone(OTHER, catalog(entry("a", "one.example.")).toArray(String[]::new));
     try (var bind =
@@ -299,7 +299,7 @@ class CatalogsTest {
       follow(bind, CATALOG);
       Poll.until(() -> has("one.example."));
       follow(bind, OTHER);
-      Poll.until(() -> standing(OTHER).getStanding().getWarningCount() == 1);
+      Poll.until(() -> catalogInfo(OTHER).getStanding().getWarningCount() == 1);
       assertEquals(CATALOG + false, catalogOf("one.example."));
 
       var coo = Name.fromString("coo.a.zones." + CATALOG);
@@ -321,8 +321,8 @@ class CatalogsTest {
   }
 
   @Test
-  void aZoneOfOurOwnIsLeftAlone() throws Exception {
-    Asking.made(Asking.edit(node, Asking.creation("one.example.")));
+  void aCatalogDoesNotTakeOverALocalZone() throws Exception {
+    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("one.example.")));
     var catalog = zone(CATALOG, catalog(entry("a", "one.example.")).toArray(String[]::new));
     try (var bind =
         RunningServer.start(
@@ -331,7 +331,7 @@ class CatalogsTest {
             FreePort.choose(),
             List.of(catalog, zone("one.example.")))) {
       follow(bind, CATALOG);
-      Poll.until(() -> standing(CATALOG).getStanding().getWarningCount() == 1);
+      Poll.until(() -> catalogInfo(CATALOG).getStanding().getWarningCount() == 1);
       assertFalse(
           node.state.settings().primarySource(DomainName.parse("one.example.")).isPresent());
     }

@@ -1,16 +1,16 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.ZONE;
-import static io.swarmdns.admin.Asking.address;
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.fails;
-import static io.swarmdns.admin.Asking.made;
-import static io.swarmdns.admin.Asking.placed;
-import static io.swarmdns.admin.Asking.refused;
-import static io.swarmdns.admin.Asking.remove;
-import static io.swarmdns.admin.Asking.text;
-import static io.swarmdns.admin.Asking.zone;
+import static io.swarmdns.admin.AdminRequests.ZONE;
+import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.placed;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
+import static io.swarmdns.admin.AdminRequests.remove;
+import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,26 +75,26 @@ class DeletedZonesTest {
   private List<String> history(int group) {
     var request = HistoryRequest.newBuilder().setOrigin(NAME).setGroup(group).build();
     return n1.admin().getHistory(request).getEntriesList().stream()
-        .map(DeletedZonesTest::what)
+        .map(DeletedZonesTest::describe)
         .toList();
   }
 
-  private static String what(HistoryEntry entry) {
+  private static String describe(HistoryEntry entry) {
     return (entry.getDeleted() ? "deleted " : entry.getCreated() ? "created " : "edited ")
         + entry.getSerial();
   }
 
-  private void makeEditDelete(int group) {
-    made(edit(n1, creation(NAME, group)));
-    made(edit(n1, address(NAME, "192.0.2.9")));
-    made(edit(n1, remove(NAME)));
+  private void createEditAndDelete(int group) {
+    assertCommitted(edit(n1, createZone(NAME, group)));
+    assertCommitted(edit(n1, setAddress(NAME, "192.0.2.9")));
+    assertCommitted(edit(n1, remove(NAME)));
   }
 
   @Test
-  void aDeletedZoneComesBackAsItWas() {
-    made(edit(n1, creation(NAME, 0)));
-    made(edit(n1, address(NAME, "192.0.2.9")));
-    var before = text(n1, NAME);
+  void undeleteRestoresTheContentAndHistory() {
+    assertCommitted(edit(n1, createZone(NAME, 0)));
+    assertCommitted(edit(n1, setAddress(NAME, "192.0.2.9")));
+    var before = exportText(n1, NAME);
     var removed = edit(n1, remove(NAME));
     assertTrue(removed.getCommitted().getZones(0).getRecoverable(), removed.toString());
     assertEquals(List.of("deleted 2", "edited 2", "created 1"), history(0));
@@ -102,26 +102,26 @@ class DeletedZonesTest {
 
     var request = Changeset.newBuilder().setRequestId(n1.requestId()).addZones(undelete(0));
     var done = edit(n1, request);
-    made(done);
+    assertCommitted(done);
     assertEquals(3, zone(n1, NAME).getSerial());
-    assertEquals(before.replace(" 2 7200 ", " 3 7200 "), text(n1, NAME));
+    assertEquals(before.replace(" 2 7200 ", " 3 7200 "), exportText(n1, NAME));
     assertEquals(List.of("created 3", "deleted 2", "edited 2", "created 1"), history(0));
     assertTrue(deleted().isEmpty());
     assertTrue(edit(n1, request).getCommitted().getRepeated());
 
-    made(edit(n1, ZoneEdit.newBuilder().setOrigin(NAME).setRollBackTo(1)));
+    assertCommitted(edit(n1, ZoneEdit.newBuilder().setOrigin(NAME).setRollBackTo(1)));
     assertEquals(4, zone(n1, NAME).getSerial());
-    assertFalse(text(n1, NAME).contains("192.0.2.9"), "what was undone before the deletion");
+    assertFalse(exportText(n1, NAME).contains("192.0.2.9"), "what was undone before the deletion");
   }
 
   @Test
-  void pagesOfAHistoryGoOnWhereASerialComesTwice() {
-    makeEditDelete(0);
+  void historyPagingHandlesARepeatedSerial() {
+    createEditAndDelete(0);
     var all = new ArrayList<String>();
     var request = HistoryRequest.newBuilder().setOrigin(NAME).setPageSize(1);
     for (boolean more = true; more; ) {
       var page = n1.admin().getHistory(request.build());
-      page.getEntriesList().forEach(entry -> all.add(what(entry)));
+      page.getEntriesList().forEach(entry -> all.add(describe(entry)));
       more = page.getMore();
       request.setBeforeSerial(page.getEntries(page.getEntriesCount() - 1).getSerial());
     }
@@ -129,69 +129,69 @@ class DeletedZonesTest {
   }
 
   @Test
-  void itComesBackToThePlacementGroupThatItWasIn() {
-    makeEditDelete(2);
+  void undeleteRestoresThePlacementGroup() {
+    createEditAndDelete(2);
     var left = deleted();
     assertEquals(2, left.getFirst().getGroup());
     assertEquals(List.of("deleted 2", "edited 2", "created 1"), history(2));
 
-    made(edit(n1, undelete(2)));
+    assertCommitted(edit(n1, undelete(2)));
     assertEquals(3, zone(n1, NAME).getSerial());
     assertEquals(2, placed(n1, NAME).getGroup());
   }
 
   @Test
-  void theNextZoneOfTheNameHasASerialAboveTheLast() throws Exception {
-    makeEditDelete(0);
-    made(edit(n1, creation(NAME, 0)));
+  void aRecreatedZoneGetsAHigherSerial() throws Exception {
+    createEditAndDelete(0);
+    assertCommitted(edit(n1, createZone(NAME, 0)));
     assertEquals(3, zone(n1, NAME).getSerial());
 
-    made(edit(n1, remove(NAME)));
+    assertCommitted(edit(n1, remove(NAME)));
     assertEquals(4, n1.plan(n1.header(NAME), ZONE).getFirst().getSummary().getToSerial());
-    made(n1.importText(n1.header(NAME), ZONE).getLast());
+    assertCommitted(n1.importText(n1.header(NAME), ZONE).getLast());
     assertEquals(4, zone(n1, NAME).getSerial());
     assertEquals(6, history(0).size());
 
-    made(edit(n1, remove(NAME)));
-    made(n1.importText(n1.header(NAME), ZONE.replace(" 1 7200", " 99 7200")).getLast());
+    assertCommitted(edit(n1, remove(NAME)));
+    assertCommitted(n1.importText(n1.header(NAME), ZONE.replace(" 1 7200", " 99 7200")).getLast());
     assertEquals(99, zone(n1, NAME).getSerial());
   }
 
   @Test
-  void aSignedTextKeepsItsSerial() throws Exception {
-    makeEditDelete(0);
+  void aPresignedZoneKeepsItsSerial() throws Exception {
+    createEditAndDelete(0);
     var summary = n1.plan(n1.header(NAME), ZONE + SIGNATURE).getFirst().getSummary();
     assertTrue(summary.getWarning().contains("deleted at serial 2"), summary.toString());
-    made(n1.importText(n1.header(NAME), ZONE + SIGNATURE).getLast());
+    assertCommitted(n1.importText(n1.header(NAME), ZONE + SIGNATURE).getLast());
     assertEquals(1, zone(n1, NAME).getSerial());
 
-    made(edit(n1, remove(NAME)));
-    made(edit(n1, undelete(0)));
+    assertCommitted(edit(n1, remove(NAME)));
+    assertCommitted(edit(n1, undelete(0)));
     assertEquals(1, zone(n1, NAME).getSerial());
     assertTrue(zone(n1, NAME).getIsSigned());
   }
 
   @Test
-  void aNameThatIsTakenIsNotUndeleted() throws Exception {
-    fails(Status.Code.NOT_FOUND, "zone list --deleted", () -> edit(n1, undelete(0)));
-    makeEditDelete(0);
-    made(edit(n1, creation(NAME, 2)));
+  void undeleteFailsIfTheNameIsInUse() throws Exception {
+    assertFails(Status.Code.NOT_FOUND, "zone list --deleted", () -> edit(n1, undelete(0)));
+    createEditAndDelete(0);
+    assertCommitted(edit(n1, createZone(NAME, 2)));
     assertTrue(deleted().isEmpty());
-    refused(Refused.Kind.ZONE_EXISTS, edit(n1, undelete(0)));
-    made(edit(n1, remove(NAME)));
+    assertRefused(Refused.Kind.ZONE_EXISTS, edit(n1, undelete(0)));
+    assertCommitted(edit(n1, remove(NAME)));
 
     n1.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.FOLLOWED_ZONE, NAME))
             .setFollowedZone(FollowedZone.newBuilder().setNode("n1"))
             .build());
-    refused(Refused.Kind.FOLLOWS_FILE, edit(n1, undelete(0)));
-    refused(Refused.Kind.FOLLOWS_FILE, edit(n1, undelete(2)));
+    assertRefused(Refused.Kind.FOLLOWS_FILE, edit(n1, undelete(0)));
+    assertRefused(Refused.Kind.FOLLOWS_FILE, edit(n1, undelete(2)));
   }
 
   @Test
-  void whoMayNotEditAZoneMayNotUndeleteIt() throws Exception {
-    makeEditDelete(0);
+  void undeleteRequiresEditPermission() throws Exception {
+    createEditAndDelete(0);
     var enrolment = "00112233445566778899aabbccddeeff";
     n1.set(
         Setting.newBuilder()
@@ -203,20 +203,20 @@ class DeletedZonesTest {
                     .setEnrolment(ByteString.fromHex(enrolment)))
             .build());
     n1.caller = n1.admin("bob", enrolment);
-    fails(Status.Code.PERMISSION_DENIED, "bob may not edit", () -> edit(n1, undelete(0)));
+    assertFails(Status.Code.PERMISSION_DENIED, "bob may not edit", () -> edit(n1, undelete(0)));
   }
 
   /// To people a move deletes nothing.
   @Test
-  void aMoveTakesTheHistoryAlongAndLeavesNoDeletedZone() {
-    made(edit(n1, creation(NAME, 0)));
-    made(edit(n1, address(NAME, "192.0.2.9")));
+  void aMoveKeepsTheHistoryAndLeavesNoDeletedZone() {
+    assertCommitted(edit(n1, createZone(NAME, 0)));
+    assertCommitted(edit(n1, setAddress(NAME, "192.0.2.9")));
     var _ = n2.admin().moveZone(MoveZoneRequest.newBuilder().setOrigin(NAME).setGroup(2).build());
     assertEquals(2, placed(n1, NAME).getGroup());
     assertEquals(List.of("edited 2", "edited 2", "created 1"), history(2));
-    made(edit(n1, ZoneEdit.newBuilder().setOrigin(NAME).setRollBackTo(1)));
-    assertFalse(text(n1, NAME).contains("192.0.2.9"), "what was undone before the move");
-    made(edit(n1, remove(NAME)));
+    assertCommitted(edit(n1, ZoneEdit.newBuilder().setOrigin(NAME).setRollBackTo(1)));
+    assertFalse(exportText(n1, NAME).contains("192.0.2.9"), "what was undone before the move");
+    assertCommitted(edit(n1, remove(NAME)));
     List<DeletedZone> left = deleted();
     assertEquals(1, left.size());
     assertEquals(2, left.getFirst().getGroup());

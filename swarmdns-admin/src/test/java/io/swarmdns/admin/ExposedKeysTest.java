@@ -1,8 +1,8 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.made;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,7 +37,7 @@ class ExposedKeysTest {
             .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
             .setFeatureLevel(FeatureLevel.SIGNING_TOGETHER)
             .build());
-    made(edit(node, creation(ZONE)));
+    assertCommitted(edit(node, createZone(ZONE)));
   }
 
   @AfterEach
@@ -62,7 +62,7 @@ class ExposedKeysTest {
   }
 
   @Test
-  void theKeysOfARemovedPrimaryAreNamedUntilSomebodyHasDecided() throws Exception {
+  void exposedKeysCauseAWarningUntilRolledOrKept() throws Exception {
     assertTrue(!remove("n2", Role.PRIMARY).contains("dnssec"), "no zone is signed");
     var _ = node.admin().signZone(SignZoneRequest.newBuilder().setOrigin(ZONE).build());
     assertEquals(List.of(), warnings());

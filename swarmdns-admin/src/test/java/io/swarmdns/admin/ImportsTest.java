@@ -54,11 +54,11 @@ class ImportsTest {
   @AfterEach
   void stop() throws Exception {
     // A text goes right after the answer.
-    Poll.until("the uploaded files are deleted", () -> left().isEmpty());
+    Poll.until("the uploaded files are deleted", () -> spooledFiles().isEmpty());
     node.close();
   }
 
-  private List<Path> left() throws Exception {
+  private List<Path> spooledFiles() throws Exception {
     try (var files = Files.list(directory.resolve("imports"))) {
       return files.toList();
     }
@@ -95,14 +95,14 @@ class ImportsTest {
   }
 
   @Test
-  void aNewZoneIsThereWithTheSerialOfItsText() throws Exception {
+  void aNewZoneKeepsTheSerialOfItsFile() throws Exception {
     var done = importExample(zone(2026, 10, "10.0"));
     assertEquals(2026, done.getCommitted().getZones(0).getSerial(), done.toString());
     assertTrue(newest().getCreated());
   }
 
   @Test
-  void onlyWhatDiffersIsEdited() throws Exception {
+  void onlyChangedRRsetsAreEdited() throws Exception {
     importExample(zone(5, 1_000, "10.0"));
     var text = zone(9, 1_000, "10.0").replace("h7 300", "h7 60").replace("h8 300 A", "x 300 A");
     var done = importExample(text);
@@ -112,7 +112,7 @@ class ImportsTest {
   }
 
   @Test
-  void aSerialThatIsNotAboveTheZonesIsRaised() throws Exception {
+  void aStaleSerialIsIncremented() throws Exception {
     importExample(zone(100, 3, "10.0"));
     var same = importExample(zone(100, 4, "10.0"));
     assertEquals(101, same.getCommitted().getZones(0).getSerial(), same.toString());
@@ -127,7 +127,7 @@ class ImportsTest {
   }
 
   @Test
-  void whereNothingDiffersNothingIsCommitted() throws Exception {
+  void anUnchangedImportCommitsNothing() throws Exception {
     importExample(zone(100, 3, "10.0"));
     for (int serial : new int[] {100, 99}) {
       var done = importExample(zone(serial, 3, "10.0"));
@@ -140,7 +140,7 @@ class ImportsTest {
   }
 
   @Test
-  void tooLargeADifferenceBecomesAWholeZone() throws Exception {
+  void aLargeDiffReplacesTheWholeZone() throws Exception {
     importExample(zone(5, 21_000, "10.0"));
     assertTrue(newest().getCreated());
     var done = importExample(zone(5, 21_000, "10.1"));
@@ -183,7 +183,7 @@ class ImportsTest {
       var outcome =
           node.leader
               .upload(header, stream, Optional.empty())
-              .get(TestNode.PATIENCE_SECONDS, SECONDS);
+              .get(TestNode.TIMEOUT_SECONDS, SECONDS);
       assertInstanceOf(EditOutcome.NotMade.class, outcome);
     }
     Poll.until("the upload is discarded", () -> node.state.uploadedBytes(request) == 0);
@@ -192,11 +192,11 @@ class ImportsTest {
   }
 
   @Test
-  void whatComesAtOnceWaitsForItsTurn() throws Exception {
-    int together = 200;
+  void concurrentImportsAreQueued() throws Exception {
+    int concurrency = 200;
     try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
       var imports = new ArrayList<Future<EditProgress>>();
-      for (int i = 0; i < together; i++) {
+      for (int i = 0; i < concurrency; i++) {
         var header = node.header("z" + i + ".example.");
         imports.add(clients.submit(() -> node.importText(header, zone(1, 3, "10.0")).getLast()));
       }
@@ -204,11 +204,11 @@ class ImportsTest {
         assertTrue(done.get().hasCommitted(), done.get().toString());
       }
     }
-    assertEquals(together, node.store.current().zones().size());
+    assertEquals(concurrency, node.store.current().zones().size());
   }
 
   @Test
-  void problemsNameTheirLines() throws Exception {
+  void errorsHaveLineNumbers() throws Exception {
     var done = importExample(zone(1, 2, "10.0") + "bad 300 A 300.1.1.1\nworse 300 NOSUCH x\n");
     assertEquals(Refused.Kind.INVALID, done.getRefused().getKind(), done.toString());
     assertEquals(
@@ -219,7 +219,7 @@ class ImportsTest {
   }
 
   @Test
-  void conditionsAreKept() throws Exception {
+  void preconditionsAreEnforced() throws Exception {
     var missing = node.importText(node.header("example.").setExpectedSerial(3), zone(1, 1, "10.0"));
     assertEquals(Refused.Kind.NO_SUCH_ZONE, missing.getLast().getRefused().getKind());
     importExample(zone(5, 1, "10.0"));
@@ -233,7 +233,7 @@ class ImportsTest {
   }
 
   @Test
-  void theSameRequestAgainTellsWhatItHasDone() throws Exception {
+  void aRepeatedRequestReturnsTheOriginalOutcome() throws Exception {
     var header = node.header("example.").setMustBeNew(true);
     var first = node.importText(header, zone(5, 1, "10.0")).getLast().getCommitted();
     importExample(zone(6, 2, "10.0"));
@@ -250,7 +250,7 @@ class ImportsTest {
   }
 
   @Test
-  void whatIsNoImportIsRefused() {
+  void anInvalidHeaderIsRejected() {
     var noId =
         assertThrows(
             StatusRuntimeException.class,
@@ -270,7 +270,7 @@ class ImportsTest {
   }
 
   @Test
-  void aPlanTellsWhatAnImportWouldChangeAndChangesNothing() throws Exception {
+  void aPlanShowsTheDiffAndChangesNothing() throws Exception {
     var whole = node.plan(node.header("example."), zone(5, 2, "10.0"));
     assertTrue(whole.getFirst().getSummary().getZoneIsNew());
     assertEquals(5, whole.getFirst().getSummary().getRecordsAdded());
@@ -293,7 +293,7 @@ class ImportsTest {
   }
 
   @Test
-  void aPlanLeavesLinesOutAndCountsThem() throws Exception {
+  void aLargePlanIsTruncatedButFullyCounted() throws Exception {
     importExample(zone(5, 2, "10.0"));
     var plan = node.plan(node.header("example."), zone(6, 30_000, "10.0"));
     assertTrue(plan.getFirst().getSummary().getLinesLeftOut());

@@ -49,14 +49,14 @@ class IssuerTest {
         .setIssuerKey(ByteString.copyFrom(issuing.key().getEncoded()));
   }
 
-  private void refused(String why, ReplaceIssuerRequest.Builder request) {
+  private void assertRejected(String reason, ReplaceIssuerRequest.Builder request) {
     var failure =
         assertThrows(
             StatusRuntimeException.class, () -> node.admin().replaceIssuer(request.build()));
-    assertTrue(String.valueOf(failure.getMessage()).contains(why), failure.toString());
+    assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure.toString());
   }
 
-  private void everybodyKnowsHow() throws Exception {
+  private void raiseFeatureLevel() throws Exception {
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
@@ -64,42 +64,42 @@ class IssuerTest {
             .build());
   }
 
-  private void tellsItsKey() throws Exception {
+  private void registerNodeKey() throws Exception {
     var enrolled = node.state.settings().get(Kind.NODE, "n1").orElseThrow();
     var withKey = enrolled.getNode().toBuilder().setKey(ByteString.copyFromUtf8("its hash"));
     node.set(enrolled.toBuilder().setNode(withKey).build());
   }
 
   @Test
-  void nobodyIsShutOutUnasked() throws Exception {
-    refused("upgrade those that do not", request(next));
-    everybodyKnowsHow();
-    refused("the keys of node n1", request(next));
-    node.issues = false;
-    refused("ask a primary", request(next));
-    node.issues = true;
+  void anUnsafeOrInvalidReplacementIsRejected() throws Exception {
+    assertRejected("upgrade those that do not", request(next));
+    raiseFeatureLevel();
+    assertRejected("the keys of node n1", request(next));
+    node.hasIssuerKey = false;
+    assertRejected("ask a primary", request(next));
+    node.hasIssuerKey = true;
     var foreign = SwarmAuthority.found(InstantSource.system()).authority();
-    refused("has not signed that", request(foreign).setForce(true));
-    refused("another name", request(founding.authority()).setForce(true));
-    refused("a certificate and its key", request(next).clearIssuerKey().setForce(true));
+    assertRejected("has not signed that", request(foreign).setForce(true));
+    assertRejected("another name", request(founding.authority()).setForce(true));
+    assertRejected("a certificate and its key", request(next).clearIssuerKey().setForce(true));
     assertTrue(node.state.settings().issuer().isEmpty());
   }
 
   @Test
-  void theNewOneIsKeptAndNamed() throws Exception {
-    everybodyKnowsHow();
-    tellsItsKey();
+  void theNewIssuerIsInstalledAndShown() throws Exception {
+    raiseFeatureLevel();
+    registerNodeKey();
     var shown = node.admin().replaceIssuer(request(next).build());
     assertEquals(next.issuer().getSubjectX500Principal().getName(), shown.getName());
     assertEquals(List.of("n1"), List.copyOf(shown.getFormerAtList()), "it has yet to renew");
     assertEquals(shown, node.admin().showIssuer(ShowIssuerRequest.getDefaultInstance()));
-    var taken = node.taken.get();
+    var taken = node.installedIssuer.get();
     assertEquals(next.issuing().key(), taken.key());
     assertEquals(founding.authority().issuing().signer(), taken.signer(), "backups go on");
   }
 
   @Test
-  void aYearBeforeItsEndPeopleAreTold() {
+  void statusWarnsAYearBeforeTheIssuerExpires() {
     assertTrue(warnings().stream().noneMatch(each -> each.contains("issuing certificate")));
     node.clockAheadMillis.set(SwarmAuthority.ISSUER_LIFE.minus(Duration.ofDays(364)).toMillis());
     assertTrue(warnings().stream().anyMatch(each -> each.contains("swarmctl issuer replace")));

@@ -1,9 +1,9 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.made;
-import static io.swarmdns.admin.Asking.refused;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +19,7 @@ class LeaderFailuresTest {
 
   @Test
   void aZoneWhoseSigningFailsIsRejectedWithTheReason() throws Exception {
-    var large = new StringBuilder(Asking.ZONE);
+    var large = new StringBuilder(AdminRequests.ZONE);
     for (int i = 0; i < 30_000; i++) {
       large.append("n").append(i).append(" 60 A 192.0.2.1\n");
     }
@@ -27,15 +27,15 @@ class LeaderFailuresTest {
       node.state.signTextsBy(_ -> {
         throw new IllegalArgumentException("injected");
       });
-      var created = edit(node, creation("example."));
-      refused(Refused.Kind.INTERNAL, created);
+      var created = edit(node, createZone("example."));
+      assertRefused(Refused.Kind.INTERNAL, created);
       assertTrue(created.toString().contains("injected"), created::toString);
-      for (var text : new String[] {Asking.ZONE, large.toString()}) {
-        refused(Refused.Kind.INTERNAL, node.importText(node.header("example"), text).getLast());
+      for (var text : new String[] {AdminRequests.ZONE, large.toString()}) {
+        assertRefused(Refused.Kind.INTERNAL, node.importText(node.header("example"), text).getLast());
       }
       assertEquals(0, node.store.proposalCount());
       node.state.signTextsBy(_ -> Optional.empty());
-      made(edit(node, creation("example.")));
+      assertCommitted(edit(node, createZone("example.")));
     }
   }
 
@@ -47,8 +47,8 @@ class LeaderFailuresTest {
           .signTextsBy(_ -> {
             throw new IllegalArgumentException("injected");
           });
-      refused(Refused.Kind.INTERNAL, edit(node, creation("example.", 1)));
-      made(edit(node, creation("example.", 0)));
+      assertRefused(Refused.Kind.INTERNAL, edit(node, createZone("example.", 1)));
+      assertCommitted(edit(node, createZone("example.", 0)));
     }
   }
 }

@@ -25,10 +25,10 @@ import org.xbill.DNS.Section;
 public final class LoopbackSecondary implements AutoCloseable {
   private final DatagramSocket socket;
   private final Optional<SharedKey> key;
-  private final Map<String, SOARecord> has = new ConcurrentHashMap<>();
+  private final Map<String, SOARecord> soaByZone = new ConcurrentHashMap<>();
 
   /// What it was told.
-  public final List<Told> told = new CopyOnWriteArrayList<>();
+  public final List<ReceivedNotify> notifies = new CopyOnWriteArrayList<>();
 
   /// Whether it stays with what it has.
   public volatile boolean lags;
@@ -36,7 +36,7 @@ public final class LoopbackSecondary implements AutoCloseable {
   public volatile boolean isSilent;
 
   /// One NOTIFY.
-  public record Told(String zone, long serial, long atMillis, InetSocketAddress from) {}
+  public record ReceivedNotify(String zone, long serial, long atMillis, InetSocketAddress from) {}
 
   /// @param port 0: any
   /// @param key without whose signature nothing counts
@@ -94,12 +94,12 @@ public final class LoopbackSecondary implements AutoCloseable {
     } else if (query.getHeader().getOpcode() == Opcode.NOTIFY) {
       var soa = (SOARecord) query.getSection(Section.ANSWER).getFirst();
       var from = (InetSocketAddress) packet.getSocketAddress();
-      told.add(new Told(zone, soa.getSerial(), System.currentTimeMillis(), from));
+      notifies.add(new ReceivedNotify(zone, soa.getSerial(), System.currentTimeMillis(), from));
       if (!lags) {
-        has.put(zone, soa);
+        soaByZone.put(zone, soa);
       }
-    } else if (has.containsKey(zone)) {
-      answer.addRecord(has.get(zone), Section.ANSWER);
+    } else if (soaByZone.containsKey(zone)) {
+      answer.addRecord(soaByZone.get(zone), Section.ANSWER);
     } else {
       answer.getHeader().setRcode(Rcode.REFUSED);
     }

@@ -32,7 +32,7 @@ public final class OneNodeLog implements ReplicatedLog {
   private volatile Set<LogMember> members =
       Set.of(new LogMember(PEER, "127.0.0.1", 3, LogMember.Vote.VOTER));
   private final List<CommittedEntries.Entry> entries = new CopyOnWriteArrayList<>();
-  private volatile boolean leads = true;
+  private volatile boolean leader = true;
   private volatile LogHealth health = new LogHealth.Ok();
   private volatile long index = -1;
 
@@ -41,8 +41,8 @@ public final class OneNodeLog implements ReplicatedLog {
     machine.clear();
   }
 
-  public void leads(boolean now) {
-    leads = now;
+  public void leader(boolean now) {
+    leader = now;
   }
 
   void health(LogHealth now) {
@@ -58,7 +58,7 @@ public final class OneNodeLog implements ReplicatedLog {
     if (entry.length < 1 || entry.length > ENTRY_BYTES_MAX) {
       throw new IllegalArgumentException("an entry of " + entry.length + " bytes");
     }
-    if (!leads) {
+    if (!leader) {
       return CompletableFuture.failedFuture(new NotLeaderException(Optional.empty()));
     }
     return CompletableFuture.supplyAsync(
@@ -80,9 +80,9 @@ public final class OneNodeLog implements ReplicatedLog {
   @Override
   public LogStatus status() {
     return new LogStatus(
-        leads ? LogRole.LEADER : LogRole.FOLLOWER,
-        leads ? Optional.of(PEER) : Optional.empty(),
-        leads ? OptionalLong.of(0) : OptionalLong.empty(),
+        leader ? LogRole.LEADER : LogRole.FOLLOWER,
+        leader ? Optional.of(PEER) : Optional.empty(),
+        leader ? OptionalLong.of(0) : OptionalLong.empty(),
         1,
         index,
         index,
@@ -108,12 +108,12 @@ public final class OneNodeLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Void> spreadCommit() {
+  public CompletableFuture<Void> broadcastCommit() {
     return CompletableFuture.completedFuture(null);
   }
 
   @Override
-  public void takeSnapshotSoon() {}
+  public void requestSnapshot() {}
 
   @Override
   public Optional<CommittedEntries> committedAfter(long after, long bytesMax) {

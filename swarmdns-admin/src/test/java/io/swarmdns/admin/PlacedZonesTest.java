@@ -1,16 +1,16 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.ZONE;
-import static io.swarmdns.admin.Asking.address;
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.fails;
-import static io.swarmdns.admin.Asking.made;
-import static io.swarmdns.admin.Asking.placed;
-import static io.swarmdns.admin.Asking.refused;
-import static io.swarmdns.admin.Asking.remove;
-import static io.swarmdns.admin.Asking.text;
-import static io.swarmdns.admin.Asking.zone;
+import static io.swarmdns.admin.AdminRequests.ZONE;
+import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.placed;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
+import static io.swarmdns.admin.AdminRequests.remove;
+import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -81,28 +81,28 @@ class PlacedZonesTest {
 
   @Test
   void anyNodeAnswersForAnyZone() throws Exception {
-    made(edit(n1, creation("example.", 2)));
-    made(edit(n1, address("example.", "192.0.2.7")));
+    assertCommitted(edit(n1, createZone("example.", 2)));
+    assertCommitted(edit(n1, setAddress("example.", "192.0.2.7")));
     assertEquals(2, zone(n1, "example").getGroup());
     assertEquals(zone(n2, "example"), zone(n1, "example"));
-    var text = text(n1, "example");
+    var text = exportText(n1, "example");
     assertTrue(text.contains("www.example. 300 IN A 192.0.2.7"), text);
     var history = HistoryRequest.newBuilder().setOrigin("example").build();
     assertEquals(2, n1.admin().getHistory(history).getEntriesCount());
     assertTrue(n1.plan(n1.header("example"), ZONE).getFirst().hasSummary());
-    made(n1.importText(n1.header("example"), ZONE).getLast());
+    assertCommitted(n1.importText(n1.header("example"), ZONE).getLast());
     assertEquals(3, zone(n1, "example").getSerial());
-    made(edit(n1, remove("example.")));
-    fails(Status.Code.NOT_FOUND, "no zone example.", () -> zone(n1, "example"));
+    assertCommitted(edit(n1, remove("example.")));
+    assertFails(Status.Code.NOT_FOUND, "no zone example.", () -> zone(n1, "example"));
     assertEquals(0, n1.state.settings().placedZones().size(), "names that are taken");
   }
 
   @Test
-  void theNodeThatWasAskedIsKept() {
+  void theAuditLogRecordsTheForwardingNode() {
     var asked = new ConcurrentSkipListSet<String>();
     first.state.audit(changes -> changes.forEach(change -> asked.add(change.getNode())));
-    made(edit(n2, creation("example.", 1)));
-    made(edit(n2, address("example.", "192.0.2.7")));
+    assertCommitted(edit(n2, createZone("example.", 1)));
+    assertCommitted(edit(n2, setAddress("example.", "192.0.2.7")));
     assertEquals(Set.of("n2"), asked, "n1 has it from there");
   }
 
@@ -113,22 +113,22 @@ class PlacedZonesTest {
     for (int i = 0; i < 200_000; i++) {
       large.append("n").append(i).append(" 60 A 192.0.2.1\n");
     }
-    made(n1.importText(n1.header("example").setGroup(2), large.toString()).getLast());
-    var text = text(n1, "example");
+    assertCommitted(n1.importText(n1.header("example").setGroup(2), large.toString()).getLast());
+    var text = exportText(n1, "example");
     assertEquals(200_003, text.lines().filter(line -> line.contains(" IN ")).count());
   }
 
   @Test
-  void aNewZoneIsPutWhereTheSwarmWantsIt() throws Exception {
+  void aNewZoneIsPlacedByTheClusterPolicy() throws Exception {
     n1.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
             .setSwarm(SwarmPolicy.newBuilder().setPlacedGroups(2))
             .build());
     for (int i = 0; i < 20; i++) {
-      made(edit(i % 2 == 0 ? n1 : n2, creation("z" + i + ".")));
+      assertCommitted(edit(i % 2 == 0 ? n1 : n2, createZone("z" + i + ".")));
     }
-    made(edit(n1, creation("everywhere.", 0)));
+    assertCommitted(edit(n1, createZone("everywhere.", 0)));
     var groups = new ArrayList<Integer>();
     n2.admin()
         .listZones(ListZonesRequest.getDefaultInstance())
@@ -142,17 +142,17 @@ class PlacedZonesTest {
   }
 
   @Test
-  void ofTwoWhoMakeAZoneOneHearsThatItExists() throws Exception {
+  void onlyOneConcurrentCreationSucceeds() throws Exception {
     for (int i = 0; i < 20; i++) {
       var origin = "z" + i + ".";
-      var first = CompletableFuture.supplyAsync(() -> edit(n1, creation(origin, 2)));
-      var other = CompletableFuture.supplyAsync(() -> edit(n2, creation(origin, 1)));
-      var third = edit(n1, creation(origin, 0));
+      var first = CompletableFuture.supplyAsync(() -> edit(n1, createZone(origin, 2)));
+      var other = CompletableFuture.supplyAsync(() -> edit(n2, createZone(origin, 1)));
+      var third = edit(n1, createZone(origin, 0));
       var all = List.of(first.get(), other.get(), third);
       assertEquals(1, all.stream().filter(EditProgress::hasCommitted).count(), all.toString());
       all.stream()
           .filter(EditProgress::hasRefused)
-          .forEach(refusal -> refused(Refused.Kind.ZONE_EXISTS, refusal));
+          .forEach(refusal -> assertRefused(Refused.Kind.ZONE_EXISTS, refusal));
       assertEquals(i + 1, zones(n1, 100).size());
     }
   }
@@ -160,34 +160,34 @@ class PlacedZonesTest {
   @Test
   void aZoneThatIsRefusedLeavesItsNameFree() throws Exception {
     var broken = ZoneText.newBuilder().setText("@ 300 NS ns");
-    refused(Refused.Kind.INVALID, edit(n1, creation("example.", 2).setCreate(broken)));
-    made(edit(n1, creation("example.", 1)));
+    assertRefused(Refused.Kind.INVALID, edit(n1, createZone("example.", 2).setCreate(broken)));
+    assertCommitted(edit(n1, createZone("example.", 1)));
   }
 
   /// An answer was lost, and the client asks again.
   @Test
-  void aRequestThatComesAgainMakesItsZoneOnce() {
+  void aRepeatedRequestCreatesItsZoneOnce() {
     var changeset =
-        Changeset.newBuilder().setRequestId(n1.requestId()).addZones(creation("example.", 2));
-    made(edit(n1, changeset));
+        Changeset.newBuilder().setRequestId(n1.requestId()).addZones(createZone("example.", 2));
+    assertCommitted(edit(n1, changeset));
     assertTrue(edit(n2, changeset).getCommitted().getRepeated());
     var removal = Changeset.newBuilder().setRequestId(n1.requestId()).addZones(remove("example."));
-    made(edit(n1, removal));
-    made(edit(n1, creation("example.", 2)));
+    assertCommitted(edit(n1, removal));
+    assertCommitted(edit(n1, createZone("example.", 2)));
     edit(n1, removal);
     assertEquals(2, zone(n1, "example").getGroup());
   }
 
   /// Until then a zone that encloses it goes on answering for its names.
   @Test
-  void otherNodesKnowOfAZoneOnceItIsThere() {
+  void aZoneNameIsOnlyReservedUntilTheZoneExists() {
     var changeset =
-        Changeset.newBuilder().setRequestId(n1.requestId()).addZones(creation("example.", 2));
-    second.log.leads(false);
-    refused(Refused.Kind.NO_LEADER, edit(n1, changeset));
+        Changeset.newBuilder().setRequestId(n1.requestId()).addZones(createZone("example.", 2));
+    second.log.leader(false);
+    assertRefused(Refused.Kind.NO_LEADER, edit(n1, changeset));
     assertEquals(changeset.getRequestId(), placed(n1, "example.").getMaker());
-    second.log.leads(true);
-    made(edit(n1, changeset));
+    second.log.leader(true);
+    assertCommitted(edit(n1, changeset));
     assertTrue(placed(n1, "example.").getMaker().isEmpty());
   }
 
@@ -214,9 +214,9 @@ class PlacedZonesTest {
         // Those of group 2 come last.
         var origin = "z" + i + (group == 2 ? ".z." : ".g" + i % 7 + group + ".");
         zones.add(DomainName.parse(origin));
-        changeset.addZones(creation(origin, group));
+        changeset.addZones(createZone(origin, group));
       }
-      made(edit(n1, changeset));
+      assertCommitted(edit(n1, changeset));
     }
     var sorted = zones.stream().sorted().map(Object::toString).toList();
     for (int pageSize : new int[] {1, 7, 50, 1_000}) {
@@ -225,26 +225,26 @@ class PlacedZonesTest {
   }
 
   @Test
-  void anEditIsOfOneGroup() {
-    refused(Refused.Kind.OTHER_GROUP, edit(n1, creation("a.", 1), creation("b.", 2)));
-    made(edit(n1, creation("a.", 1)));
-    made(edit(n1, creation("b.", 2)));
-    refused(
-        Refused.Kind.OTHER_GROUP, edit(n1, address("a.", "192.0.2.7"), address("b.", "192.0.2.7")));
+  void anEditCannotSpanGroups() {
+    assertRefused(Refused.Kind.OTHER_GROUP, edit(n1, createZone("a.", 1), createZone("b.", 2)));
+    assertCommitted(edit(n1, createZone("a.", 1)));
+    assertCommitted(edit(n1, createZone("b.", 2)));
+    assertRefused(
+        Refused.Kind.OTHER_GROUP, edit(n1, setAddress("a.", "192.0.2.7"), setAddress("b.", "192.0.2.7")));
     var condition = Precondition.newBuilder().setOrigin("a.").setZoneExists(false);
-    refused(
+    assertRefused(
         Refused.Kind.OTHER_GROUP,
         edit(
             n1,
             Changeset.newBuilder()
                 .setRequestId(n1.requestId())
                 .addPreconditions(condition)
-                .addZones(address("b.", "192.0.2.7"))));
+                .addZones(setAddress("b.", "192.0.2.7"))));
     assertEquals(1, zone(n1, "a").getSerial());
   }
 
   @Test
-  void liveIsWhereTheGroupIs() {
+  void waitLiveCoversOnlyTheGroupsNodes() {
     second.liveNodes.clear();
     second.liveNodes.put("n2", "draining");
     var replies = new ArrayList<EditProgress>();
@@ -255,7 +255,7 @@ class PlacedZonesTest {
                 .setChangeset(
                     Changeset.newBuilder()
                         .setRequestId(n1.requestId())
-                        .addZones(creation("example.", 2)))
+                        .addZones(createZone("example.", 2)))
                 .build())
         .forEachRemaining(replies::add);
     assertEquals(
@@ -264,20 +264,20 @@ class PlacedZonesTest {
   }
 
   @Test
-  void aGroupThatCannotBeReachedIsNamed() {
-    made(edit(n1, creation("a.", 1)));
-    made(edit(n1, creation("b.", 2)));
+  void anUnreachableGroupIsReported() {
+    assertCommitted(edit(n1, createZone("a.", 1)));
+    assertCommitted(edit(n1, createZone("b.", 2)));
     n2.close();
-    fails(Status.Code.UNAVAILABLE, "placement group 2", () -> zone(n1, "b"));
+    assertFails(Status.Code.UNAVAILABLE, "placement group 2", () -> zone(n1, "b"));
     var listed = n1.admin().listZones(ListZonesRequest.getDefaultInstance()).getZonesList();
     assertEquals(List.of(false, true), listed.stream().map(ZoneInfo::getUnreachable).toList());
-    fails(Status.Code.NOT_FOUND, "no placement group 9", () -> edit(n1, creation("c.", 9)));
+    assertFails(Status.Code.NOT_FOUND, "no placement group 9", () -> edit(n1, createZone("c.", 9)));
   }
 
   @Test
   void aZoneInAGroupFollowsNoFile() {
-    made(edit(n1, creation("example.", 2)));
-    fails(
+    assertCommitted(edit(n1, createZone("example.", 2)));
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "swarmctl zone move example. 0",
         () -> n1.admin().followZone(FollowRequest.newBuilder().setOrigin("example").build()));
@@ -298,16 +298,16 @@ class PlacedZonesTest {
   }
 
   @Test
-  void whoAsksIsTheSameAtEveryNode() throws Exception {
+  void aForwardedCallKeepsItsCaller() throws Exception {
     enrolAdministrator(n1, Level.EDITOR);
-    made(edit(n1, creation("example.", 2)));
+    assertCommitted(edit(n1, createZone("example.", 2)));
     assertEquals("alice", zone(n2, "example").getChangedBy());
     enrolAdministrator(n1, Level.READER);
     assertEquals(1, zone(n1, "example").getSerial());
-    fails(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "alice is reader",
-        () -> edit(n1, address("example.", "192.0.2.7")));
+        () -> edit(n1, setAddress("example.", "192.0.2.7")));
   }
 
   private static Metadata claim(String caller) {
@@ -323,27 +323,27 @@ class PlacedZonesTest {
   }
 
   @Test
-  void onlyNodesSpeakForOthersAndOnlyAboutZones() throws Exception {
+  void onlyNodesMayForwardAndOnlyZoneCalls() throws Exception {
     enrolAdministrator(n2, Level.READER);
     var request = ListZonesRequest.getDefaultInstance();
-    fails(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "only nodes speak for others",
         () -> claiming(n2.channel(), "local").listZones(request));
     var asNode = n1.asNode(n2.channel());
     assertFalse(claiming(asNode, "local").listZones(request).getMore());
-    fails(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "calls about zones",
         () -> claiming(asNode, "local").listTokens(ListTokensRequest.getDefaultInstance()));
-    var stranger = SwarmAuthority.found(InstantSource.system()).authority().swarm();
-    fails(
+    var unknown = SwarmAuthority.found(InstantSource.system()).authority().swarm();
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "administrators of their swarm",
         () ->
             claiming(
                     asNode,
-                    "swarmdns:" + stranger + "/admin/alice/" + SwarmAuthority.newEnrolment())
+                    "swarmdns:" + unknown + "/admin/alice/" + SwarmAuthority.newEnrolment())
                 .listZones(request));
   }
 }

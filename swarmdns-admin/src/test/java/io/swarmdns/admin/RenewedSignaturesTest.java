@@ -28,7 +28,7 @@ class RenewedSignaturesTest {
   @TempDir Path directory;
 
   @Test
-  void signaturesComeWithoutANewSerialAndOnlyOnce() throws Exception {
+  void newSignaturesAreTransferredOnceWithoutANewSerial() throws Exception {
     var missing = PowerDns.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     var file =
@@ -43,7 +43,7 @@ class RenewedSignaturesTest {
             """);
     var pdns = new PowerDns(directory);
     int port = FreePort.choose();
-    try (var node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
+    try (var node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")));
         var _ =
             RunningServer.start(
                 pdns, directory.resolve("home"), port, List.of(new ZoneFile(ZONE, file)))) {
@@ -52,12 +52,12 @@ class RenewedSignaturesTest {
               .setOrigin(ZONE)
               .addAddresses("127.0.0.1:" + port)
               .setMustBeNew(true);
-      confirmed(node, node.admin().followPrimaries(request.build()));
-      assertFalse(seen(node, ZoneVersion::isSigned));
+      assertRefreshed(node, node.admin().followPrimaries(request.build()));
+      assertFalse(readZone(node, ZoneVersion::isSigned));
 
       pdns.tool("secure-zone", ZONE);
       refresh(node);
-      assertTrue(seen(node, ZoneVersion::isSigned));
+      assertTrue(readZone(node, ZoneVersion::isSigned));
       assertEquals(2, versions(node));
 
       // It signs for each answer, and what is signed is the same.
@@ -69,22 +69,22 @@ class RenewedSignaturesTest {
       pdns.tool("add-zone-key", ZONE, "zsk", "active", "ecdsa256");
       refresh(node);
       assertEquals(3, versions(node));
-      confirmed(node, node.admin().followPrimaries(request.setMustBeNew(false).build()));
+      assertRefreshed(node, node.admin().followPrimaries(request.setMustBeNew(false).build()));
       assertEquals(3, versions(node));
     }
   }
 
   private static void refresh(TestNode node) throws InterruptedException {
-    confirmed(node, node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(ZONE).build()));
+    assertRefreshed(node, node.admin().refreshZone(ZoneRequest.newBuilder().setOrigin(ZONE).build()));
   }
 
-  private static void confirmed(TestNode node, PrimaryStatus asked) throws InterruptedException {
-    var status = PrimaryFollower.answered(node, asked);
+  private static void assertRefreshed(TestNode node, PrimaryStatus asked) throws InterruptedException {
+    var status = SecondaryTestNodes.awaitRefresh(node, asked);
     assertEquals("", status.getContact().getFailure());
     assertEquals(5, status.getSerial());
   }
 
-  private static <T> T seen(TestNode node, Function<ZoneVersion, T> reader) {
+  private static <T> T readZone(TestNode node, Function<ZoneVersion, T> reader) {
     try (var zone = node.store.lease(DomainName.parse(ZONE)).orElseThrow()) {
       return reader.apply(zone.get());
     }

@@ -38,18 +38,18 @@ class StatusTest {
     return node.admin().getStatus(StatusRequest.getDefaultInstance());
   }
 
-  private void warns(String part) {
+  private void assertWarning(String part) {
     var warnings = status().getWarningsList();
     assertTrue(warnings.stream().anyMatch(text -> text.contains(part)), warnings.toString());
   }
 
-  private void isQuietAbout(String part) {
+  private void assertNoWarning(String part) {
     var warnings = status().getWarningsList();
     assertTrue(warnings.stream().noneMatch(text -> text.contains(part)), warnings.toString());
   }
 
   @Test
-  void theStatusSaysWhoIsThereAndWhatEachDoes() throws Exception {
+  void theStatusListsNodesWithRolesAndVotes() throws Exception {
     node.enrol("n2", Role.BACKUP, false);
     var status = status();
     assertEquals(node.authority.swarm(), status.getSwarm());
@@ -63,10 +63,10 @@ class StatusTest {
     assertEquals(NodeStatus.Vote.NOT_IN_LOG, status.getNodes(1).getVote());
     assertEquals(NodeStatus.Liveness.SILENT, status.getNodes(1).getLiveness());
     assertEquals(Role.BACKUP, status.getNodes(1).getRole());
-    warns("n2 is silent");
-    warns("1 of 3 wanted nodes vote");
-    isQuietAbout("no node leads");
-    isQuietAbout("certificate");
+    assertWarning("n2 is silent");
+    assertWarning("1 of 3 wanted nodes vote");
+    assertNoWarning("no node leads");
+    assertNoWarning("certificate");
   }
 
   private static LogMember voter(String name) {
@@ -78,17 +78,17 @@ class StatusTest {
     node.enrol("n2", Role.PRIMARY, true);
     node.log.members(voter("n1"), voter("n2"));
     assertEquals(NodeStatus.Vote.VOTER, status().getNodes(1).getVote());
-    node.isPeer("n2", "n2.2");
+    node.setLogPeerId("n2", "n2.2");
     assertEquals(NodeStatus.Vote.NOT_IN_LOG, status().getNodes(1).getVote());
-    warns("1 of 3 wanted nodes vote");
+    assertWarning("1 of 3 wanted nodes vote");
   }
 
   @Test
   void everyWarningSaysWhatToDo() throws Exception {
     node.enrol("n2", Role.PRIMARY, true);
     node.log.members(voter("n1"), voter("n2"));
-    warns("2 nodes vote, and no more of them may fail than of 1");
-    warns("in one region (eu)");
+    assertWarning("2 nodes vote, and no more of them may fail than of 1");
+    assertWarning("in one region (eu)");
 
     node.board.own(
         AppliedReport.newBuilder()
@@ -102,39 +102,39 @@ class StatusTest {
             .setIndex(1_000)
             .setDigest(ByteString.copyFromUtf8("b"))
             .build());
-    warns("n2 answers with other zones than n1");
+    assertWarning("n2 answers with other zones than n1");
     assertTrue(status().getNodes(1).getDigestDiffers());
     assertEquals(1_000, status().getNodes(1).getAppliedIndex());
 
-    warns("no backups are made");
-    node.log.leads(false);
-    warns("no node leads");
+    assertWarning("no backups are made");
+    node.log.leader(false);
+    assertWarning("no node leads");
     assertEquals("", status().getLeader());
   }
 
   /// A node whose clock is wrong finds all others silent: they are not to be removed for that.
   @Test
-  void aWrongClockIsNamedAndNoHealthyNodeIsToBeRemoved() throws Exception {
+  void clockSkewIsReportedWithoutAdvisingRemoval() throws Exception {
     node.enrol("n2", Role.PRIMARY, false);
     node.enrol("n3", Role.PRIMARY, false);
-    warns("swarmctl node remove n2");
+    assertWarning("swarmctl node remove n2");
     var days = Duration.ofDays(27);
     node.clocks =
         new NodeClocks(
             Map.of("n1", Duration.ZERO, "n2", days.negated(), "n3", days.negated().plusMillis(9)));
 
-    node.log.leads(false);
+    node.log.leader(false);
     assertTrue(
         status().getWarnings(0).startsWith("set the clock of n1: n1 is 27 days ahead"),
         status().toString());
-    isQuietAbout("swarmctl node remove");
+    assertNoWarning("swarmctl node remove");
 
     node.clocks = new NodeClocks(Map.of("n1", Duration.ZERO, "n2", days, "n3", Duration.ZERO));
-    warns("n2 is silent: set its clock");
+    assertWarning("n2 is silent: set its clock");
   }
 
   @Test
-  void whoWatchesIsToldAtOnceAndWhenSomethingChanges() throws Exception {
+  void aWatcherGetsTheStatusImmediatelyAndOnChange() throws Exception {
     var watched = node.admin().watchStatus(StatusRequest.getDefaultInstance());
     assertEquals(1, watched.next().getNodesCount());
     node.enrol("n2", Role.BACKUP, true);

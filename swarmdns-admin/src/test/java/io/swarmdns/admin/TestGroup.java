@@ -34,7 +34,7 @@ final class TestGroup implements AutoCloseable {
   final LeaderClient leader;
   final ProgressBoard board = new ProgressBoard();
   final Map<String, String> liveNodes = new ConcurrentHashMap<>(Map.of("n1", ""));
-  final GroupParts parts;
+  final GroupParts context;
 
   private final ProgressExchange progress;
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -59,7 +59,7 @@ final class TestGroup implements AutoCloseable {
             editor, parser, uploader, log, progress, state::settings, Optional::empty, workers);
     leader =
         new LeaderClient("n1", log, peer, uploader, _ -> Optional.empty(), timer, Runnable::run);
-    parts =
+    context =
         new GroupParts(
             number,
             store,

@@ -100,7 +100,7 @@ public final class TestNode implements AutoCloseable {
   static final Caller OWNER = new Caller.LocalOwner();
 
   /// The bound on waits: the machine may be slow.
-  public static final long PATIENCE_SECONDS = 120;
+  public static final long TIMEOUT_SECONDS = 120;
 
   /// Where nodes of the swarm would answer queries.
   static final int OWN_PORT = 5300;
@@ -115,20 +115,20 @@ public final class TestNode implements AutoCloseable {
   public final LeaderClient leader;
   public final AdminService service;
   final KeyMaker zoneKeys;
-  public final AdminParts parts;
+  public final AdminParts context;
   final SwarmAuthority authority;
 
   /// The issuing certificate that this node was given last.
-  final AtomicReference<Identity.Issuing> taken = new AtomicReference<>();
+  final AtomicReference<Identity.Issuing> installedIssuer = new AtomicReference<>();
 
   /// Where servers in NS records answer; nobody does but for a test.
   final int nameServerPort;
 
   final ProgressBoard board;
-  public final Map<String, NodeSighting> sightings;
+  public final Map<String, NodeSighting> gossip;
   final Map<String, String> liveNodes;
   public volatile Caller caller = OWNER;
-  volatile boolean issues = true;
+  volatile boolean hasIssuerKey = true;
   final AtomicLong clockAheadMillis = new AtomicLong();
 
   volatile NodeClocks clocks = new NodeClocks(Map.of());
@@ -136,7 +136,7 @@ public final class TestNode implements AutoCloseable {
   private final SecureRandom random = new SecureRandom();
   private final NameHash hasher = new NameHash(5);
   private final InstantSource clock = () -> Instant.now().plusMillis(clockAheadMillis.get());
-  final TestGroup everywhere;
+  final TestGroup rootGroup;
   private final Map<Integer, TestGroup> groups = new ConcurrentHashMap<>();
   private final List<TestNode> others = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -160,7 +160,7 @@ public final class TestNode implements AutoCloseable {
   /// Another node of the same swarm. Each asks the other about zones of groups that it does not
   /// hold.
   public TestNode(String name, Path directory, TestNode first) throws Exception {
-    this(name, directory, Optional.of(first.everywhere), first.authority, first.sightings);
+    this(name, directory, Optional.of(first.rootGroup), first.authority, first.gossip);
     enrol(name, Role.PRIMARY, true);
     others.add(first);
     first.others.add(this);
@@ -171,59 +171,59 @@ public final class TestNode implements AutoCloseable {
       Path directory,
       Optional<TestGroup> shared,
       SwarmAuthority authority,
-      Map<String, NodeSighting> sightings)
+      Map<String, NodeSighting> gossip)
       throws Exception {
     this.name = name;
     this.authority = authority;
-    this.sightings = sightings;
+    this.gossip = gossip;
     nameServerPort = FreePort.choose();
-    everywhere = shared.orElseGet(() -> new TestGroup(0, hasher, clock));
-    store = everywhere.store;
-    state = everywhere.state;
-    log = everywhere.log;
-    leader = everywhere.leader;
+    rootGroup = shared.orElseGet(() -> new TestGroup(0, hasher, clock));
+    store = rootGroup.store;
+    state = rootGroup.state;
+    log = rootGroup.log;
+    leader = rootGroup.leader;
     state.audit(
         new AuditTrail(
             AuditFiles.of(directory, 0, 0),
             0,
             name::equals,
             new AuditLines(timer, System::nanoTime)));
-    board = everywhere.board;
-    liveNodes = everywhere.liveNodes;
-    groups.put(0, everywhere);
+    board = rootGroup.board;
+    liveNodes = rootGroup.liveNodes;
+    groups.put(0, rootGroup);
     vault = new DirectoryVault(directory.resolve("backup"));
     zoneKeys =
         new KeyMaker(
             state::settings,
             new KeyVault(
                 () ->
-                    issues
+                    hasIssuerKey
                         ? Optional.of(authority.issuing().secret(KeyVault.PURPOSE))
                         : Optional.empty(),
                 random),
             clock,
             random);
-    parts =
+    context =
         new AdminParts(
             name,
             authority.root(),
-            everywhere.parts,
-            number -> Optional.ofNullable(groups.get(number)).map(group -> group.parts),
+            rootGroup.context,
+            number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
             this::leader,
-            this::holders,
-            node -> Optional.ofNullable(sightings.get(node)),
+            this::remoteGroups,
+            node -> Optional.ofNullable(gossip.get(node)),
             List::of,
-            () -> issues ? Optional.of(authority) : Optional.empty(),
+            () -> hasIssuerKey ? Optional.of(authority) : Optional.empty(),
             new IssuingDoor() {
               @Override
-              public X509Certificate above() {
+              public X509Certificate ownIssuer() {
                 return authority.issuer();
               }
 
               @Override
-              public void take(Identity.Issuing issuing) throws GeneralSecurityException {
+              public void install(Identity.Issuing issuing) throws GeneralSecurityException {
                 var unused = new SwarmAuthority(authority.root(), issuing, clock);
-                taken.set(issuing);
+                installedIssuer.set(issuing);
               }
             },
             zoneKeys,
@@ -237,7 +237,7 @@ public final class TestNode implements AutoCloseable {
             new NodeFacts(
                 Optional.empty(),
                 () -> 0,
-                () -> issues ? Optional.of(BackupSigners.of(authority).keys()) : Optional.empty(),
+                () -> hasIssuerKey ? Optional.of(BackupSigners.of(authority).keys()) : Optional.empty(),
                 () -> 0),
             new ZoneTextLoader(hasher, clock),
             directory,
@@ -247,11 +247,11 @@ public final class TestNode implements AutoCloseable {
             timer,
             clock,
             random);
-    service = new AdminService(parts);
+    service = new AdminService(context);
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .intercept(new Callers())
-            .addService(service.forAllZones())
+            .intercept(new CallerInterceptor())
+            .addService(service.withRouting())
             .build()
             .start();
     channel =
@@ -266,7 +266,7 @@ public final class TestNode implements AutoCloseable {
     var secondaries =
         new Secondaries(
             state,
-            number -> Optional.ofNullable(groups.get(number)).map(group -> group.parts),
+            number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
             new Secondaries.Network(
                 new SecondaryLine(
                     key -> SharedKey.of(state.settings(), key),
@@ -293,7 +293,7 @@ public final class TestNode implements AutoCloseable {
         .leader;
   }
 
-  private List<Channel> holders(int group) {
+  private List<Channel> remoteGroups(int group) {
     return others.stream()
         .filter(other -> other.groups.containsKey(group))
         .map(other -> asNode(other.channel))
@@ -308,7 +308,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   /// A connection to another node on which this one hands on calls of its socket about a group.
-  public Channel handingOn(TestNode other, int group) {
+  public Channel forwardingTo(TestNode other, int group) {
     var headers = new Metadata();
     headers.put(Metadata.Key.of("swarmdns-caller", Metadata.ASCII_STRING_MARSHALLER), "local");
     headers.put(Metadata.Key.of("swarmdns-group", Metadata.ASCII_STRING_MARSHALLER), "" + group);
@@ -331,11 +331,11 @@ public final class TestNode implements AutoCloseable {
             .setPlacedGroup(PlacedGroup.newBuilder().addNodes(name).setFounded(true))
             .build());
     var part = GroupPart.newBuilder().setGroup(number).setReady(true);
-    says(name, metadata -> metadata.addGroups(part));
+    updateMetadata(name, metadata -> metadata.addGroups(part));
     return group;
   }
 
-  private final class Callers implements ServerInterceptor {
+  private final class CallerInterceptor implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -349,7 +349,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   public AdminGrpc.AdminBlockingStub admin() {
-    return AdminGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return AdminGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   public ByteString requestId() {
@@ -382,11 +382,11 @@ public final class TestNode implements AutoCloseable {
                         ByteString.copyFrom(
                             HexFormat.of().parseHex(SwarmAuthority.newEnrolment()))))
             .build());
-    sight(name, role, alive);
+    setGossipState(name, role, alive);
   }
 
-  public void sight(String name, Role role, boolean alive) {
-    sightings.put(
+  public void setGossipState(String name, Role role, boolean alive) {
+    gossip.put(
         name,
         new NodeSighting(
             NodeMetadata.newBuilder()
@@ -402,17 +402,17 @@ public final class TestNode implements AutoCloseable {
   }
 
   /// The node says that it is this peer of the log from now on.
-  void isPeer(String name, String peerId) {
-    says(name, metadata -> metadata.setLogPeerId(peerId));
+  void setLogPeerId(String name, String peerId) {
+    updateMetadata(name, metadata -> metadata.setLogPeerId(peerId));
   }
 
   /// The node says that zones can, or cannot, follow files there.
-  public void followsFiles(String name, boolean follows) {
-    says(name, metadata -> metadata.setFollowsFiles(follows));
+  public void setFollowsFiles(String name, boolean follows) {
+    updateMetadata(name, metadata -> metadata.setFollowsFiles(follows));
   }
 
-  private void says(String name, UnaryOperator<NodeMetadata.Builder> change) {
-    sightings.computeIfPresent(
+  private void updateMetadata(String name, UnaryOperator<NodeMetadata.Builder> change) {
+    gossip.computeIfPresent(
         name,
         (_, seen) ->
             new NodeSighting(
@@ -434,7 +434,7 @@ public final class TestNode implements AutoCloseable {
                     .setAuthor("test")
                     .addSet(setting)
                     .build())
-            .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     if (!(outcome instanceof EditOutcome.Committed)) {
       throw new IllegalStateException(outcome.toString());
     }
@@ -459,13 +459,13 @@ public final class TestNode implements AutoCloseable {
 
   /// Opens a call.
   @FunctionalInterface
-  interface Opening<T> {
+  interface CallOpener<T> {
     StreamObserver<ImportRequest> open(StreamObserver<T> replies);
   }
 
-  private <T> List<T> send(ImportHeader.Builder header, String text, Opening<T> opening)
+  private <T> List<T> send(ImportHeader.Builder header, String text, CallOpener<T> opening)
       throws InterruptedException, TimeoutException, IOException {
-    var replies = new Collected<T>();
+    var replies = new ReplyCollector<T>();
     var to = opening.open(replies);
     to.onNext(ImportRequest.newBuilder().setHeader(header).build());
     var bytes = ByteString.copyFrom(text, StandardCharsets.UTF_8);
@@ -478,7 +478,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   /// All replies of a call.
-  static final class Collected<T> implements StreamObserver<T> {
+  static final class ReplyCollector<T> implements StreamObserver<T> {
     private final List<T> all = new ArrayList<>();
     private final CompletableFuture<List<T>> done = new CompletableFuture<>();
 
@@ -499,7 +499,7 @@ public final class TestNode implements AutoCloseable {
 
     List<T> all() throws InterruptedException, TimeoutException {
       try {
-        return done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return done.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       } catch (ExecutionException e) {
         if (e.getCause() instanceof io.grpc.StatusRuntimeException failure) {
           throw failure;

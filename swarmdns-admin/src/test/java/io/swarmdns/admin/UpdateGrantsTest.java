@@ -1,6 +1,6 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.fails;
+import static io.swarmdns.admin.AdminRequests.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,7 +61,7 @@ class UpdateGrantsTest {
   }
 
   @Test
-  void recordsAreKeptAsTheyAreCompared() {
+  void namesAndTypesAreStoredInCanonicalForm() {
     var made =
         grant(
                 update()
@@ -85,15 +85,15 @@ class UpdateGrantsTest {
   }
 
   @Test
-  void conditionsThatCannotBeMeantAreRefused() {
+  void invalidConditionsAreRejected() {
     var invalid = Status.Code.INVALID_ARGUMENT;
-    fails(
+    assertFails(
         invalid, "for updates alone", () -> grant(update().addVerbs(Verb.TRANSFER).addTypes("A")));
-    fails(invalid, "is no type of records", () -> grant(update().addTypes("NONESUCH")));
-    fails(invalid, "records of the type AXFR", () -> grant(update().addTypes("AXFR")));
-    fails(invalid, "is no name", () -> grant(update().addNames("a..b")));
-    fails(invalid, "is in none of the zones", () -> grant(update().addNames("www.example.net")));
-    fails(
+    assertFails(invalid, "is no type of records", () -> grant(update().addTypes("NONESUCH")));
+    assertFails(invalid, "records of the type AXFR", () -> grant(update().addTypes("AXFR")));
+    assertFails(invalid, "is no name", () -> grant(update().addNames("a..b")));
+    assertFails(invalid, "is in none of the zones", () -> grant(update().addNames("www.example.net")));
+    assertFails(
         invalid,
         "the key's own name, acme.,",
         () -> grant(update().addKeys("acme").setKeyName(true)));
@@ -101,18 +101,18 @@ class UpdateGrantsTest {
 
     var field = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
     var unknown = UnknownFieldSet.newBuilder().addField(99, field).build();
-    fails(invalid, "upgrade it", () -> grant(update().setUnknownFields(unknown)));
+    assertFails(invalid, "upgrade it", () -> grant(update().setUnknownFields(unknown)));
   }
 
   @Test
-  void olderNodesWouldReadThemTooWidely() throws Exception {
+  void updateGrantsRequireTheirFeatureLevel() throws Exception {
     setLevel(FeatureLevel.TRANSFERS);
-    fails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update()));
-    fails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update().addTypes("A")));
+    assertFails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update()));
+    assertFails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(update().addTypes("A")));
     assertEquals(1, grant(Grant.newBuilder().addVerbs(Verb.TRANSFER)).getNumber());
   }
 
-  private RightDecision may(String name, String type) {
+  private RightDecision testAcl(String name, String type) {
     return node.admin()
         .decideRight(
             RightRequest.newBuilder()
@@ -125,30 +125,30 @@ class UpdateGrantsTest {
   }
 
   @Test
-  void peopleAreToldAboutSingleRecords() {
-    Asking.made(Asking.edit(node, Asking.creation("example.org")));
+  void anAclTestExplainsDecisionsPerRecord() {
+    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("example.org")));
     grant(update().addKeys("acme").addNames("_acme.www.example.org").addTypes("TXT"));
     grant(update().addKeys("acme").addTrees("dyn.example.org"));
 
     assertEquals(
         "grant 1 lets anybody with key acme. update TXT of _acme.www.example.org.",
-        may("_acme.www.example.org", "txt").getWhy());
+        testAcl("_acme.www.example.org", "txt").getWhy());
     assertEquals(
         "grant 2 lets anybody with key acme. update a.dyn.example.org.",
-        may("a.dyn.example.org", "").getWhy());
+        testAcl("a.dyn.example.org", "").getWhy());
     assertEquals(
         List.of("grant 1 is for TXT of _acme.www.example.org."),
-        may("_acme.www.example.org", "").getAlmostList().stream().limit(1).toList());
+        testAcl("_acme.www.example.org", "").getAlmostList().stream().limit(1).toList());
     assertEquals(
         "no grant lets 192.0.2.9 with key acme. update NS of a.dyn.example.org.",
-        may("a.dyn.example.org", "NS").getWhy());
-    assertEquals("no zone here has www.example.net.", may("www.example.net", "A").getWhy());
-    fails(Status.Code.INVALID_ARGUMENT, "is no type", () -> may("example.org", "NONESUCH"));
+        testAcl("a.dyn.example.org", "NS").getWhy());
+    assertEquals("no zone here has www.example.net.", testAcl("www.example.net", "A").getWhy());
+    assertFails(Status.Code.INVALID_ARGUMENT, "is no type", () -> testAcl("example.org", "NONESUCH"));
   }
 
   @Test
-  void whoTakesANameForAZoneIsToldWhatToSay() {
-    Asking.made(Asking.edit(node, Asking.creation("example.org")));
+  void aGrantForANonZoneNameSuggestsItsZone() {
+    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("example.org")));
     var taken =
         Grant.newBuilder().addVerbs(Verb.UPDATE).addKeys("acme").addZones("dyn.example.org");
     assertTrue(

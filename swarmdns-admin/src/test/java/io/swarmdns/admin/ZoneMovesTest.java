@@ -1,15 +1,15 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.address;
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.fails;
-import static io.swarmdns.admin.Asking.made;
-import static io.swarmdns.admin.Asking.placed;
-import static io.swarmdns.admin.Asking.refused;
-import static io.swarmdns.admin.Asking.remove;
-import static io.swarmdns.admin.Asking.text;
-import static io.swarmdns.admin.Asking.zone;
+import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.placed;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
+import static io.swarmdns.admin.AdminRequests.remove;
+import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -61,7 +61,7 @@ class ZoneMovesTest {
   void start() throws Exception {
     n1 = new TestNode(directory.resolve("n1"));
     n2 = new TestNode("n2", directory.resolve("n2"), n1);
-    groups = List.of(n1.everywhere, n1.hold(1), n2.hold(2));
+    groups = List.of(n1.rootGroup, n1.hold(1), n2.hold(2));
   }
 
   @AfterEach
@@ -76,7 +76,7 @@ class ZoneMovesTest {
   }
 
   /// The zone is in this group and in no other, and nothing tells that it ever was.
-  private void isIn(int group, DomainName origin) {
+  private void assertOnlyIn(int group, DomainName origin) {
     for (int i = 0; i < groups.size(); i++) {
       var there = groups.get(i).store.current().get(origin);
       if (i == group) {
@@ -96,12 +96,12 @@ class ZoneMovesTest {
 
   @Test
   void aZoneMovesWithItsContentAndItsSerial() {
-    made(edit(n1, creation("example.", 0)));
-    made(edit(n1, address("example.", "192.0.2.7")));
+    assertCommitted(edit(n1, createZone("example.", 0)));
+    assertCommitted(edit(n1, setAddress("example.", "192.0.2.7")));
     var before = zone(n1, "example");
     for (int group : new int[] {1, 2, 0, 2, 1, 0}) {
       move(group == 1 ? n2 : n1, "example", group);
-      isIn(group, EXAMPLE);
+      assertOnlyIn(group, EXAMPLE);
       var now = zone(n1, "example");
       assertEquals(group, now.getGroup());
       assertEquals(before.getDigest(), now.getDigest());
@@ -109,23 +109,23 @@ class ZoneMovesTest {
       move(n2, "example", group);
     }
     move(n1, "example", 2);
-    made(edit(n1, address("example.", "192.0.2.8")));
+    assertCommitted(edit(n1, setAddress("example.", "192.0.2.8")));
     assertEquals(before.getSerial() + 1, zone(n2, "example").getSerial());
-    made(edit(n1, remove("example.")));
+    assertCommitted(edit(n1, remove("example.")));
     assertEquals(0, n1.state.settings().placedZones().size());
   }
 
   /// Further back than histories go, which move with the zone.
   @Test
-  void aNodeThatHoldsBothGroupsKnowsWhatHasChangedSinceLongAgo() throws Exception {
-    made(edit(n1, creation("example.", 0)));
+  void aNodeThatHoldsBothGroupsKeepsTheIxfrHistory() throws Exception {
+    assertCommitted(edit(n1, createZone("example.", 0)));
     int first = zone(n1, "example").getSerial();
     for (int i = 0; i <= ZoneHistory.COUNT_MAX; i++) {
-      made(edit(n1, address("example.", "10.0." + i / 250 + "." + i % 250)));
+      assertCommitted(edit(n1, setAddress("example.", "10.0." + i / 250 + "." + i % 250)));
     }
-    n1.everywhere.state.leaveTo(groups.get(1).state::inherit);
+    n1.rootGroup.state.leaveTo(groups.get(1).state::inherit);
     move(n1, "example", 1);
-    made(edit(n1, address("example.", "192.0.2.8")));
+    assertCommitted(edit(n1, setAddress("example.", "192.0.2.8")));
     int last = zone(n1, "example").getSerial();
     var changes = groups.get(1).state.changesBetween(EXAMPLE, first, last);
     assertEquals(2, changes.orElseThrow().size(), "the address and the SOA");
@@ -133,21 +133,21 @@ class ZoneMovesTest {
 
   /// One client edits, another looks for the zone where the swarm says that it is.
   @Test
-  void noEditIsLostAndTheZoneIsAlwaysThere() throws Exception {
-    made(edit(n1, creation("example.", 0)));
+  void aMoveLosesNoEditAndKeepsTheZoneAvailable() throws Exception {
+    assertCommitted(edit(n1, createZone("example.", 0)));
     var moving = new AtomicBoolean(true);
     var edits =
         CompletableFuture.supplyAsync(() -> {
           int last = 0;
           for (int i = 1; moving.get(); i++) {
             var done =
-                edit(i % 2 == 0 ? n1 : n2, address("example.", "10.0." + i / 250 + "." + i % 250));
+                edit(i % 2 == 0 ? n1 : n2, setAddress("example.", "10.0." + i / 250 + "." + i % 250));
             if (done.hasCommitted()) {
               last = i;
               assertEquals(
                   done.getCommitted().getZones(0).getSerial(), zone(n1, "example").getSerial());
             } else {
-              refused(Refused.Kind.MOVING, done);
+              assertRefused(Refused.Kind.MOVING, done);
             }
           }
           return last;
@@ -156,10 +156,10 @@ class ZoneMovesTest {
         CompletableFuture.supplyAsync(() -> {
           int count = 0;
           while (moving.get()) {
-            var swarm = n1.state.settings();
+            var cluster = n1.state.settings();
             int group = placed(n1, "example.").getGroup();
             if (groups.get(group).store.current().get(EXAMPLE) == null) {
-              assertNotSame(swarm, n1.state.settings(), "not in group " + group);
+              assertNotSame(cluster, n1.state.settings(), "not in group " + group);
             }
             count++;
           }
@@ -171,117 +171,117 @@ class ZoneMovesTest {
     moving.set(false);
     int last = edits.get();
     assertTrue(last > 0 && looks.get() > 0, "edits: " + last);
-    var text = text(n1, "example");
+    var text = exportText(n1, "example");
     assertTrue(text.contains("IN A 10.0." + last / 250 + "." + last % 250 + "\n"), text);
   }
 
   /// A node that dies at some step, as far as others see it.
-  private ZoneMove dying(int step) {
+  private ZoneMove crashingAt(int step) {
     var steps = new AtomicInteger(step);
     return new ZoneMove(
         new ZoneMove.Doors(
-            n1.parts.everywhere(),
-            n1.parts.groups(),
+            n1.context.everywhere(),
+            n1.context.groups(),
             group -> {
               if (steps.getAndDecrement() == 0) {
                 throw new IllegalStateException("dies");
               }
-              return n1.parts.leaders().apply(group);
+              return n1.context.leaders().apply(group);
             },
             (_, _, _) -> Reach.ALL,
             new SecureRandom()),
-        n1.parts.settings());
+        n1.context.settings());
   }
 
   @Test
-  void whatWasInterruptedIsFinishedWhenItIsAskedForAgain() throws Exception {
+  void anInterruptedMoveIsCompletedByARetry() throws Exception {
     int finished = 0;
     for (int step = 0; finished < 2; step++) {
       for (int from = 0; from < 2; from++) {
         var name = "z" + step + "-" + from + ".";
         var origin = DomainName.parse(name);
-        made(edit(n1, creation(name, from)));
+        assertCommitted(edit(n1, createZone(name, from)));
         try {
-          assertTrue(dying(step).move("node n1", origin, 2).isEmpty());
+          assertTrue(crashingAt(step).move("node n1", origin, 2).isEmpty());
           finished++;
         } catch (IllegalStateException e) {
           // It has died.
         }
         move(n2, name, 2);
-        isIn(2, origin);
-        made(edit(n1, address(name, "192.0.2.9")));
+        assertOnlyIn(2, origin);
+        assertCommitted(edit(n1, setAddress(name, "192.0.2.9")));
       }
     }
   }
 
   @Test
-  void aMoveGoesOnWhenItsCallerHasGone() throws Exception {
-    made(edit(n1, creation("example.", 1)));
+  void aMoveContinuesAfterItsCallIsCancelled() throws Exception {
+    assertCommitted(edit(n1, createZone("example.", 1)));
     var request = MoveZoneRequest.newBuilder().setOrigin("example").setGroup(2).build();
     var hasty = n1.admin().withDeadlineAfter(500, TimeUnit.MILLISECONDS);
-    fails(Status.Code.DEADLINE_EXCEEDED, "", () -> hasty.moveZone(request));
+    assertFails(Status.Code.DEADLINE_EXCEEDED, "", () -> hasty.moveZone(request));
     Poll.until(
         "the move is complete",
         () ->
             groups.get(1).store.current().get(EXAMPLE) == null
                 && placed(n1, "example.").getMove().isEmpty());
-    isIn(2, EXAMPLE);
+    assertOnlyIn(2, EXAMPLE);
   }
 
   @Test
-  void aMoveThatCannotBeMadeIsTakenBack() throws Exception {
-    made(edit(n1, creation("example.", 1)));
-    groups.get(2).log.leads(false);
-    fails(Status.Code.UNAVAILABLE, "no edits can be made now", () -> move(n1, "example", 2));
+  void aFailedMoveIsRolledBack() throws Exception {
+    assertCommitted(edit(n1, createZone("example.", 1)));
+    groups.get(2).log.leader(false);
+    assertFails(Status.Code.UNAVAILABLE, "no edits can be made now", () -> move(n1, "example", 2));
     assertEquals(1, zone(n1, "example").getGroup());
-    made(edit(n1, address("example.", "192.0.2.9")));
-    groups.get(2).log.leads(true);
+    assertCommitted(edit(n1, setAddress("example.", "192.0.2.9")));
+    groups.get(2).log.leader(true);
     move(n1, "example", 2);
-    isIn(2, EXAMPLE);
+    assertOnlyIn(2, EXAMPLE);
   }
 
   @Test
-  void whatCannotMoveSaysWhy() {
-    made(edit(n1, creation("example.", 0)));
-    fails(Status.Code.NOT_FOUND, "no zone other.", () -> move(n1, "other", 1));
-    fails(Status.Code.FAILED_PRECONDITION, "no placement group 7", () -> move(n1, "example", 7));
+  void anInvalidMoveReportsTheReason() {
+    assertCommitted(edit(n1, createZone("example.", 0)));
+    assertFails(Status.Code.NOT_FOUND, "no zone other.", () -> move(n1, "other", 1));
+    assertFails(Status.Code.FAILED_PRECONDITION, "no placement group 7", () -> move(n1, "example", 7));
     n1.admin().followZone(FollowRequest.newBuilder().setOrigin("example").build());
-    fails(Status.Code.FAILED_PRECONDITION, "swarmctl zone release", () -> move(n1, "example", 1));
+    assertFails(Status.Code.FAILED_PRECONDITION, "swarmctl zone release", () -> move(n1, "example", 1));
     n1.admin().releaseZone(ZoneRequest.newBuilder().setOrigin("example").build());
     move(n1, "example", 1);
     assertThrows(StatusRuntimeException.class, () -> move(n1, "example", -1));
   }
 
-  private void later() {
-    n1.service.care().look();
-    n2.service.care().look();
+  private void runMaintenanceAnHourLater() {
+    n1.service.maintenance().look();
+    n2.service.maintenance().look();
     n1.clockAheadMillis.addAndGet(3_600_000);
     n2.clockAheadMillis.addAndGet(3_600_000);
-    n1.service.care().look();
-    n2.service.care().look();
+    n1.service.maintenance().look();
+    n2.service.maintenance().look();
   }
 
   /// Nobody asks again, and the nodes go on by themselves.
   @Test
-  void whatStaysInterruptedIsFinishedAfterAWhile() throws Exception {
+  void maintenanceCompletesAnInterruptedMove() throws Exception {
     for (int step = 0; step < 6; step++) {
-      made(edit(n1, creation("z" + step + ".", 1)));
-      var move = dying(step);
+      assertCommitted(edit(n1, createZone("z" + step + ".", 1)));
+      var move = crashingAt(step);
       var origin = DomainName.parse("z" + step + ".");
       assertThrows(IllegalStateException.class, () -> move.move("node n1", origin, 2));
     }
-    later();
+    runMaintenanceAnHourLater();
     for (int step = 0; step < 6; step++) {
-      isIn(2, DomainName.parse("z" + step + "."));
+      assertOnlyIn(2, DomainName.parse("z" + step + "."));
     }
   }
 
   /// As when a step of a move came too late, and still in time.
   @Test
-  void aCopyThatNobodyKnowsOfIsRemovedAfterAWhile() throws Exception {
+  void maintenanceRemovesAnOrphanedCopy() throws Exception {
     for (int group = 0; group < 3; group++) {
       var name = "z" + group + ".";
-      made(edit(n1, creation(name, group)));
+      assertCommitted(edit(n1, createZone(name, group)));
       n1.set(
           Setting.newBuilder()
               .setKey(Settings.key(Kind.PLACED_ZONE, name))
@@ -289,10 +289,10 @@ class ZoneMovesTest {
               .build());
       copyTo(groups.get(group == 1 ? 2 : 1), name);
     }
-    later();
-    isIn(1, DomainName.parse("z0."));
-    isIn(2, DomainName.parse("z1."));
-    isIn(1, DomainName.parse("z2."));
+    runMaintenanceAnHourLater();
+    assertOnlyIn(1, DomainName.parse("z0."));
+    assertOnlyIn(2, DomainName.parse("z1."));
+    assertOnlyIn(1, DomainName.parse("z2."));
   }
 
   private void copyTo(TestGroup group, String name) throws Exception {
@@ -304,21 +304,21 @@ class ZoneMovesTest {
                 SubmitRequest.newBuilder()
                     .setAuthor("test")
                     .setAllZonesAllowed(true)
-                    .setChangeset(creation.addZones(creation(name)))
+                    .setChangeset(creation.addZones(createZone(name)))
                     .build())
-            .get(TestNode.PATIENCE_SECONDS, TimeUnit.SECONDS);
+            .get(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertInstanceOf(EditOutcome.Committed.class, outcome);
   }
 
   @Test
-  void aNameThatWasTakenForNothingIsFreeAfterAWhile() throws Exception {
+  void maintenanceReleasesAStaleNameReservation() throws Exception {
     n1.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.PLACED_ZONE, "example."))
             .setPlacedZone(PlacedZone.newBuilder().setGroup(2).setMaker(n1.requestId()))
             .build());
-    refused(Refused.Kind.ZONE_EXISTS, edit(n1, creation("example.", 1)));
-    later();
-    made(edit(n1, creation("example.", 1)));
+    assertRefused(Refused.Kind.ZONE_EXISTS, edit(n1, createZone("example.", 1)));
+    runMaintenanceAnHourLater();
+    assertCommitted(edit(n1, createZone("example.", 1)));
   }
 }

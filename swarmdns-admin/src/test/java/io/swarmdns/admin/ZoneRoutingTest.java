@@ -1,8 +1,8 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.made;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,7 +35,7 @@ class ZoneRoutingTest {
   @TempDir Path directory;
 
   @Test
-  void everyCallThatNamesAZoneEndsAlikeAtANodeThatDoesNotHoldIt() throws Exception {
+  void everyZoneCallHasTheSameOutcomeAtANonHolder() throws Exception {
     try (var other = new TestNode(directory.resolve("n1"));
         var holder = new TestNode("n2", directory.resolve("n2"), other)) {
       holder.hold(2);
@@ -70,7 +70,7 @@ class ZoneRoutingTest {
   /// Each call gets a zone of its own, because many calls change it.
   private static String signedZone(TestNode holder, int number) {
     var origin = "z" + number + ".example";
-    made(edit(holder, creation(origin + ".", 2)));
+    assertCommitted(edit(holder, createZone(origin + ".", 2)));
     var _ = holder.admin().signZone(SignZoneRequest.newBuilder().setOrigin(origin).build());
     return origin;
   }
@@ -81,7 +81,7 @@ class ZoneRoutingTest {
     var empty = (Message) method.parseRequest(InputStream.nullInputStream());
     var bytes = empty.toBuilder().setField(field, origin).build().toByteString();
     var options =
-        CallOptions.DEFAULT.withDeadlineAfter(TestNode.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        CallOptions.DEFAULT.withDeadlineAfter(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
     try {
       ClientCalls.blockingServerStreamingCall(
               node.channel(), method, options, method.parseRequest(bytes.newInput()))

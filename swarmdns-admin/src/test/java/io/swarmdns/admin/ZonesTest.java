@@ -148,14 +148,14 @@ class ZonesTest {
                     .build()));
   }
 
-  private static void refusedBy(Status.Code code, String part, Runnable call) {
+  private static void assertFails(Status.Code code, String part, Runnable call) {
     var failure = assertThrows(StatusRuntimeException.class, call::run);
     assertEquals(code, failure.getStatus().getCode(), failure.toString());
     assertTrue(String.valueOf(failure.getMessage()).contains(part), failure.toString());
   }
 
   @Test
-  void oneNameIsExportedAsItIsAndAsItWas() {
+  void oneNameIsExportedAtCurrentAndPastSerials() {
     createExample(); // serial 1
     editExample(set("new", "A", "192.0.2.1")); // 2
     editExample(remove("new", "A"), set("www", "A", "192.0.2.7")); // 3
@@ -165,7 +165,7 @@ class ZonesTest {
     assertTrue(export(3, "WWW").contains("192.0.2.7"));
     assertFalse(export(3, "www").contains("SOA"));
     assertTrue(export(3, "@").contains("SOA"));
-    refusedBy(
+    assertFails(
         Status.Code.INVALID_ARGUMENT, "is not a name of the zone", () -> export(3, "www.test."));
   }
 
@@ -179,7 +179,7 @@ class ZonesTest {
   }
 
   @Test
-  void anEditIsPlannedAndLeavesNothingBehind() {
+  void planningAnEditChangesNothing() {
     createExample();
     var edit = ZoneEdit.newBuilder().setOrigin("example.");
     var operation = set("new", "MX", "10 mail.test");
@@ -202,7 +202,7 @@ class ZonesTest {
   }
 
   @Test
-  void whatAChangeTakesFromOthersIsTold() {
+  void aPlanWarnsOfLostTargetsAndSpfRecords() {
     createExample();
     editExample(set("mail", "A", "192.0.2.9"), set("@", "MX", "10 mail"));
     editExample(set("@", "TXT", "\"v=spf1 mx -all\""));
@@ -219,9 +219,9 @@ class ZonesTest {
   }
 
   @Test
-  void whoMistypesAZoneIsToldItsName() {
+  void aMistypedZoneNameGetsASuggestion() {
     createExample();
-    refusedBy(
+    assertFails(
         Status.Code.NOT_FOUND,
         "did you mean example.?",
         () -> node.admin().getZone(ZoneRequest.newBuilder().setOrigin("exmaple").build()));
@@ -270,31 +270,31 @@ class ZonesTest {
         node.admin()
             .listZones(ListZonesRequest.newBuilder().setContains("z10.").build())
             .getZonesCount());
-    refusedBy(
+    assertFails(
         Status.Code.INVALID_ARGUMENT,
         "at most 10000",
         () -> node.admin().listZones(ListZonesRequest.newBuilder().setPageSize(10_001).build()));
   }
 
   @Test
-  void aZoneIsShownWithItsDigestAndOneThatIsNotThereIsNotFound() {
+  void getZoneReturnsTheDigestOrNotFound() {
     createExample();
     var info = node.admin().getZone(ZoneRequest.newBuilder().setOrigin("EXAMPLE").build());
     assertEquals("example.", info.getOrigin());
     assertEquals(32, info.getDigest().size());
     assertEquals(1, info.getSerial());
-    refusedBy(
+    assertFails(
         Status.Code.NOT_FOUND,
         "no zone other.",
         () -> node.admin().getZone(ZoneRequest.newBuilder().setOrigin("other").build()));
-    refusedBy(
+    assertFails(
         Status.Code.INVALID_ARGUMENT,
         "no zone's name",
         () -> node.admin().getZone(ZoneRequest.newBuilder().setOrigin("a..b").build()));
   }
 
   @Test
-  void aZoneIsExportedAsItIsAndAsItWas() {
+  void aZoneIsExportedAtCurrentAndPastSerials() {
     createExample();
     editExample(set("www", "A", "192.0.2.3"), set("new", "TXT", "hello"), remove("ns2", "A"));
     editExample(remove("www", "A"));
@@ -309,11 +309,11 @@ class ZonesTest {
     assertTrue(first.contains("www.example. 300 IN A 192.0.2.2\n"), first);
     assertTrue(first.contains("hostmaster.example. 1 "), first);
     assertFalse(first.contains("new.example."), first);
-    refusedBy(Status.Code.NOT_FOUND, "no serial 77", () -> export(77));
+    assertFails(Status.Code.NOT_FOUND, "no serial 77", () -> export(77));
   }
 
   @Test
-  void whatWasExportedIsNoDifferenceWhenItIsImported() throws Exception {
+  void reimportingAnExportChangesNothing() throws Exception {
     createExample();
     editExample(set("*.w", "MX", "10 ns", "20 www"), set("t", "TYPE65280", "\\# 2 abcd"));
     var done = node.importText(node.header("example."), export());
@@ -362,7 +362,7 @@ class ZonesTest {
   }
 
   @Test
-  void differencesGoForwardsAndBackwards() {
+  void diffsWorkForwardsAndBackwards() {
     createExample();
     editExample(set("www", "A", "192.0.2.3", "192.0.2.4"));
     editExample(set("www", "A", "192.0.2.3"), set("b", "A", "192.0.2.9"));
@@ -397,7 +397,7 @@ class ZonesTest {
   }
 
   @Test
-  void anEditThatIsToBeLiveNamesTheNodes() throws Exception {
+  void waitLiveReportsEachNode() throws Exception {
     createExample();
     node.liveNodes.put("n2", "dead");
     var changeset =
@@ -426,9 +426,9 @@ class ZonesTest {
   }
 
   @Test
-  void withoutALeaderAnEditIsRefusedAndSaysSo() {
+  void anEditWithoutALeaderIsRejected() {
     createExample();
-    node.log.leads(false);
+    node.log.leader(false);
     var done = edit(Changeset.newBuilder().addZones(create("other.")), Wait.COMMITTED, 0);
     assertEquals(Refused.Kind.NO_LEADER, done.getLast().getRefused().getKind(), done.toString());
     assertTrue(export().contains("www.example."));
@@ -451,7 +451,7 @@ class ZonesTest {
     node.admin().releaseZone(request);
     assertEquals("", node.admin().getZone(request).getFollowsNode());
     editExample(set("www", "A", "192.0.2.77"));
-    refusedBy(
+    assertFails(
         Status.Code.NOT_FOUND,
         "no zone gone.",
         () -> node.admin().releaseZone(ZoneRequest.newBuilder().setOrigin("gone").build()));

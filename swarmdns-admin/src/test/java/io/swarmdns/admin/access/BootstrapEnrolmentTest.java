@@ -50,7 +50,7 @@ class BootstrapEnrolmentTest {
 
   private EnrolmentDesk.Verdict admit(String name) {
     var plan = new BootstrapPlan(List.of(), List.of(), directory, true);
-    return new BootstrapEnrolment(node.parts, plan, node.service.desk())
+    return new BootstrapEnrolment(node.context, plan, node.service.enrolment())
         .admit(name, Role.WITNESS, KEY);
   }
 
@@ -73,12 +73,12 @@ class BootstrapEnrolmentTest {
     node.log.members(voter("n1"), voter("n2"), voter("n3"));
     var old = HexFormat.of().formatHex(node.enrolled("n2").getEnrolment().toByteArray());
     assertDeferred("alive", admit("n2"));
-    node.sight("n2", Role.PRIMARY, false);
-    node.sight("n3", Role.PRIMARY, false);
+    node.setGossipState("n2", Role.PRIMARY, false);
+    node.setGossipState("n3", Role.PRIMARY, false);
     assertDeferred("its vote is needed", admit("n2"));
     assertFalse(node.state.settings().isRevoked(old));
 
-    node.sight("n3", Role.PRIMARY, true);
+    node.setGossipState("n3", Role.PRIMARY, true);
     var granted = assertInstanceOf(EnrolmentDesk.Granted.class, admit("n2"));
     assertEquals(1, granted.predecessors());
     assertTrue(node.state.settings().isRevoked(old));
@@ -92,7 +92,7 @@ class BootstrapEnrolmentTest {
         Setting.newBuilder()
             .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
             .setSwarm(SwarmPolicy.newBuilder().setAwaitedFounders(3));
-    node.parts
+    node.context
         .settings()
         .change("test", _ -> Optional.of(SettingsChange.newBuilder().addSet(awaiting)));
     node.log.members(voter("n1"), voter("n2"), member("n3", LogMember.Vote.LISTENER));
@@ -101,7 +101,7 @@ class BootstrapEnrolmentTest {
     assertTrue(refused.toString().contains("until 3 founders have joined"), refused::toString);
     assertInstanceOf(
         SettingsDoor.Outcome.NotMade.class,
-        node.parts
+        node.context
             .settings()
             .attempt("test", _ -> Optional.of(SettingsChange.newBuilder().addSet(awaiting))));
     assertInstanceOf(EnrolmentDesk.Granted.class, admit("n4"));

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.rpc;
 
 import io.swarmdns.admin.TestNode;
-import static io.swarmdns.admin.Asking.fails;
+import static io.swarmdns.admin.AdminRequests.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.grpc.Status;
@@ -34,7 +34,7 @@ class FeatureLevelWaitTest {
   void start() throws Exception {
     node = new TestNode(directory);
     var current = NodeMetadata.newBuilder().setName("n1").setFeatureLevel(FeatureLevel.OURS);
-    node.sightings.put("n1", new NodeSighting(current.build(), true, 0));
+    node.gossip.put("n1", new NodeSighting(current.build(), true, 0));
   }
 
   @AfterEach
@@ -55,7 +55,7 @@ class FeatureLevelWaitTest {
             .setFeatureLevel(FeatureLevel.OURS)
             .build());
     for (var call : waiting) {
-      assertEquals(1, call.get(TestNode.PATIENCE_SECONDS, TimeUnit.SECONDS).getNumber());
+      assertEquals(1, call.get(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS).getNumber());
     }
   }
 
@@ -63,7 +63,7 @@ class FeatureLevelWaitTest {
   void theReasonIsReturnedBeforeTheDeadline() throws Exception {
     node.enrol("n2", Role.PRIMARY, false);
     var _ = node.admin().getStatus(StatusRequest.getDefaultInstance()); // connects
-    fails(
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "start the nodes that are down",
         () -> {

@@ -158,7 +158,7 @@ class RoleGateTest {
     var request = ZoneRequest.newBuilder().setOrigin("example.org").build();
     assertEquals(1, backup.admin().getZone(request).getGroup());
 
-    var asBackup = AdminGrpc.newBlockingStub(backup.handingOn(primary, 1));
+    var asBackup = AdminGrpc.newBlockingStub(backup.forwardingTo(primary, 1));
     assertEquals(1, asBackup.getZone(request).getGroup());
     refused(() -> asBackup.edit(creation("www.example.org", 1)).next());
     guard(false);

@@ -82,8 +82,8 @@ record SwarmServices(
         parts
             .options()
             .bootstrap()
-            .<EnrolmentDesk>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.desk()))
-            .orElseGet(admin::desk);
-    return new SwarmNode.ForPeople(List.of(admin.forAllZones()), enrolment, admin::warnings);
+            .<EnrolmentDesk>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.enrolment()))
+            .orElseGet(admin::enrolment);
+    return new SwarmNode.ForPeople(List.of(admin.withRouting()), enrolment, admin::warnings);
   }
 }

@@ -21,17 +21,17 @@ final class SecondariesIT {
           "the secondary is added",
           () -> first.ctl("secondary", "add", secondary.address()).code() == 0);
       first.ctl("zone", "create", "example.org", "--ns", "ns1.example.net.").mustSucceed();
-      swarm.until("it is told of the zone", () -> !secondary.told.isEmpty());
+      swarm.until("it is told of the zone", () -> !secondary.notifies.isEmpty());
       swarm.until("it is current", () -> list(second).contains("\"state\":\"current\""));
 
       secondary.isSilent = true;
       first.ctl("record", "set", "example.org", "www", "A", "192.0.2.1").mustSucceed();
       swarm.until("it is silent", () -> list(second).contains("\"state\":\"silent\""));
-      int before = secondary.told.size();
+      int before = secondary.notifies.size();
       var leader = swarm.named(swarm.leader(first));
       leader.kill();
       secondary.isSilent = false;
-      swarm.until("the next leader tells it", () -> secondary.told.size() > before);
+      swarm.until("the next leader tells it", () -> secondary.notifies.size() > before);
       var left = leader == first ? second : first;
       swarm.until("it has followed", () -> list(left).contains("\"state\":\"current\""));
       var shown = left.ctl("secondary", "show", "example.org").mustSucceed();

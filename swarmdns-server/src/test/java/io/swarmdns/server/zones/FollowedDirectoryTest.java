@@ -63,9 +63,9 @@ class FollowedDirectoryTest {
             node.state,
             node.leader,
             new ZoneImport(
-                node.parts.everywhere(),
+                node.context.everywhere(),
                 settings,
-                new ZoneNames(node.parts.everywhere(), node.parts.everywhere(), settings)),
+                new ZoneNames(node.context.everywhere(), node.context.everywhere(), settings)),
             settings,
             random),
         InstantSource.system());
@@ -263,12 +263,12 @@ class FollowedDirectoryTest {
     write("example.zone", zone(7, "192.0.2.1"));
     followed.load();
     node.enrol("n2", Role.PRIMARY, true);
-    node.followsFiles("n2", false);
+    node.setFollowsFiles("n2", false);
     var request = FollowRequest.newBuilder().setOrigin("example").setNode("n2").build();
     var refused =
         assertThrows(StatusRuntimeException.class, () -> node.admin().followZone(request));
     assertTrue(String.valueOf(refused.getMessage()).contains("swarm.follow: true"));
-    node.followsFiles("n2", true);
+    node.setFollowsFiles("n2", true);
     node.admin().followZone(request);
     assertEquals(Optional.of("n2"), node.state.settings().followedAt("example."));
   }
@@ -277,12 +277,12 @@ class FollowedDirectoryTest {
   void withoutALeaderItIsTriedAgain() throws Exception {
     write("example.zone", zone(7, "192.0.2.1"));
     followed.load();
-    node.log.leads(false);
+    node.log.leader(false);
     write("example.zone", zone(8, "192.0.2.2"));
     var outcome = followed.load();
     assertFalse(outcome.complete());
     assertEquals(0, outcome.report().failed(), "it is not the file's fault");
-    node.log.leads(true);
+    node.log.leader(true);
     assertTrue(followed.load().complete());
     assertEquals(Optional.of(8), serial("example."));
   }

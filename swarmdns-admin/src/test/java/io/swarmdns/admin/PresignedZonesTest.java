@@ -1,11 +1,11 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.address;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.made;
-import static io.swarmdns.admin.Asking.refused;
-import static io.swarmdns.admin.Asking.text;
-import static io.swarmdns.admin.Asking.zone;
+import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
+import static io.swarmdns.admin.AdminRequests.assertRefused;
+import static io.swarmdns.admin.AdminRequests.exportText;
+import static io.swarmdns.admin.AdminRequests.zone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Zones that were signed elsewhere stay signed, whichever way a change comes. Signatures are not
 /// verified, so those here only have to differ: each time the signer is at work it makes others.
-class SignedZonesTest {
+class PresignedZonesTest {
   private static final String ZONE = "example.";
-  private static final String LATER = "BBBB";
+  private static final String NEW_SIGNATURE = "BBBB";
 
   @TempDir Path directory;
   private TestNode node;
@@ -36,7 +36,7 @@ class SignedZonesTest {
   @BeforeEach
   void start() throws Exception {
     node = new TestNode(directory);
-    made(importText(signed(5, "192.0.2.1", "AAAA")));
+    assertCommitted(importText(signed(5, "192.0.2.1", "AAAA")));
   }
 
   @AfterEach
@@ -73,13 +73,13 @@ class SignedZonesTest {
         + "\n";
   }
 
-  private void isStill(int serial) {
+  private void assertSignedAt(int serial) {
     var now = zone(node, ZONE);
     assertEquals(serial, now.getSerial());
     assertTrue(now.getIsSigned());
   }
 
-  private static String said(EditProgress refused) {
+  private static String problems(EditProgress refused) {
     return refused.getRefused().getProblemsList().toString();
   }
 
@@ -101,84 +101,84 @@ class SignedZonesTest {
   }
 
   @Test
-  void anEditWithoutSignaturesIsRefusedWithTheWayOut() {
-    var done = edit(node, address(ZONE, "192.0.2.9"));
-    refused(Refused.Kind.INVALID, done);
-    assertTrue(said(done).contains("swarmctl zone export example. --file FILE"), said(done));
-    isStill(5);
+  void anEditWithoutSignaturesIsRejectedWithAdvice() {
+    var done = edit(node, setAddress(ZONE, "192.0.2.9"));
+    assertRefused(Refused.Kind.INVALID, done);
+    assertTrue(problems(done).contains("swarmctl zone export example. --file FILE"), problems(done));
+    assertSignedAt(5);
   }
 
   @Test
-  void anEditThatBringsItsSignaturesGoesIn() {
+  void anEditWithNewSignaturesIsCommitted() {
     var soa = set("@", "SOA", "ns hostmaster 6 7200 3600 1209600 300");
-    var ofApex = set("@", "RRSIG", signature("SOA", LATER), signature("NS", "AAAA"));
+    var ofApex = set("@", "RRSIG", signature("SOA", NEW_SIGNATURE), signature("NS", "AAAA"));
     var www = set("www", "A", "192.0.2.9");
     var half = edit(node, steps(soa, ofApex, www));
-    refused(Refused.Kind.INVALID, half);
-    assertTrue(said(half).contains("www.example. A"), said(half));
+    assertRefused(Refused.Kind.INVALID, half);
+    assertTrue(problems(half).contains("www.example. A"), problems(half));
     var old = set("www", "RRSIG", signature("A", "AAAA"));
-    refused(Refused.Kind.INVALID, edit(node, steps(soa, ofApex, www, old)));
-    isStill(5);
-    made(edit(node, steps(soa, ofApex, www, set("www", "RRSIG", signature("A", LATER)))));
-    isStill(6);
+    assertRefused(Refused.Kind.INVALID, edit(node, steps(soa, ofApex, www, old)));
+    assertSignedAt(5);
+    assertCommitted(edit(node, steps(soa, ofApex, www, set("www", "RRSIG", signature("A", NEW_SIGNATURE)))));
+    assertSignedAt(6);
   }
 
   @Test
-  void aTextThatWasSignedAgainReplacesTheZone() throws Exception {
-    made(importText(signed(6, "192.0.2.9", LATER)));
-    isStill(6);
+  void aResignedFileReplacesTheZone() throws Exception {
+    assertCommitted(importText(signed(6, "192.0.2.9", NEW_SIGNATURE)));
+    assertSignedAt(6);
     var low = importText(signed(6, "192.0.2.10", "CCCC"));
-    refused(Refused.Kind.SERIAL, low);
-    isStill(6);
+    assertRefused(Refused.Kind.SERIAL, low);
+    assertSignedAt(6);
   }
 
   @Test
-  void aTextThatWasChangedAfterItWasSignedIsRefused() throws Exception {
+  void aFileChangedAfterSigningIsRejected() throws Exception {
     var changed = signed(6, "192.0.2.9", "AAAA");
     var imported = importText(changed);
-    refused(Refused.Kind.INVALID, imported);
-    assertTrue(said(imported).contains("sign the text again"), said(imported));
+    assertRefused(Refused.Kind.INVALID, imported);
+    assertTrue(problems(imported).contains("sign the text again"), problems(imported));
     var planned = node.plan(node.header(ZONE), changed).getLast();
     assertEquals(Refused.Kind.INVALID, planned.getRefused().getKind(), planned.toString());
     var whole = ZoneText.newBuilder().setText(changed);
-    refused(
+    assertRefused(
         Refused.Kind.INVALID, edit(node, ZoneEdit.newBuilder().setOrigin(ZONE).setReplace(whole)));
-    isStill(5);
+    assertSignedAt(5);
   }
 
   @Test
-  void aWholeTextMayEndTheSigningWithAWarning() throws Exception {
+  void anUnsignedFileReplacesTheZoneWithAWarning() throws Exception {
     var text = unsigned(6, "192.0.2.9");
     var plan = node.plan(node.header(ZONE), text).getFirst().getSummary();
     assertTrue(plan.getWarning().contains("DS records"), plan.toString());
     var done = node.importText(node.header(ZONE), text);
-    made(done.getLast());
+    assertCommitted(done.getLast());
     assertEquals(6, zone(node, ZONE).getSerial());
-    made(edit(node, address(ZONE, "192.0.2.10")));
+    assertCommitted(edit(node, setAddress(ZONE, "192.0.2.10")));
     assertEquals("", node.plan(node.header(ZONE), text).getFirst().getSummary().getWarning());
   }
 
   @Test
   void nothingIsRolledBackFromASignedVersionOrToOne() throws Exception {
-    made(importText(signed(6, "192.0.2.9", LATER)));
+    assertCommitted(importText(signed(6, "192.0.2.9", NEW_SIGNATURE)));
     var back = edit(node, rollBack(5));
-    refused(Refused.Kind.INVALID, back);
-    assertTrue(said(back).contains("--serial 5"), said(back));
-    isStill(6);
-    made(importText(unsigned(7, "192.0.2.9")));
-    refused(Refused.Kind.INVALID, edit(node, rollBack(6)));
-    made(edit(node, address(ZONE, "192.0.2.10")));
-    made(edit(node, rollBack(7)));
+    assertRefused(Refused.Kind.INVALID, back);
+    assertTrue(problems(back).contains("--serial 5"), problems(back));
+    assertSignedAt(6);
+    assertCommitted(importText(unsigned(7, "192.0.2.9")));
+    assertRefused(Refused.Kind.INVALID, edit(node, rollBack(6)));
+    assertCommitted(edit(node, setAddress(ZONE, "192.0.2.10")));
+    assertCommitted(edit(node, rollBack(7)));
     assertEquals(9, zone(node, ZONE).getSerial());
   }
 
   @Test
   void aMoveToAnotherPlacementGroupKeepsSerialAndSignatures() throws Exception {
-    var before = text(node, ZONE);
+    var before = exportText(node, ZONE);
     var group = node.hold(1);
     var _ = node.admin().moveZone(MoveZoneRequest.newBuilder().setOrigin(ZONE).setGroup(1).build());
     assertEquals(1, group.store.current().size());
-    isStill(5);
-    assertEquals(before, text(node, ZONE));
+    assertSignedAt(5);
+    assertEquals(before, exportText(node, ZONE));
   }
 }

@@ -22,7 +22,7 @@ import io.swarmdns.proto.ZoneText;
 import io.swarmdns.zone.name.DomainName;
 
 /// What tests ask of nodes about zones, in few words.
-public final class Asking {
+public final class AdminRequests {
   static final String ZONE =
       """
       @ 300 SOA ns hostmaster 1 7200 3600 1209600 300
@@ -42,11 +42,11 @@ public final class Asking {
     return at.admin().edit(EditRequest.newBuilder().setChangeset(changeset).build()).next();
   }
 
-  static ZoneEdit.Builder creation(String origin, int group) {
-    return creation(origin).setGroup(group);
+  static ZoneEdit.Builder createZone(String origin, int group) {
+    return createZone(origin).setGroup(group);
   }
 
-  static ZoneEdit.Builder creation(String origin) {
+  static ZoneEdit.Builder createZone(String origin) {
     return ZoneEdit.newBuilder().setOrigin(origin).setCreate(ZoneText.newBuilder().setText(ZONE));
   }
 
@@ -54,18 +54,18 @@ public final class Asking {
     return ZoneEdit.newBuilder().setOrigin(origin).setRemove(true);
   }
 
-  static ZoneEdit.Builder address(String origin, String address) {
+  static ZoneEdit.Builder setAddress(String origin, String address) {
     var set = RRsetText.newBuilder().setOwner("www").setType("A").addRecords(address);
     return ZoneEdit.newBuilder()
         .setOrigin(origin)
         .setOperations(Operations.newBuilder().addOperations(Operation.newBuilder().setSet(set)));
   }
 
-  static void made(EditProgress progress) {
+  static void assertCommitted(EditProgress progress) {
     assertTrue(progress.hasCommitted(), progress.toString());
   }
 
-  static void refused(Refused.Kind kind, EditProgress progress) {
+  static void assertRefused(Refused.Kind kind, EditProgress progress) {
     assertEquals(kind, progress.getRefused().getKind(), progress.toString());
   }
 
@@ -73,7 +73,7 @@ public final class Asking {
     return at.admin().getZone(ZoneRequest.newBuilder().setOrigin(origin).build());
   }
 
-  public static void fails(Status.Code code, String part, Runnable call) {
+  public static void assertFails(Status.Code code, String part, Runnable call) {
     var failure = assertThrows(StatusRuntimeException.class, call::run);
     assertEquals(code, failure.getStatus().getCode(), failure.toString());
     assertTrue(String.valueOf(failure.getMessage()).contains(part), failure.toString());
@@ -88,7 +88,7 @@ public final class Asking {
   }
 
   /// The zone as a node exports it, with single spaces.
-  static String text(TestNode at, String origin) {
+  static String exportText(TestNode at, String origin) {
     var text = new StringBuilder();
     at.admin()
         .exportZone(ExportRequest.newBuilder().setOrigin(origin).build())
@@ -96,5 +96,5 @@ public final class Asking {
     return text.toString().replaceAll(" +", " ");
   }
 
-  private Asking() {}
+  private AdminRequests() {}
 }

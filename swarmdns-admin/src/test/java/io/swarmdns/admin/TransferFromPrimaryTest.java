@@ -56,7 +56,7 @@ import org.xbill.DNS.Update;
 import org.xbill.DNS.ZoneTransferIn;
 
 /// Zones that come from BIND, Knot and NSD.
-class PrimariesTest {
+class TransferFromPrimaryTest {
   private static final String ZONE = "z.example.";
   private static final long EXPIRE_SECONDS = 1_209_600;
 
@@ -74,7 +74,7 @@ class PrimariesTest {
 
   @BeforeEach
   void start() throws Exception {
-    node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
+    node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")));
   }
 
   @AfterEach
@@ -119,12 +119,12 @@ class PrimariesTest {
     return ZoneRequest.newBuilder().setOrigin(ZONE).build();
   }
 
-  private PrimaryStatus answered(PrimaryStatus asked) throws InterruptedException {
-    return PrimaryFollower.answered(node, asked);
+  private PrimaryStatus awaitRefresh(PrimaryStatus asked) throws InterruptedException {
+    return SecondaryTestNodes.awaitRefresh(node, asked);
   }
 
   private void refresh() throws InterruptedException {
-    var status = answered(node.admin().refreshZone(zone()));
+    var status = awaitRefresh(node.admin().refreshZone(zone()));
     assertEquals("", status.getContact().getFailure());
   }
 
@@ -138,7 +138,7 @@ class PrimariesTest {
         + Base64.getEncoder().encodeToString(record.rdataToWireCanonical());
   }
 
-  private static Set<String> at(InetSocketAddress primary) throws Exception {
+  private static Set<String> recordsAt(InetSocketAddress primary) throws Exception {
     var transfer =
         ZoneTransferIn.newAXFR(Name.fromString(ZONE), "127.0.0.1", primary.getPort(), KEY);
     transfer.run();
@@ -147,7 +147,7 @@ class PrimariesTest {
     return records;
   }
 
-  private Set<String> here() throws IOException {
+  private Set<String> localRecords() throws IOException {
     var export = new StringBuilder();
     node.admin()
         .exportZone(ExportRequest.newBuilder().setOrigin(ZONE).build())
@@ -164,15 +164,15 @@ class PrimariesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"BIND", "KNOT"})
-  void aZoneIsThatOfItsPrimaryAfterEachOfManyEdits(PrimaryServer kind) throws Exception {
+  void aZoneMatchesItsPrimaryAfterEveryUpdate(PrimaryServer kind) throws Exception {
     try (var primary = primary(kind)) {
       var address = primary.address();
       assertEquals(
           "",
-          answered(node.admin().followPrimaries(from(address).setMustBeNew(true).build()))
+          awaitRefresh(node.admin().followPrimaries(from(address).setMustBeNew(true).build()))
               .getContact()
               .getFailure());
-      assertEquals(at(address), here());
+      assertEquals(recordsAt(address), localRecords());
       var random = new Random(7);
       var resolver = new SimpleResolver(address);
       resolver.setTSIGKey(KEY);
@@ -181,25 +181,25 @@ class PrimariesTest {
         int edit = i;
         assertEquals(Rcode.NOERROR, resolver.send(edit(random)).getRcode());
         refresh();
-        assertEquals(at(address), here(), () -> "after edit " + edit);
+        assertEquals(recordsAt(address), localRecords(), () -> "after edit " + edit);
       }
-      assertTrue(changedInSteps() > EDITS / 4, "some edits came as IXFR");
+      assertTrue(ixfrCount() > EDITS / 4, "some edits came as IXFR");
     }
   }
 
   @Test
-  void aPrimaryProvesByTlsWhoItIs() throws Exception {
+  void aPrimaryIsAuthenticatedByTls() throws Exception {
     PrimaryServer.BIND.program().assumeInstalled();
     int port = FreePort.choose();
     try (var primary =
         RunningServer.start(
-            new BindByTls(port),
+            new BindXotServer(port),
             directory.resolve("primary"),
             FreePort.choose(),
             List.of(new ZoneFile(ZONE, file())))) {
       var request = from(new InetSocketAddress(port)).setMustBeNew(true);
-      var stranger = Trust.newBuilder().setPin(ByteString.copyFrom(new byte[32]));
-      var failure = failureWith(request, stranger);
+      var unknown = Trust.newBuilder().setPin(ByteString.copyFrom(new byte[32]));
+      var failure = failureWith(request, unknown);
       var pin = Pattern.compile("the pin of this one is (\\S+)").matcher(failure);
       assertTrue(pin.find(), failure);
       assertTrue(
@@ -208,18 +208,18 @@ class PrimariesTest {
 
       var known = Base64.getDecoder().decode(pin.group(1));
       assertEquals("", failureWith(request, Trust.newBuilder().setPin(ByteString.copyFrom(known))));
-      assertEquals(at(primary.address()), here());
+      assertEquals(recordsAt(primary.address()), localRecords());
     }
   }
 
   private String failureWith(FollowPrimariesRequest.Builder request, Trust.Builder trust)
       throws InterruptedException {
-    return answered(node.admin().followPrimaries(request.setTrust(trust).build()))
+    return awaitRefresh(node.admin().followPrimaries(request.setTrust(trust).build()))
         .getContact()
         .getFailure();
   }
 
-  private long changedInSteps() {
+  private long ixfrCount() {
     return node
         .admin()
         .getHistory(HistoryRequest.newBuilder().setOrigin(ZONE).setPageSize(1_000).build())
@@ -248,62 +248,62 @@ class PrimariesTest {
   }
 
   @Test
-  void nsdGivesItsZoneWheneverItsFileHasChanged() throws Exception {
+  void aZoneIsTransferredFromNsdAfterEachReload() throws Exception {
     try (var primary = primary(PrimaryServer.NSD)) {
       var address = primary.address();
-      answered(node.admin().followPrimaries(from(address).setMustBeNew(true).build()));
+      awaitRefresh(node.admin().followPrimaries(from(address).setMustBeNew(true).build()));
       for (int serial = 2; serial < 2 + FILE_EDITS; serial++) {
         write(serial, List.of("n" + serial + " A 192.0.2." + serial));
         assertEquals(0, new ProcessBuilder("kill", "-HUP", "" + primary.pid()).start().waitFor());
         long expected = serial;
         Poll.until(
             "serial " + serial + " is transferred",
-            () -> answered(node.admin().refreshZone(zone())).getSerial() == expected);
-        assertEquals(at(address), here());
+            () -> awaitRefresh(node.admin().refreshZone(zone())).getSerial() == expected);
+        assertEquals(recordsAt(address), localRecords());
       }
     }
   }
 
   @Test
-  void aZoneOfAnotherPlacementGroupIsAskedForByItsLeader() throws Exception {
+  void aPlacedZoneIsTransferredByItsGroupsLeader() throws Exception {
     try (var group = node.hold(1);
         var primary = primary(PrimaryServer.BIND)) {
       var request = from(primary.address()).setMustBeNew(true).setGroup(1).build();
-      var status = answered(node.admin().followPrimaries(request));
+      var status = awaitRefresh(node.admin().followPrimaries(request));
       assertEquals("", status.getContact().getFailure());
       assertTrue(group.store.lease(DomainName.parse(ZONE)).isPresent());
-      assertEquals(at(primary.address()), here());
+      assertEquals(recordsAt(primary.address()), localRecords());
       var resolver = new SimpleResolver(primary.address());
       resolver.setTSIGKey(KEY);
       resolver.setTCP(true);
       assertEquals(Rcode.NOERROR, resolver.send(edit(new Random(1))).getRcode());
       refresh();
-      assertEquals(at(primary.address()), here());
+      assertEquals(recordsAt(primary.address()), localRecords());
       var refused = node.importText(node.header(ZONE), "@ SOA ns m 9 1 1 1 1\n@ NS ns.example.");
       assertEquals(Refused.Kind.HAS_PRIMARY, refused.getLast().getRefused().getKind());
     }
   }
 
   @Test
-  void whoeverBeginsToLeadAsksWithoutBeingTold() throws Exception {
+  void aNewLeaderRefreshesWithoutNotify() throws Exception {
     try (var primary = primary(PrimaryServer.BIND)) {
-      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
       var resolver = new SimpleResolver(primary.address());
       resolver.setTSIGKey(KEY);
       resolver.setTCP(true);
       var update = new Update(Name.fromString(ZONE));
       update.add(Name.fromString("new." + ZONE), Type.A, 300, "192.0.2.9");
       assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
-      PrimaryFollower.watch(node).start();
+      SecondaryTestNodes.refreshScheduler(node).start();
       Poll.until(() -> node.admin().getPrimaries(zone()).getSerial() > 1);
-      assertEquals(at(primary.address()), here());
+      assertEquals(recordsAt(primary.address()), localRecords());
     }
   }
 
   @Test
-  void aZoneThatCannotBeHadSaysWhy() throws Exception {
+  void aFailedTransferReportsTheReason() throws Exception {
     var nobody = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.choose());
-    var status = answered(node.admin().followPrimaries(from(nobody).setMustBeNew(true).build()));
+    var status = awaitRefresh(node.admin().followPrimaries(from(nobody).setMustBeNew(true).build()));
     assertTrue(
         status.getContact().getFailure().contains("takes no TCP connections"), status::toString);
     assertFalse(status.hasSerial());
@@ -312,16 +312,16 @@ class PrimariesTest {
   }
 
   @Test
-  void aZoneExpiresWhenItsPrimariesAreSilentForTooLong() throws Exception {
+  void aZoneExpiresAfterItsSoaExpireTime() throws Exception {
     int port;
     try (var primary = primary(PrimaryServer.KNOT)) {
       port = primary.address().getPort();
-      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
     }
-    confirmedBefore(EXPIRE_SECONDS - 600);
+    setLastContactAgo(EXPIRE_SECONDS - 600);
     // The expiry check runs once a second.
     Poll.throughout(Duration.ofMillis(1_500), "the zone has not expired", () -> !hasExpired());
-    confirmedBefore(EXPIRE_SECONDS + 1);
+    setLastContactAgo(EXPIRE_SECONDS + 1);
     Poll.until(this::hasExpired);
     try (var _ =
         RunningServer.start(
@@ -335,7 +335,7 @@ class PrimariesTest {
   }
 
   /// Says when a primary was last heard.
-  private void confirmedBefore(long seconds) throws Exception {
+  private void setLastContactAgo(long seconds) throws Exception {
     var contact = node.state.settings().primaryContact(DomainName.parse(ZONE)).orElseThrow();
     node.set(
         Setting.newBuilder()
@@ -353,50 +353,50 @@ class PrimariesTest {
   }
 
   @Test
-  void anOlderSerialIsTakenOnlyWhenTheZoneIsGivenAnew() throws Exception {
+  void anOlderSerialIsAcceptedOnlyAfterFollowingAgain() throws Exception {
     int port = FreePort.choose();
     write(5, List.of("new A 192.0.2.5"));
     try (var primary = nsd(port)) {
-      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
     }
     write(4, List.of("old A 192.0.2.4"));
     try (var primary = nsd(port)) {
-      var status = answered(node.admin().refreshZone(zone()));
+      var status = awaitRefresh(node.admin().refreshZone(zone()));
       assertTrue(status.getContact().getFailure().contains("older than 5"), status::toString);
       assertEquals(5, status.getSerial());
-      status = answered(node.admin().followPrimaries(from(primary.address()).build()));
+      status = awaitRefresh(node.admin().followPrimaries(from(primary.address()).build()));
       assertEquals("", status.getContact().getFailure());
       assertEquals(4, status.getSerial());
-      assertEquals(at(primary.address()), here());
+      assertEquals(recordsAt(primary.address()), localRecords());
     }
   }
 
   @Test
-  void theWholeZoneIsSentAnewWhenSomebodyWantsThat() throws Exception {
+  void aForcedAxfrIgnoresTheSerial() throws Exception {
     int port = FreePort.choose();
     write(5, List.of("new A 192.0.2.5"));
     try (var primary = nsd(port)) {
-      answered(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
-      int steps = steps();
+      awaitRefresh(node.admin().followPrimaries(from(primary.address()).setMustBeNew(true).build()));
+      int steps = historySize();
       transfer();
-      assertEquals(steps, steps(), "nothing has changed");
+      assertEquals(steps, historySize(), "nothing has changed");
     }
     for (int serial : new int[] {5, 4, 6}) {
       write(serial, List.of("other" + serial + " A 192.0.2.4"));
       try (var primary = nsd(port)) {
         transfer();
-        assertEquals(at(primary.address()), here());
+        assertEquals(recordsAt(primary.address()), localRecords());
       }
     }
   }
 
   private void transfer() throws InterruptedException {
-    var status = answered(node.admin().refreshZone(zone().toBuilder().setWhole(true).build()));
+    var status = awaitRefresh(node.admin().refreshZone(zone().toBuilder().setWhole(true).build()));
     assertEquals("", status.getContact().getFailure());
     assertTrue(status.getRecords() > 0);
   }
 
-  private int steps() {
+  private int historySize() {
     var request = HistoryRequest.newBuilder().setOrigin(ZONE).build();
     return node.admin().getHistory(request).getEntriesCount();
   }
@@ -411,28 +411,28 @@ class PrimariesTest {
   }
 
   @Test
-  void theNextPrimaryIsAskedWhereOneFails() throws Exception {
+  void theNextPrimaryIsTriedIfOneFails() throws Exception {
     try (var primary = primary(PrimaryServer.KNOT)) {
       var request =
           from(new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.choose()));
       request.addAddresses("127.0.0.1:" + primary.address().getPort());
-      var status = answered(node.admin().followPrimaries(request.setMustBeNew(true).build()));
+      var status = awaitRefresh(node.admin().followPrimaries(request.setMustBeNew(true).build()));
       assertEquals("", status.getContact().getFailure());
-      assertEquals(at(primary.address()), here());
+      assertEquals(recordsAt(primary.address()), localRecords());
     }
   }
 
   @Test
-  void theNextPrimaryIsAskedWhereOneLags() throws Exception {
+  void theNextPrimaryIsTriedIfOneLags() throws Exception {
     write(5, List.of());
     try (var lagging = nsd(FreePort.choose())) {
       write(6, List.of("new A 192.0.2.6"));
       try (var ahead = nsd(FreePort.choose())) {
         var request =
             from(lagging.address()).addAddresses("127.0.0.1:" + ahead.address().getPort());
-        answered(node.admin().followPrimaries(request.setMustBeNew(true).build()));
+        awaitRefresh(node.admin().followPrimaries(request.setMustBeNew(true).build()));
         refresh();
-        assertEquals(at(ahead.address()), here());
+        assertEquals(recordsAt(ahead.address()), localRecords());
       }
     }
   }

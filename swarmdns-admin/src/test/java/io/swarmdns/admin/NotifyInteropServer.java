@@ -12,10 +12,10 @@ import java.util.List;
 
 /// Peers as secondaries that take nothing but what the key `transfer` has signed. They begin with a
 /// copy of the zone.
-enum NotifiedPeer {
+enum NotifyInteropServer {
   BIND("named.conf", "received notify for zone 'example.org': TSIG 'transfer'") {
     @Override
-    String configured(String text, Path zone, int primaryPort) {
+    String configure(String text, Path zone, int primaryPort) {
       return text
           + """
           key transfer { algorithm hmac-sha256; secret "%1$s"; };
@@ -32,7 +32,7 @@ enum NotifiedPeer {
   },
   KNOT("knot.conf", "[example.org.] notify, incoming, remote 127.0.0.1") {
     @Override
-    String configured(String text, Path zone, int primaryPort) {
+    String configure(String text, Path zone, int primaryPort) {
       return text.replace("any: notice", "any: info")
           .replace(
               "\nzone:",
@@ -61,7 +61,7 @@ enum NotifiedPeer {
   },
   NSD("nsd.conf", "notify for example.org. from 127.0.0.1") {
     @Override
-    String configured(String text, Path zone, int primaryPort) {
+    String configure(String text, Path zone, int primaryPort) {
       return text.replace("server:\n", "server:\n  verbosity: 3\n")
           + """
           key:
@@ -84,14 +84,14 @@ enum NotifiedPeer {
   private final String file;
 
   /// What it logs when it has taken a NOTIFY.
-  final String taken;
+  final String acceptedLogLine;
 
-  NotifiedPeer(String file, String taken) {
+  NotifyInteropServer(String file, String acceptedLogLine) {
     this.file = file;
-    this.taken = taken;
+    this.acceptedLogLine = acceptedLogLine;
   }
 
-  abstract String configured(String text, Path zone, int primaryPort);
+  abstract String configure(String text, Path zone, int primaryPort);
 
   private ServerKind kind() {
     return switch (this) {
@@ -118,7 +118,7 @@ enum NotifiedPeer {
         var command = kind.prepare(directory, port, List.of());
         Path path = directory.resolve(file);
         String text = Files.readString(path);
-        Files.writeString(path, configured(text, zones.getFirst().file(), primaryPort));
+        Files.writeString(path, configure(text, zones.getFirst().file(), primaryPort));
         return command;
       }
     };

@@ -1,10 +1,10 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.address;
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.fails;
-import static io.swarmdns.admin.Asking.made;
+import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertFails;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Secondaries by the admin service, and what one on this machine hears.
-class SecondariesTest {
+class SecondaryServersTest {
   private static final String ZONE = "example.org.";
   private static final SharedKey KEY =
       new SharedKey(DomainName.parse("transfer"), KeyAlgorithm.HMAC_SHA256, new byte[32]);
@@ -54,7 +54,7 @@ class SecondariesTest {
     node.close();
   }
 
-  private void everybodyKnowsHow() throws Exception {
+  private void raiseFeatureLevel() throws Exception {
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
@@ -62,7 +62,7 @@ class SecondariesTest {
             .build());
   }
 
-  private void knowsTheKey() throws Exception {
+  private void addTsigKey() throws Exception {
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.TSIG_KEY, KEY.name().toString()))
@@ -91,41 +91,41 @@ class SecondariesTest {
   }
 
   @Test
-  void aSecondaryHearsOfEachChangeSignedAndIsSeenToFollow() throws Exception {
-    everybodyKnowsHow();
-    knowsTheKey();
-    made(edit(node, creation(ZONE)));
+  void aSecondaryGetsSignedNotifiesAndIsTracked() throws Exception {
+    raiseFeatureLevel();
+    addTsigKey();
+    assertCommitted(edit(node, createZone(ZONE)));
     try (var secondary = new LoopbackSecondary(0, Optional.of(KEY))) {
       add(secondary.address(), "Transfer");
-      Poll.until("it has the zone that was there", () -> secondary.told.size() == 1);
+      Poll.until("it has the zone that was there", () -> secondary.notifies.size() == 1);
       Poll.until("that is seen", () -> status().getContact() == Contact.REACHED);
 
-      made(edit(node, address(ZONE, "192.0.2.7")));
-      long serial = Asking.zone(node, ZONE).getSerial();
-      Poll.until("the secondary has received NOTIFY", () -> secondary.told.size() == 2);
-      assertEquals(serial, secondary.told.get(1).serial());
+      assertCommitted(edit(node, setAddress(ZONE, "192.0.2.7")));
+      long serial = AdminRequests.zone(node, ZONE).getSerial();
+      Poll.until("the secondary has received NOTIFY", () -> secondary.notifies.size() == 2);
+      assertEquals(serial, secondary.notifies.get(1).serial());
       Poll.until("it has followed", () -> status().getZonesBehind() == 0);
 
       for (int i = 0; i < 100; i++) {
-        made(edit(node, address(ZONE, "192.0.2." + i)));
+        assertCommitted(edit(node, setAddress(ZONE, "192.0.2." + i)));
       }
-      Poll.until("it has all of it", () -> secondary.told.getLast().serial() == serial + 100);
-      for (int i = 1; i < secondary.told.size(); i++) {
-        long pause = secondary.told.get(i).atMillis() - secondary.told.get(i - 1).atMillis();
+      Poll.until("it has all of it", () -> secondary.notifies.getLast().serial() == serial + 100);
+      for (int i = 1; i < secondary.notifies.size(); i++) {
+        long pause = secondary.notifies.get(i).atMillis() - secondary.notifies.get(i - 1).atMillis();
         assertTrue(i == 1 || pause > 900, "two NOTIFYs within " + pause + " ms");
       }
     }
   }
 
   @Test
-  void whoIsBehindAndWhyIsShown() throws Exception {
-    everybodyKnowsHow();
-    made(edit(node, creation(ZONE)));
+  void aLaggingSecondaryIsShownWithTheReason() throws Exception {
+    raiseFeatureLevel();
+    assertCommitted(edit(node, createZone(ZONE)));
     var zone = ZoneRequest.newBuilder().setOrigin(ZONE).build();
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       secondary.lags = true;
       add(secondary.address(), "");
-      Poll.until("it was told", () -> !secondary.told.isEmpty());
+      Poll.until("it was told", () -> !secondary.notifies.isEmpty());
       Poll.until("it is behind", () -> status().getContact() == Contact.REACHED);
       assertEquals(1, status().getZonesBehind());
       assertEquals(List.of(ZONE), status().getExamplesList());
@@ -141,83 +141,83 @@ class SecondariesTest {
       Poll.until("that is seen", () -> status().getZonesBehind() == 0);
 
       secondary.isSilent = true;
-      made(edit(node, address(ZONE, "192.0.2.7")));
+      assertCommitted(edit(node, setAddress(ZONE, "192.0.2.7")));
       Poll.until("it is silent", () -> status().getContact() == Contact.SILENT_SECONDARY);
       assertEquals("does not answer", status().getProblem());
     }
   }
 
   @Test
-  void aNodeThatLagsHoldsItUpForSomeSeconds() throws Exception {
-    everybodyKnowsHow();
-    made(edit(node, creation(ZONE)));
+  void aLaggingNodeDelaysNotifyForSomeSeconds() throws Exception {
+    raiseFeatureLevel();
+    assertCommitted(edit(node, createZone(ZONE)));
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       add(secondary.address(), "");
-      Poll.until("it has the zone", () -> secondary.told.size() == 1);
+      Poll.until("it has the zone", () -> secondary.notifies.size() == 1);
       node.liveNodes.put("n2", "");
       long begin = System.currentTimeMillis();
-      made(edit(node, address(ZONE, "192.0.2.7")));
-      Poll.until("the secondary has received NOTIFY", () -> secondary.told.size() == 2);
-      long pause = secondary.told.get(1).atMillis() - begin;
+      assertCommitted(edit(node, setAddress(ZONE, "192.0.2.7")));
+      Poll.until("the secondary has received NOTIFY", () -> secondary.notifies.size() == 2);
+      long pause = secondary.notifies.get(1).atMillis() - begin;
       assertTrue(pause >= 4_900 && pause < 10_000, "told after " + pause + " ms");
     }
   }
 
   @Test
-  void onlyZonesThatConcernASecondaryAreTold() throws Exception {
-    everybodyKnowsHow();
+  void aSecondaryIsNotifiedOnlyOfItsZones() throws Exception {
+    raiseFeatureLevel();
     try (var secondary = new LoopbackSecondary(0, Optional.empty())) {
       add(secondary.address(), "", "example.org");
-      made(edit(node, creation("example.net.")));
-      made(edit(node, creation("sub.example.org.")));
-      Poll.until("the secondary has received NOTIFY", () -> !secondary.told.isEmpty());
-      assertEquals("sub.example.org.", secondary.told.getFirst().zone());
-      assertEquals(1, secondary.told.size());
+      assertCommitted(edit(node, createZone("example.net.")));
+      assertCommitted(edit(node, createZone("sub.example.org.")));
+      Poll.until("the secondary has received NOTIFY", () -> !secondary.notifies.isEmpty());
+      assertEquals("sub.example.org.", secondary.notifies.getFirst().zone());
+      assertEquals(1, secondary.notifies.size());
       var remove = RemoveSecondaryRequest.newBuilder().setAddress(secondary.address()).build();
       var _ = node.admin().removeSecondary(remove);
-      made(edit(node, address("sub.example.org.", "192.0.2.7")));
+      assertCommitted(edit(node, setAddress("sub.example.org.", "192.0.2.7")));
       Poll.throughout(
           Duration.ofSeconds(2),
           "a removed secondary receives no NOTIFY",
-          () -> secondary.told.size() == 1);
+          () -> secondary.notifies.size() == 1);
     }
   }
 
   @Test
-  void serversInNsRecordsAreToldWhereThatIsAskedFor() throws Exception {
-    everybodyKnowsHow();
+  void serversInNsRecordsAreNotifiedIfConfigured() throws Exception {
+    raiseFeatureLevel();
     try (var secondary = new LoopbackSecondary(node.nameServerPort, Optional.empty())) {
-      var ofZone = creation(ZONE);
+      var ofZone = createZone(ZONE);
       ofZone
           .getCreateBuilder()
-          .setText(Asking.ZONE.replace("192.0.2.1", "127.0.0.1")); // of the name server
-      made(edit(node, ofZone));
+          .setText(AdminRequests.ZONE.replace("192.0.2.1", "127.0.0.1")); // of the name server
+      assertCommitted(edit(node, ofZone));
       Poll.throughout(
           Duration.ofMillis(500),
           "name servers receive no NOTIFY by default",
-          secondary.told::isEmpty);
+          secondary.notifies::isEmpty);
       add("ns", "");
-      Poll.until("the secondary has received NOTIFY", () -> !secondary.told.isEmpty());
-      made(edit(node, address(ZONE, "192.0.2.7")));
-      Poll.until("the secondary has received NOTIFY", () -> secondary.told.size() == 2);
+      Poll.until("the secondary has received NOTIFY", () -> !secondary.notifies.isEmpty());
+      assertCommitted(edit(node, setAddress(ZONE, "192.0.2.7")));
+      Poll.until("the secondary has received NOTIFY", () -> secondary.notifies.size() == 2);
     }
   }
 
   @Test
-  void whatCannotBeIsRefused() throws Exception {
-    fails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> add("192.0.2.53", ""));
-    everybodyKnowsHow();
-    fails(Status.Code.NOT_FOUND, "no key transfer.", () -> add("192.0.2.53", "transfer"));
-    fails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("ns1.example.org", ""));
-    fails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("300.0.2.53", ""));
-    fails(Status.Code.INVALID_ARGUMENT, "a port", () -> add("192.0.2.53:70000", ""));
-    fails(Status.Code.INVALID_ARGUMENT, "no server's", () -> add("0.0.0.0", ""));
-    fails(
+  void invalidSecondariesAreRejected() throws Exception {
+    assertFails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> add("192.0.2.53", ""));
+    raiseFeatureLevel();
+    assertFails(Status.Code.NOT_FOUND, "no key transfer.", () -> add("192.0.2.53", "transfer"));
+    assertFails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("ns1.example.org", ""));
+    assertFails(Status.Code.INVALID_ARGUMENT, "an IP address", () -> add("300.0.2.53", ""));
+    assertFails(Status.Code.INVALID_ARGUMENT, "a port", () -> add("192.0.2.53:70000", ""));
+    assertFails(Status.Code.INVALID_ARGUMENT, "no server's", () -> add("0.0.0.0", ""));
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "a node of this cluster",
         () -> add("192.0.2.1:" + TestNode.OWN_PORT, ""));
     var unknown = RemoveSecondaryRequest.newBuilder().setAddress("192.0.2.53").build();
-    fails(
+    assertFails(
         Status.Code.NOT_FOUND,
         "no secondary 192.0.2.53:53",
         () -> {

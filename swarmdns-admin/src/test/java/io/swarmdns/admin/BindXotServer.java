@@ -15,7 +15,7 @@ import java.util.List;
 /// BIND as a [PrimaryServer] that also answers by TLS, with a certificate that nobody vouches for.
 ///
 /// @param port for TLS
-record BindByTls(int port) implements ServerKind {
+record BindXotServer(int port) implements ServerKind {
   private static final String PASSWORD = "password";
   private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 

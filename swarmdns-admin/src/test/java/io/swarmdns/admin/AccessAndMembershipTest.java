@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Who may do what; administrators, tokens, and what becomes of nodes.
-class PeopleTest {
+class AccessAndMembershipTest {
   private static final String ZONE =
       "@ 300 SOA ns hostmaster 1 7200 3600 1209600 300\n@ 300 NS ns\nns 300 A 192.0.2.1\n";
 
@@ -69,7 +69,7 @@ class PeopleTest {
     node.close();
   }
 
-  private static void refusedBy(Status.Code code, String part, Runnable call) {
+  private static void assertFails(Status.Code code, String part, Runnable call) {
     var failure = assertThrows(StatusRuntimeException.class, call::run);
     assertEquals(code, failure.getStatus().getCode(), failure.toString());
     assertTrue(String.valueOf(failure.getMessage()).contains(part), failure.toString());
@@ -109,7 +109,7 @@ class PeopleTest {
   }
 
   @Test
-  void administratorsMayDoWhatTheirLevelSays() throws Exception {
+  void administratorsAreLimitedByTheirLevel() throws Exception {
     var reader = caller(createAdmin("rita", Level.READER));
     var editor = caller(createAdmin("edith", Level.EDITOR, "example.org"));
     var owner = caller(createAdmin("olga", Level.OWNER));
@@ -118,11 +118,11 @@ class PeopleTest {
 
     node.caller = reader;
     node.admin().listZones(ListZonesRequest.getDefaultInstance());
-    refusedBy(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "rita is reader here",
         () -> node.admin().edit(creation("a.example.org")).next());
-    refusedBy(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "this is for owners",
         () -> node.admin().createToken(CreateTokenRequest.getDefaultInstance()));
@@ -143,7 +143,7 @@ class PeopleTest {
         assertThrows(
             StatusRuntimeException.class, () -> node.importText(node.header("example.com"), ZONE));
     assertEquals(Status.Code.PERMISSION_DENIED, elsewhere.getStatus().getCode());
-    refusedBy(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "edith",
         () -> node.admin().drainNode(NodeRequest.newBuilder().setNode("n1").build()));
@@ -158,7 +158,7 @@ class PeopleTest {
   }
 
   @Test
-  void whoDidWhatIsKept() throws Exception {
+  void theAuditLogRecordsAuthorsAndChanges() throws Exception {
     createAdmin("alice", Level.OWNER);
     node.caller = caller(createAdmin("edith", Level.EDITOR));
     assertTrue(node.admin().edit(creation("example.org")).next().hasCommitted());
@@ -190,7 +190,7 @@ class PeopleTest {
     createAdmin("edith", Level.EDITOR);
     node.admin().revokeAdmin(RevokeAdminRequest.newBuilder().setName("otto").build());
     var last = RevokeAdminRequest.newBuilder().setName("olga");
-    refusedBy(
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "olga is the last owner",
         () -> node.admin().revokeAdmin(last.build()));
@@ -198,47 +198,47 @@ class PeopleTest {
   }
 
   @Test
-  void whoIsRevokedOrUnknownMayNothing() throws Exception {
+  void revokedAndUnknownCallersAreDenied() throws Exception {
     var editor = (Caller.Certified) caller(createAdmin("edith", Level.EDITOR));
     node.admin().revokeAdmin(RevokeAdminRequest.newBuilder().setName("edith").build());
     assertTrue(node.state.settings().isRevoked(editor.subject().enrolment()));
-    refusedBy(
+    assertFails(
         Status.Code.NOT_FOUND,
         "no administrator edith",
         () -> node.admin().revokeAdmin(RevokeAdminRequest.newBuilder().setName("edith").build()));
     // The name again, for somebody else, does not make the old certificate good.
     createAdmin("edith", Level.OWNER);
     node.caller = editor;
-    refusedBy(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "no administrator edith",
         () -> node.admin().listZones(ListZonesRequest.getDefaultInstance()));
     node.caller = new Caller.Anonymous();
-    refusedBy(
+    assertFails(
         Status.Code.UNAUTHENTICATED,
         "certificate",
         () -> node.admin().getStatus(StatusRequest.getDefaultInstance()));
     node.caller = node.node("n2");
     node.admin().getStatus(StatusRequest.getDefaultInstance());
-    refusedBy(
+    assertFails(
         Status.Code.PERMISSION_DENIED,
         "a node's certificate",
         () -> node.admin().listZones(ListZonesRequest.getDefaultInstance()));
   }
 
   @Test
-  void whatIsNoAdministratorIsNotMade() {
-    refusedBy(
+  void invalidAdministratorsAreRejected() {
+    assertFails(
         Status.Code.INVALID_ARGUMENT, "cannot be a name", () -> createAdmin("A B", Level.READER));
-    refusedBy(
+    assertFails(
         Status.Code.INVALID_ARGUMENT, "another name", () -> createAdmin("local", Level.READER));
-    refusedBy(
+    assertFails(
         Status.Code.INVALID_ARGUMENT,
         "zones are for editors",
         () -> createAdmin("a", Level.OWNER, "example."));
-    refusedBy(
+    assertFails(
         Status.Code.INVALID_ARGUMENT, "level", () -> createAdmin("a", Level.LEVEL_UNSPECIFIED));
-    refusedBy(
+    assertFails(
         Status.Code.INVALID_ARGUMENT,
         "certificate",
         () ->
@@ -250,20 +250,20 @@ class PeopleTest {
                         .setSigningRequest(ByteString.copyFromUtf8("rubbish"))
                         .build()));
     createAdmin("a", Level.READER);
-    refusedBy(Status.Code.ALREADY_EXISTS, "revoke that one", () -> createAdmin("a", Level.READER));
-    node.issues = false;
-    node.sight("n1", Role.PRIMARY, true);
-    refusedBy(
+    assertFails(Status.Code.ALREADY_EXISTS, "revoke that one", () -> createAdmin("a", Level.READER));
+    node.hasIssuerKey = false;
+    node.setGossipState("n1", Role.PRIMARY, true);
+    assertFails(
         Status.Code.FAILED_PRECONDITION, "ask a primary", () -> createAdmin("b", Level.READER));
   }
 
   private EnrolmentDesk.Verdict join(JoinToken token, String name, String enrolment) {
-    return node.service.desk().spend(token.secretHash(), name, enrolment);
+    return node.service.enrolment().spend(token.secretHash(), name, enrolment);
   }
 
-  private void refusedToJoin(
-      EnrolmentDesk.Refusal why, JoinToken token, String name, String enrolment) {
-    assertEquals(new EnrolmentDesk.Refused(why), join(token, name, enrolment));
+  private void assertJoinRefused(
+      EnrolmentDesk.Refusal reason, JoinToken token, String name, String enrolment) {
+    assertEquals(new EnrolmentDesk.Refused(reason), join(token, name, enrolment));
   }
 
   private JoinToken token(CreateTokenRequest.Builder request) throws Exception {
@@ -284,8 +284,8 @@ class PeopleTest {
     assertEquals(Role.BACKUP, node.enrolled("n2").getRole());
     // The answer was lost.
     assertEquals(granted, join(token, "n2", enrolment));
-    refusedToJoin(EnrolmentDesk.Refusal.USED_TOKEN, token, "n3", SwarmAuthority.newEnrolment());
-    refusedToJoin(EnrolmentDesk.Refusal.USED_TOKEN, token, "n2", SwarmAuthority.newEnrolment());
+    assertJoinRefused(EnrolmentDesk.Refusal.USED_TOKEN, token, "n3", SwarmAuthority.newEnrolment());
+    assertJoinRefused(EnrolmentDesk.Refusal.USED_TOKEN, token, "n2", SwarmAuthority.newEnrolment());
 
     var info = node.admin().listTokens(ListTokensRequest.getDefaultInstance()).getTokens(0);
     assertEquals("n2", info.getUsedByNode());
@@ -293,8 +293,8 @@ class PeopleTest {
 
     // Removed, neither its token nor its key brings the node back.
     node.admin().removeNode(NodeRequest.newBuilder().setNode("n2").build());
-    refusedToJoin(EnrolmentDesk.Refusal.USED_TOKEN, token, "n2", enrolment);
-    refusedToJoin(
+    assertJoinRefused(EnrolmentDesk.Refusal.USED_TOKEN, token, "n2", enrolment);
+    assertJoinRefused(
         EnrolmentDesk.Refusal.REVOKED_KEY, token(CreateTokenRequest.newBuilder()), "n2", enrolment);
 
     // Another machine may have the name, and is told that it is not the first.
@@ -307,7 +307,7 @@ class PeopleTest {
   }
 
   @Test
-  void atOnceATokenAdmitsOneNode() throws Exception {
+  void aTokenAdmitsOneOfManyConcurrentNodes() throws Exception {
     var token = token(CreateTokenRequest.newBuilder());
     var verdicts =
         IntStream.range(0, 8)
@@ -321,25 +321,25 @@ class PeopleTest {
   }
 
   @Test
-  void tokensThatAreNotGoodAreRefusedWithTheReason() throws Exception {
+  void invalidTokensAreRejectedWithTheReason() throws Exception {
     var enrolment = SwarmAuthority.newEnrolment();
     var forged =
         JoinToken.make(new byte[32], List.of(new HostPort("192.0.2.1", 1)), new SecureRandom());
-    refusedToJoin(EnrolmentDesk.Refusal.UNKNOWN_TOKEN, forged, "n2", enrolment);
+    assertJoinRefused(EnrolmentDesk.Refusal.UNKNOWN_TOKEN, forged, "n2", enrolment);
     var named = token(CreateTokenRequest.newBuilder().setNode("n7"));
-    refusedToJoin(EnrolmentDesk.Refusal.OTHER_NAME, named, "n2", enrolment);
+    assertJoinRefused(EnrolmentDesk.Refusal.OTHER_NAME, named, "n2", enrolment);
     var any = token(CreateTokenRequest.newBuilder().setValidSeconds(60));
-    refusedToJoin(EnrolmentDesk.Refusal.NAME_TAKEN, any, "n1", enrolment);
-    node.log.leads(false);
-    refusedToJoin(EnrolmentDesk.Refusal.NO_QUORUM, any, "n2", enrolment);
-    node.log.leads(true);
+    assertJoinRefused(EnrolmentDesk.Refusal.NAME_TAKEN, any, "n1", enrolment);
+    node.log.leader(false);
+    assertJoinRefused(EnrolmentDesk.Refusal.NO_QUORUM, any, "n2", enrolment);
+    node.log.leader(true);
     node.clockAheadMillis.set(61_000);
-    refusedToJoin(EnrolmentDesk.Refusal.EXPIRED_TOKEN, any, "n2", enrolment);
+    assertJoinRefused(EnrolmentDesk.Refusal.EXPIRED_TOKEN, any, "n2", enrolment);
     node.clockAheadMillis.set(0);
     var id = TokenDesk.id(any.secretHash());
     node.admin().revokeToken(RevokeTokenRequest.newBuilder().setId(id).build());
-    refusedToJoin(EnrolmentDesk.Refusal.UNKNOWN_TOKEN, any, "n2", enrolment);
-    refusedBy(
+    assertJoinRefused(EnrolmentDesk.Refusal.UNKNOWN_TOKEN, any, "n2", enrolment);
+    assertFails(
         Status.Code.NOT_FOUND,
         "no token",
         () -> node.admin().revokeToken(RevokeTokenRequest.newBuilder().setId(id).build()));
@@ -347,26 +347,26 @@ class PeopleTest {
   }
 
   @Test
-  void tokensHaveBounds() throws Exception {
-    refusedBy(Status.Code.INVALID_ARGUMENT, "a week", () -> token604801());
-    refusedBy(
+  void tokenCreationChecksItsPreconditions() throws Exception {
+    assertFails(Status.Code.INVALID_ARGUMENT, "a week", () -> createTokenForOverAWeek());
+    assertFails(
         Status.Code.ALREADY_EXISTS,
         "n1",
         () -> node.admin().createToken(CreateTokenRequest.newBuilder().setNode("n1").build()));
-    node.sight("n1", Role.PRIMARY, false);
-    refusedBy(
+    node.setGossipState("n1", Role.PRIMARY, false);
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "no primary",
         () -> node.admin().createToken(CreateTokenRequest.getDefaultInstance()));
-    node.sight("n1", Role.PRIMARY, true);
-    node.log.leads(false);
-    refusedBy(
+    node.setGossipState("n1", Role.PRIMARY, true);
+    node.log.leader(false);
+    assertFails(
         Status.Code.UNAVAILABLE,
         "no edits can be made",
         () -> node.admin().createToken(CreateTokenRequest.getDefaultInstance()));
   }
 
-  private void token604801() {
+  private void createTokenForOverAWeek() {
     node.admin().createToken(CreateTokenRequest.newBuilder().setValidSeconds(604_801).build());
   }
 
@@ -380,19 +380,19 @@ class PeopleTest {
 
   @Test
   void aNodeIsDrainedUnlessItIsTheLastPrimary() throws Exception {
-    refusedBy(
+    assertFails(
         Status.Code.FAILED_PRECONDITION, "last primary", () -> node.admin().drainNode(of("n1")));
-    refusedBy(Status.Code.NOT_FOUND, "no node n9", () -> node.admin().drainNode(of("n9")));
+    assertFails(Status.Code.NOT_FOUND, "no node n9", () -> node.admin().drainNode(of("n9")));
     node.enrol("n2", Role.PRIMARY, true);
     node.admin().drainNode(of("n2"));
     node.admin().drainNode(of("n2"));
     assertTrue(node.enrolled("n2").getDraining());
     assertFalse(node.enrolled("n1").getDraining());
-    refusedBy(
+    assertFails(
         Status.Code.FAILED_PRECONDITION, "last primary", () -> node.admin().drainNode(of("n1")));
     node.admin().drainNode(forced("n1"));
     assertTrue(node.enrolled("n1").getDraining());
-    refusedBy(Status.Code.NOT_FOUND, "no node n9", () -> node.admin().undrainNode(of("n9")));
+    assertFails(Status.Code.NOT_FOUND, "no node n9", () -> node.admin().undrainNode(of("n9")));
     var before = node.enrolled("n1");
     node.admin().undrainNode(of("n1"));
     node.admin().undrainNode(of("n1"));
@@ -405,8 +405,8 @@ class PeopleTest {
   }
 
   @Test
-  void aNodeIsRemovedWhenTheSwarmCanDoWithoutIt() throws Exception {
-    refusedBy(
+  void aNodeIsRemovedOnlyIfTheQuorumSurvives() throws Exception {
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "only node that votes",
         () -> node.admin().removeNode(forced("n1")));
@@ -414,21 +414,21 @@ class PeopleTest {
     node.enrol("n3", Role.PRIMARY, false);
     node.enrol("n4", Role.BACKUP, false);
     node.log.members(voter("n1"), voter("n2"), voter("n3"));
-    refusedBy(Status.Code.FAILED_PRECONDITION, "is alive", () -> node.admin().removeNode(of("n2")));
+    assertFails(Status.Code.FAILED_PRECONDITION, "is alive", () -> node.admin().removeNode(of("n2")));
     // Of n1 and n3, which would be left, one is alive.
-    node.sight("n2", Role.PRIMARY, false);
-    refusedBy(
+    node.setGossipState("n2", Role.PRIMARY, false);
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "its vote is needed: 3 nodes vote, 1 of the others can be counted on",
         () -> node.admin().removeNode(of("n2")));
-    node.sight("n2", Role.PRIMARY, true);
+    node.setGossipState("n2", Role.PRIMARY, true);
     var enrolment = node.enrolled("n3").getEnrolment();
     node.admin().removeNode(of("n3"));
     assertFalse(node.state.settings().nodes().containsKey("n3"));
     assertTrue(node.state.settings().isRevoked(HexFormat.of().formatHex(enrolment.toByteArray())));
     node.admin().removeNode(of("n4"));
     node.admin().removeNode(forced("n2"));
-    refusedBy(Status.Code.NOT_FOUND, "no node n2", () -> node.admin().removeNode(of("n2")));
+    assertFails(Status.Code.NOT_FOUND, "no node n2", () -> node.admin().removeNode(of("n2")));
   }
 
   /// With two left both vote, and who drains may be stopped once its vote was taken.
@@ -437,7 +437,7 @@ class PeopleTest {
     node.enrol("n2", Role.PRIMARY, true);
     node.log.members(voter("n1"), voter("n2"));
     assertTrue(node.admin().drainNode(of("n2")).getNeeded().startsWith("its vote is needed"));
-    refusedBy(
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "must not be stopped yet",
         () -> node.admin().removeNode(of("n2")));
@@ -450,19 +450,19 @@ class PeopleTest {
     var done = node.admin().drainNode(of("n2"));
     assertTrue(done.hasNeeded());
     assertEquals("", done.getNeeded());
-    refusedBy(
+    assertFails(
         Status.Code.FAILED_PRECONDITION,
         "It is drained: stop it first",
         () -> node.admin().removeNode(of("n2")));
-    node.sight("n2", Role.PRIMARY, false);
+    node.setGossipState("n2", Role.PRIMARY, false);
     node.admin().removeNode(of("n2"));
   }
 
   @Test
-  void aNodeThatStoppedWithAVoteThatIsNeededIsStartedAgain() throws Exception {
+  void aStoppedVoterNeededForTheQuorumIsNotRemoved() throws Exception {
     node.enrol("n2", Role.PRIMARY, false);
     node.log.members(voter("n1"), voter("n2"));
-    refusedBy(
+    assertFails(
         Status.Code.FAILED_PRECONDITION, "Start it again", () -> node.admin().removeNode(of("n2")));
   }
 }

@@ -32,7 +32,7 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /// Zones that are taken only as their ZONEMD records say, from Knot, which makes these.
-class DigestedZoneTest {
+class ZonemdTransferTest {
   private static final String ZONE = "z.example.";
   private static final int EDITS = 10;
 
@@ -41,7 +41,7 @@ class DigestedZoneTest {
 
   @BeforeEach
   void start() throws Exception {
-    node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
+    node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")));
   }
 
   @AfterEach
@@ -50,7 +50,7 @@ class DigestedZoneTest {
   }
 
   /// Knot that signs, and makes the record.
-  private record DigestingKnot(String more) implements ServerKind {
+  private record ZonemdKnot(String more) implements ServerKind {
     @Override
     public List<String> prepare(Path home, int port, List<ZoneFile> zones) throws IOException {
       var command = PrimaryServer.KNOT.prepare(home, port, zones);
@@ -78,7 +78,7 @@ class DigestedZoneTest {
             mail MX 10 Mail.Example.NET.
             """);
     return RunningServer.start(
-        new DigestingKnot(more),
+        new ZonemdKnot(more),
         directory.resolve("primary" + System.nanoTime()),
         FreePort.choose(),
         List.of(new ZoneFile(ZONE, file)));
@@ -92,12 +92,12 @@ class DigestedZoneTest {
             .addAddresses("127.0.0.1:" + primary.getPort())
             .setMustBeNew(mustBeNew)
             .setZonemd(true);
-    return PrimaryFollower.answered(node, node.admin().followPrimaries(request.build()));
+    return SecondaryTestNodes.awaitRefresh(node, node.admin().followPrimaries(request.build()));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"zonemd-sha384", "zonemd-sha512"})
-  void everyVersionOfASignedZoneIsRight(String kind) throws Exception {
+  void everyVersionOfASignedZonePassesZonemdVerification(String kind) throws Exception {
     try (var primary = knot("    dnssec-signing: on\n    zonemd-generate: " + kind + "\n")) {
       assertEquals("", follow(primary.address(), true).getContact().getFailure());
       var resolver = new SimpleResolver(primary.address());
@@ -109,7 +109,7 @@ class DigestedZoneTest {
         update.delete(Name.fromString("n" + (i - 2) + "." + ZONE));
         assertEquals(Rcode.NOERROR, resolver.send(update).getRcode());
         var request = ZoneRequest.newBuilder().setOrigin(ZONE).build();
-        var status = PrimaryFollower.answered(node, node.admin().refreshZone(request));
+        var status = SecondaryTestNodes.awaitRefresh(node, node.admin().refreshZone(request));
         assertEquals("", status.getContact().getFailure());
       }
       var steps = HistoryRequest.newBuilder().setOrigin(ZONE).setPageSize(100).build();
@@ -120,7 +120,7 @@ class DigestedZoneTest {
   }
 
   @Test
-  void aZoneWithoutTheRecordIsNotTakenAndIsListed() throws Exception {
+  void aZoneWithoutZonemdIsRejectedAndListedAsPending() throws Exception {
     try (var primary = knot("")) {
       var failure = follow(primary.address(), true).getContact().getFailure();
       assertTrue(failure.contains("it has no ZONEMD record"), failure);

@@ -1,6 +1,6 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.fails;
+import static io.swarmdns.admin.AdminRequests.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Secrets shared with other servers, and what these may do.
-class KeysAndGrantsTest {
+class TsigKeysAndGrantsTest {
   private static final ByteString SECRET = ByteString.copyFromUtf8("0123456789abcdef");
 
   private TestNode node;
@@ -99,7 +99,7 @@ class KeysAndGrantsTest {
   }
 
   @Test
-  void aKeyIsMadeShownAndDeleted() {
+  void aKeyIsCreatedShownAndDeleted() {
     var made = put(key("Transfer.Example.org")).getKey();
     assertEquals("transfer.example.org.", made.getName());
     assertEquals("hmac-sha256", made.getAlgorithm());
@@ -117,14 +117,14 @@ class KeysAndGrantsTest {
     assertTrue(isAudited("key transfer.example.org.: its secret was shown"));
 
     node.admin().deleteKey(named("transfer.example.org").build());
-    fails(
+    assertFails(
         Status.Code.NOT_FOUND,
         "no key transfer.example.org.",
         () -> node.admin().showKey(named("transfer.example.org").build()));
   }
 
   @Test
-  void keysOfOthersAreTakenOnceAndNeverReplacedUnasked() {
+  void importedKeysAreReplacedOnlyOnRequest() {
     var ours = key("a").setSecret(SECRET);
     var another = key("a").setSecret(SECRET.concat(SECRET));
     var outcomes =
@@ -159,11 +159,11 @@ class KeysAndGrantsTest {
         "", put(PutKeysRequest.newBuilder().setReplace(true), another).getFirst().getRefused());
     assertEquals(32, node.admin().showKey(named("a").build()).getSecret().size());
     assertTrue(isAudited("key a. replaced"));
-    fails(Status.Code.INVALID_ARGUMENT, "0 keys", () -> put(PutKeysRequest.newBuilder()));
+    assertFails(Status.Code.INVALID_ARGUMENT, "0 keys", () -> put(PutKeysRequest.newBuilder()));
   }
 
   @Test
-  void aKeyThatIsUsedStays() throws Exception {
+  void aKeyInUseIsDeletedOnlyByForce() throws Exception {
     put(key("a"));
     grant(transfer().addKeys("a"));
     node.set(
@@ -178,9 +178,9 @@ class KeysAndGrantsTest {
             .build());
 
     var uses = "a. is used by grant 1, secondary 192.0.2.53:53, zone example.org.";
-    fails(Status.Code.FAILED_PRECONDITION, uses, () -> node.admin().deleteKey(named("a").build()));
+    assertFails(Status.Code.FAILED_PRECONDITION, uses, () -> node.admin().deleteKey(named("a").build()));
     node.admin().deleteKey(named("a").setForce(true).build());
-    fails(Status.Code.NOT_FOUND, "no key a.", () -> decide("example.org", "192.0.2.7", "a"));
+    assertFails(Status.Code.NOT_FOUND, "no key a.", () -> decide("example.org", "192.0.2.7", "a"));
   }
 
   @Test
@@ -214,7 +214,7 @@ class KeysAndGrantsTest {
     var listed = node.admin().listGrants(ListGrantsRequest.getDefaultInstance()).getGrantsList();
     assertEquals(
         List.of(1, 3, 4, 5, 6, 7, 8, 9, 11), listed.stream().map(GrantInfo::getNumber).toList());
-    fails(
+    assertFails(
         Status.Code.NOT_FOUND,
         "no grant 2;",
         () ->
@@ -226,13 +226,13 @@ class KeysAndGrantsTest {
   }
 
   @Test
-  void whatCannotBeGrantedIsRefused() throws Exception {
+  void invalidGrantsAreRejected() throws Exception {
     var invalid = Status.Code.INVALID_ARGUMENT;
-    fails(invalid, "to do what?", () -> grant(Grant.newBuilder()));
-    fails(invalid, "write 192.0.2.0/24", () -> grant(transfer().addNetworks("192.0.2.7/24")));
-    fails(invalid, "is not a network", () -> grant(transfer().addNetworks("localhost")));
-    fails(invalid, "no zone's name", () -> grant(transfer().addZones("a..b")));
-    fails(Status.Code.NOT_FOUND, "no key k.", () -> grant(transfer().addKeys("k")));
+    assertFails(invalid, "to do what?", () -> grant(Grant.newBuilder()));
+    assertFails(invalid, "write 192.0.2.0/24", () -> grant(transfer().addNetworks("192.0.2.7/24")));
+    assertFails(invalid, "is not a network", () -> grant(transfer().addNetworks("localhost")));
+    assertFails(invalid, "no zone's name", () -> grant(transfer().addZones("a..b")));
+    assertFails(Status.Code.NOT_FOUND, "no key k.", () -> grant(transfer().addKeys("k")));
     assertTrue(
         grant(Grant.newBuilder().addVerbs(Verb.UPDATE)).getAdvice().contains("can be forged"));
 
@@ -241,12 +241,12 @@ class KeysAndGrantsTest {
             .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
             .setFeatureLevel(FeatureLevel.ISSUER_REPLACED)
             .build());
-    fails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(transfer()));
+    assertFails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(transfer()));
   }
 
   @Test
-  void peopleAreToldWhatWouldBeAllowedAndWhy() {
-    Asking.made(Asking.edit(node, Asking.creation("example.org")));
+  void anAclTestExplainsItsDecision() {
+    AdminRequests.assertCommitted(AdminRequests.edit(node, AdminRequests.createZone("example.org")));
     put(key("k"));
     var nothing = decide("example.org", "192.0.2.7", "k");
     assertEquals(
@@ -261,12 +261,12 @@ class KeysAndGrantsTest {
     assertEquals(
         List.of("grant 1 is for requests signed with k."), List.copyOf(unsigned.getAlmostList()));
     assertTrue(decide("a.org", "::1", "k").getWhy().endsWith("a.org., but there is no such zone"));
-    fails(
+    assertFails(
         Status.Code.INVALID_ARGUMENT, "is no address", () -> decide("example.org", "192.0.2", "k"));
   }
 
   @Test
-  void aPrimaryMayTellOfChangesWithoutAGrant() throws Exception {
+  void aPrimaryServerMaySendNotifyWithoutAGrant() throws Exception {
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.PRIMARY_SOURCE, "example.org."))

@@ -1,9 +1,9 @@
 package io.swarmdns.admin;
 
-import static io.swarmdns.admin.Asking.address;
-import static io.swarmdns.admin.Asking.creation;
-import static io.swarmdns.admin.Asking.edit;
-import static io.swarmdns.admin.Asking.made;
+import static io.swarmdns.admin.AdminRequests.setAddress;
+import static io.swarmdns.admin.AdminRequests.createZone;
+import static io.swarmdns.admin.AdminRequests.edit;
+import static io.swarmdns.admin.AdminRequests.assertCommitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -27,16 +27,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// BIND, Knot and NSD take the NOTIFYs that a node signs.
-class NotifiedPeersTest {
+class NotifyInteropTest {
   private static final String ZONE = "example.org.";
 
   @TempDir Path directory;
 
   @ParameterizedTest
   @EnumSource
-  void aPeerTakesASignedNotify(NotifiedPeer peer) throws Exception {
+  void aPeerAcceptsATsigSignedNotify(NotifyInteropServer peer) throws Exception {
     Path copy = directory.resolve("copy.zone");
-    Files.writeString(copy, "$ORIGIN example.org.\n" + Asking.ZONE);
+    Files.writeString(copy, "$ORIGIN example.org.\n" + AdminRequests.ZONE);
     try (var node = new TestNode(Files.createDirectory(directory.resolve("node")));
         var primary = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       try (var secondary =
@@ -45,12 +45,12 @@ class NotifiedPeersTest {
               directory.resolve("peer"),
               node.nameServerPort,
               List.of(new ZoneFile(ZONE, copy)))) {
-        hears(node, secondary, peer);
+        assertAcceptsNotify(node, secondary, peer);
       }
     }
   }
 
-  private static void hears(TestNode node, RunningServer secondary, NotifiedPeer peer)
+  private static void assertAcceptsNotify(TestNode node, RunningServer secondary, NotifyInteropServer peer)
       throws Exception {
     node.set(
         Setting.newBuilder()
@@ -65,7 +65,7 @@ class NotifiedPeersTest {
                     .setAlgorithm("hmac-sha256")
                     .setSecret(ByteString.copyFrom(new byte[32])))
             .build());
-    made(edit(node, creation(ZONE)));
+    assertCommitted(edit(node, createZone(ZONE)));
     var _ =
         node.admin()
             .addSecondary(
@@ -73,11 +73,11 @@ class NotifiedPeersTest {
                     .setAddress("127.0.0.1:" + secondary.address().getPort())
                     .setKey("transfer")
                     .build());
-    made(edit(node, address(ZONE, "192.0.2.7")));
+    assertCommitted(edit(node, setAddress(ZONE, "192.0.2.7")));
     Poll.until(
         () -> "the NOTIFY is accepted:\n" + secondary.logTail(),
         Poll.TIMEOUT,
-        () -> secondary.logTail().contains(peer.taken));
+        () -> secondary.logTail().contains(peer.acceptedLogLine));
     var there =
         node.admin()
             .getZoneAtSecondaries(ZoneRequest.newBuilder().setOrigin(ZONE).build())

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Nodes that ask primaries for zones, and know the key of [PrimaryServer]s.
-final class PrimaryFollower {
-  private PrimaryFollower() {}
+final class SecondaryTestNodes {
+  private SecondaryTestNodes() {}
 
   /// @param directory the node's own
   static TestNode start(Path directory) throws Exception {
@@ -41,30 +41,30 @@ final class PrimaryFollower {
                     .setSecret(
                         ByteString.copyFrom(Base64.getDecoder().decode(PrimaryServer.SECRET))))
             .build());
-    watch(node).start();
+    refreshScheduler(node).start();
     return node;
   }
 
   /// What asks them; not started.
-  static PrimaryWatch watch(TestNode node) {
-    var parts = node.parts;
+  static PrimaryWatch refreshScheduler(TestNode node) {
+    var context = node.context;
     return new PrimaryWatch(
         new PrimaryWatch.Surroundings(
-            parts.node(),
-            parts.everywhere(),
-            parts.groups(),
+            context.node(),
+            context.everywhere(),
+            context.groups(),
             _ -> Optional.empty(),
             node.workers,
-            parts.timer()),
-        parts.settings(),
+            context.timer()),
+        context.settings(),
         new PrimaryLine(
-            TransferLimits.USUAL, new SystemSockets(List.of()), parts.clock(), parts.random()),
+            TransferLimits.USUAL, new SystemSockets(List.of()), context.clock(), context.random()),
         new ZoneTurns());
   }
 
   /// Waits until the primaries were asked as somebody wanted it, and tells how the zone stands
   /// then.
-  static PrimaryStatus answered(TestNode node, PrimaryStatus asked) {
+  static PrimaryStatus awaitRefresh(TestNode node, PrimaryStatus asked) {
     var zone = ZoneRequest.newBuilder().setOrigin(asked.getOrigin()).build();
     var status = new AtomicReference<>(asked);
     Poll.until(

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Thousands of zones whose primaries are silent, beside one that has a living one.
-class SilentPrimariesTest {
+class UnreachablePrimariesTest {
   private static final String ZONE = "z.example.";
   private static final int SERVERS = 200;
   private static final int ZONES = 5_000;
@@ -49,14 +49,14 @@ class SilentPrimariesTest {
 
   /// Checks the order of events. `scripts/bench refresh` measures the time.
   @Test
-  void theyKeepNoOtherZoneWaiting() throws Exception {
+  void unreachablePrimariesDoNotDelayOtherZones() throws Exception {
     PrimaryServer.KNOT.program().assumeInstalled();
     var file =
         Files.writeString(
             directory.resolve("z.zone"),
             "@ 60 SOA ns m 1 3600 600 86400 60\n@ 60 NS ns.example.\n");
     var silent = new ArrayList<DatagramChannel>();
-    try (var node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")));
+    try (var node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")));
         var primary =
             RunningServer.start(
                 PrimaryServer.KNOT,
@@ -69,7 +69,7 @@ class SilentPrimariesTest {
               .setKey(PrimaryServer.KEY)
               .addAddresses("127.0.0.1:" + primary.address().getPort())
               .setMustBeNew(true);
-      PrimaryFollower.answered(node, node.admin().followPrimaries(request.build()));
+      SecondaryTestNodes.awaitRefresh(node, node.admin().followPrimaries(request.build()));
 
       for (int i = 1; i <= SERVERS; i++) {
         var server = DatagramChannel.open();
@@ -83,12 +83,12 @@ class SilentPrimariesTest {
         for (int i = 0; i < SERVERS; i++) {
           change.addSet(follows("z" + (from + i) + ".silent.example.", silent.get(i).socket()));
         }
-        node.parts.settings().change("test", _ -> Optional.of(change));
+        node.context.settings().change("test", _ -> Optional.of(change));
       }
       Poll.until("a silent server is queried", () -> silent.stream().anyMatch(this::wasQueried));
       for (int i = 0; i < 3; i++) {
         var zone = ZoneRequest.newBuilder().setOrigin(ZONE).build();
-        var status = PrimaryFollower.answered(node, node.admin().refreshZone(zone));
+        var status = SecondaryTestNodes.awaitRefresh(node, node.admin().refreshZone(zone));
         assertEquals("", status.getContact().getFailure());
       }
       assertFalse(
@@ -102,13 +102,13 @@ class SilentPrimariesTest {
   }
 
   @Test
-  void whereAPrimaryAnswersAgainAllOfItsZonesCome() throws Exception {
+  void allZonesOfARecoveredPrimaryAreTransferred() throws Exception {
     var missing = PowerDns.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     int port = FreePort.choose();
     var zones = List.of("a.example.", "b.example.", "c.example.");
     var files = new ArrayList<ZoneFile>();
-    try (var node = PrimaryFollower.start(Files.createDirectory(directory.resolve("node")))) {
+    try (var node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")))) {
       for (var zone : zones) {
         var text = "$ORIGIN " + zone + "\n@ 60 SOA ns m 1 3600 600 86400 60\n@ 60 NS ns.example.\n";
         files.add(new ZoneFile(zone, Files.writeString(directory.resolve(zone + "zone"), text)));
@@ -117,13 +117,13 @@ class SilentPrimariesTest {
                 .setOrigin(zone)
                 .addAddresses("127.0.0.1:" + port)
                 .setMustBeNew(true);
-        var status = PrimaryFollower.answered(node, node.admin().followPrimaries(request.build()));
+        var status = SecondaryTestNodes.awaitRefresh(node, node.admin().followPrimaries(request.build()));
         assertTrue(status.getContact().getFailure().contains("takes no TCP connections"));
       }
       try (var _ =
           RunningServer.start(new PowerDns(directory), directory.resolve("home"), port, files)) {
         var first = ZoneRequest.newBuilder().setOrigin(zones.getFirst()).build();
-        var status = PrimaryFollower.answered(node, node.admin().refreshZone(first));
+        var status = SecondaryTestNodes.awaitRefresh(node, node.admin().refreshZone(first));
         assertEquals("", status.getContact().getFailure());
         Poll.until(
             () -> "all zones are transferred",
