@@ -1,13 +1,13 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.access.AdministratorCalls;
-import io.swarmdns.admin.access.ApiKeyCalls;
-import io.swarmdns.admin.access.AuditCalls;
-import io.swarmdns.admin.access.GrantCalls;
-import io.swarmdns.admin.access.KeyCalls;
-import io.swarmdns.admin.access.PolicyCalls;
-import io.swarmdns.admin.access.TokenCalls;
-import io.swarmdns.admin.access.TokenDesk;
+import io.swarmdns.admin.access.AdministratorHandler;
+import io.swarmdns.admin.access.ApiKeyHandler;
+import io.swarmdns.admin.access.AuditHandler;
+import io.swarmdns.admin.access.GrantHandler;
+import io.swarmdns.admin.access.TsigKeyHandler;
+import io.swarmdns.admin.access.ClusterPolicyHandler;
+import io.swarmdns.admin.access.JoinTokenHandler;
+import io.swarmdns.admin.access.TokenEnrolment;
 import io.swarmdns.admin.backup.BackupCalls;
 import io.swarmdns.admin.backup.BackupHistoryCall;
 import io.swarmdns.admin.backup.SavedCalls;
@@ -213,22 +213,22 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final NodeCalls nodes;
   private final PlacementCalls placement;
   private final GroupRecoveryCall recovery;
-  private final TokenCalls tokens;
-  private final AdministratorCalls administrators;
+  private final JoinTokenHandler tokens;
+  private final AdministratorHandler administrators;
   private final IssuerCalls issuer;
-  private final PolicyCalls policy;
+  private final ClusterPolicyHandler policy;
   private final SecondaryCalls secondaries;
   private final SecondaryListing secondaryList;
   private final ZoneAtSecondariesCall sendNotify;
   private final BackupCalls backups;
   private final SavedCalls restore;
-  private final AuditCalls audit;
+  private final AuditHandler audit;
   private final EnrolmentDesk enrolment;
   private final SigningCalls signing;
   private final SharedZoneCalls externalKeys;
-  private final KeyCalls tsigKeys;
-  private final GrantCalls grants;
-  private final ApiKeyCalls apiKeys;
+  private final TsigKeyHandler tsigKeys;
+  private final GrantHandler grants;
+  private final ApiKeyHandler apiKeys;
   private final MetadataCalls metadata;
 
   /// @param context of the node, which has joined its swarm
@@ -284,17 +284,17 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             context.clock());
     placement = new PlacementCalls(context.store(), context.state(), settings, table);
     recovery = new GroupRecoveryCall(context.state()::settings, settings, table);
-    tokens = new TokenCalls(context, settings, table);
-    administrators = new AdministratorCalls(context, settings, table);
+    tokens = new JoinTokenHandler(context, settings, table);
+    administrators = new AdministratorHandler(context, settings, table);
     issuer = new IssuerCalls(context, table);
-    policy = new PolicyCalls(context.state()::settings, settings);
+    policy = new ClusterPolicyHandler(context.state()::settings, settings);
     secondaries = new SecondaryCalls(context, settings);
     secondaryList = new SecondaryListing(context, remoteGroups);
     sendNotify = new ZoneAtSecondariesCall(context.secondaries(), places);
     backups = new BackupCalls(context, settings);
     restore = new SavedCalls(context, settings);
-    audit = new AuditCalls(AuditReader.of(context.dataDirectory()), remoteGroups);
-    enrolment = new TokenDesk(context.state(), settings, table::gossip, context.clock());
+    audit = new AuditHandler(AuditReader.of(context.dataDirectory()), remoteGroups);
+    enrolment = new TokenEnrolment(context.state(), settings, table::gossip, context.clock());
     var signed = new SignedZones(settings, context.zoneKeys());
     signing =
         new SigningCalls(
@@ -306,10 +306,10 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             context.nameServers(),
             context.groups());
     externalKeys = new SharedZoneCalls(settings, signing, new SharedZones(signed));
-    tsigKeys = new KeyCalls(context.state()::settings, settings, context.random(), context.clock());
-    apiKeys = new ApiKeyCalls(new ApiKeys(settings, context.random(), context.clock()), context.facts());
+    tsigKeys = new TsigKeyHandler(context.state()::settings, settings, context.random(), context.clock());
+    apiKeys = new ApiKeyHandler(new ApiKeys(settings, context.random(), context.clock()), context.facts());
     metadata = new MetadataCalls(settings, places);
-    grants = new GrantCalls(context.state()::settings, settings, places, context.clock());
+    grants = new GrantHandler(context.state()::settings, settings, places, context.clock());
   }
 
   /// This, for callers whom this node's role lets ask, and with calls about zones that it does not
@@ -863,7 +863,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void decideRight(RightRequest request, StreamObserver<RightDecision> observer) {
-    respond(observer, Level.READER, _ -> grants.decide(request));
+    respond(observer, Level.READER, _ -> grants.testAcl(request));
   }
 
   // Zones from primaries.
@@ -936,7 +936,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void createLink(CreateLinkRequest request, StreamObserver<PageLink> observer) {
-    respond(observer, Level.READER, apiKeys::link);
+    respond(observer, Level.READER, apiKeys::createLink);
   }
 
   /// What a call is answered with, when it is the actor who asks.

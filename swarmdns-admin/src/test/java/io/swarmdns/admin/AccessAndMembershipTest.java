@@ -1,6 +1,6 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.access.TokenDesk;
+import io.swarmdns.admin.access.TokenEnrolment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -336,7 +336,7 @@ class AccessAndMembershipTest {
     node.clockAheadMillis.set(61_000);
     assertJoinRefused(EnrolmentDesk.Refusal.EXPIRED_TOKEN, any, "n2", enrolment);
     node.clockAheadMillis.set(0);
-    var id = TokenDesk.id(any.secretHash());
+    var id = TokenEnrolment.id(any.secretHash());
     node.admin().revokeToken(RevokeTokenRequest.newBuilder().setId(id).build());
     assertJoinRefused(EnrolmentDesk.Refusal.UNKNOWN_TOKEN, any, "n2", enrolment);
     assertFails(

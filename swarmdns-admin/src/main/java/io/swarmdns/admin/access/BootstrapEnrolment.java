@@ -30,12 +30,12 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 ///
 /// @param tokens enrols nodes with a token
-public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, EnrolmentDesk tokens)
+public record BootstrapEnrolment(AdminParts context, BootstrapPlan plan, EnrolmentDesk tokens)
     implements EnrolmentDesk, EnrolmentDesk.Bootstrap {
   private static final Logger LOG = LoggerFactory.getLogger(BootstrapEnrolment.class);
 
   @Override
-  public Verdict spend(byte[] secretHash, String node, String enrolment) {
+  public Verdict redeemToken(byte[] secretHash, String node, String enrolment) {
     return tokens.spend(secretHash, node, enrolment);
   }
 
@@ -46,7 +46,7 @@ public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, Enrolment
 
   @Override
   public byte[] rootFingerprint() {
-    return SwarmId.fingerprint(parts.root());
+    return SwarmId.fingerprint(context.root());
   }
 
   @Override
@@ -54,12 +54,12 @@ public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, Enrolment
     var verdict = new AtomicReference<Verdict>(new Refused(Refusal.NO_QUORUM));
     try {
       var outcome =
-          parts
+          context
               .settings()
               .attempt(
                   "node " + node,
                   now -> {
-                    var obstacle = obstacle(now, node, enrolment);
+                    var obstacle = checkAdmissible(now, node, enrolment);
                     if (obstacle.isPresent()) {
                       verdict.set(obstacle.get());
                       return Optional.empty();
@@ -82,8 +82,8 @@ public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, Enrolment
     return result;
   }
 
-  private Optional<Verdict> obstacle(Settings now, String node, String enrolment) {
-    if (!now.nodes().containsKey(parts.node())) {
+  private Optional<Verdict> checkAdmissible(Settings now, String node, String enrolment) {
+    if (!now.nodes().containsKey(context.node())) {
       // The founder enrols itself only in a cluster without nodes, so it must be first.
       return Optional.of(new Deferred("this member is still starting"));
     }
@@ -102,7 +102,7 @@ public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, Enrolment
         new NodeNeeds(
             () ->
                 IntStream.rangeClosed(0, GroupPlacement.GROUPS_MAX)
-                    .mapToObj(parts.groups())
+                    .mapToObj(context.groups())
                     .flatMap(Optional::stream)
                     .toList(),
             nodes());
@@ -125,13 +125,13 @@ public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, Enrolment
     var change =
         member
             .map(old ->
-                NodeCalls.removed(now, old, "the node was replaced", parts.clock()).clearRemove())
+                NodeCalls.removed(now, old, "the node was replaced", context.clock()).clearRemove())
             .orElseGet(() -> SettingsChange.newBuilder().addAbsent(key));
     var enrolled =
         EnrolledNode.newBuilder()
             .setRole(role)
             .setEnrolment(bytes(enrolment))
-            .setEnrolledMillis(parts.clock().millis());
+            .setEnrolledMillis(context.clock().millis());
     return Optional.of(change.addSet(Setting.newBuilder().setKey(key).setNode(enrolled)));
   }
 
@@ -144,7 +144,7 @@ public record BootstrapEnrolment(AdminParts parts, BootstrapPlan plan, Enrolment
   }
 
   private NodeTable nodes() {
-    return new NodeTable(parts.sightings());
+    return new NodeTable(context.sightings());
   }
 
   private static ByteString bytes(String enrolment) {

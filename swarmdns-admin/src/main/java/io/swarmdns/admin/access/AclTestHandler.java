@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Whether somebody might do something by DNS, as requests are decided about.
-record RightQuestion(Settings now, ZonePlaces places) {
-  RightDecision answer(RightRequest request) {
+record AclTestHandler(Settings settings, ZonePlaces places) {
+  RightDecision test(RightRequest request) {
     if (request.getVerb() == Verb.VERB_UNSPECIFIED || request.getVerb() == Verb.UNRECOGNIZED) {
       throw Arguments.invalid("may somebody do what? transfer, notify or update");
     }
@@ -29,36 +29,36 @@ record RightQuestion(Settings now, ZonePlaces places) {
     var key =
         Optional.of(request.getKey())
             .filter(name -> !name.isEmpty())
-            .map(name -> DomainName.parse(Arguments.tsigKey(now, name).getKey().getName()));
-    var asker = new Asker(address(request.getAddress()), key);
-    return request.getName().isEmpty() ? ofZone(request, asker) : ofRecords(request, asker);
+            .map(name -> DomainName.parse(Arguments.tsigKey(settings, name).getKey().getName()));
+    var requester = new Asker(address(request.getAddress()), key);
+    return request.getName().isEmpty() ? testZone(request, requester) : testRecords(request, requester);
   }
 
-  private RightDecision ofZone(RightRequest request, Asker asker) {
+  private RightDecision testZone(RightRequest request, Asker requester) {
     var zone = Arguments.origin(request.getZone());
-    if (request.getVerb() == Verb.NOTIFY && PrimaryWatch.isPrimary(now, zone, asker.address())) {
+    if (request.getVerb() == Verb.NOTIFY && PrimaryWatch.isPrimary(settings, zone, requester.address())) {
       return reply(new Decision(true, "it is a primary of " + zone), List.of());
     }
-    var rights = new Rights(now);
-    var decision = rights.decide(request.getVerb(), zone, asker);
+    var acl = new Rights(settings);
+    var decision = acl.decide(request.getVerb(), zone, requester);
     var known = places.groupOf(zone).isPresent() ? "" : ", but there is no such zone";
     return reply(
         new Decision(decision.allowed(), decision.why() + known),
-        rights.almost(request.getVerb(), zone, asker));
+        acl.almost(request.getVerb(), zone, requester));
   }
 
-  private RightDecision ofRecords(RightRequest request, Asker asker) {
+  private RightDecision testRecords(RightRequest request, Asker requester) {
     var name = Arguments.owner(request.getName(), DomainName.ROOT);
     int type = request.getType().isEmpty() ? Rights.USUAL_TYPES : Arguments.type(request.getType());
     var zone =
         request.getZone().isEmpty()
             ? places.zoneOf(name)
             : Optional.of(Arguments.origin(request.getZone()));
-    var rights = new Rights(now);
+    var acl = new Rights(settings);
     return zone.map(origin ->
             reply(
-                rights.decideUpdate(origin, asker, name, type),
-                rights.almostUpdate(origin, asker, name, type)))
+                acl.decideUpdate(origin, requester, name, type),
+                acl.almostUpdate(origin, requester, name, type)))
         .orElseGet(() -> reply(new Decision(false, "no zone here has " + name), List.of()));
   }
 

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// What the swarm does where nobody says otherwise.
 ///
 /// @param state the settings as they are
-public record PolicyCalls(Supplier<Settings> state, SettingsDoor settings) {
+public record ClusterPolicyHandler(Supplier<Settings> state, SettingsDoor settings) {
   private static final int NAME_SERVERS_MAX = 20;
 
   /// What the sockets of witnesses and backup nodes are good for: see [RoleGate].

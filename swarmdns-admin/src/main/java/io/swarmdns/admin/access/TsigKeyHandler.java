@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 /// Secrets that the swarm shares with other servers (TSIG).
 ///
 /// @param state the settings as they are
-public record KeyCalls(
+public record TsigKeyHandler(
     Supplier<Settings> state, SettingsDoor settings, SecureRandom random, InstantSource clock) {
   static final int KEYS_MAX = 10_000;
 
@@ -37,34 +37,34 @@ public record KeyCalls(
     }
     long nowMillis = clock.millis();
     var proposals =
-        request.getKeysList().stream().map(key -> KeyProposal.of(key, random, nowMillis)).toList();
-    settings.change(actor.author(), now -> arrival(now, proposals, request.getReplace()));
+        request.getKeysList().stream().map(key -> TsigKeyProposal.of(key, random, nowMillis)).toList();
+    settings.change(actor.author(), now -> putChange(now, proposals, request.getReplace()));
     var after = state.get();
     return PutKeysReply.newBuilder()
         .addAllOutcomes(proposals.stream().map(proposal -> proposal.outcome(after)).toList())
         .build();
   }
 
-  private static Optional<SettingsChange.Builder> arrival(
-      Settings now, List<KeyProposal> proposals, boolean replaces) {
+  private static Optional<SettingsChange.Builder> putChange(
+      Settings now, List<TsigKeyProposal> proposals, boolean replaces) {
     int room = KEYS_MAX - now.all(Kind.TSIG_KEY).size();
     var seen = new HashSet<SettingKey>();
     var change = SettingsChange.newBuilder();
     for (var proposal : proposals) {
-      var namesake = proposal.namesake(now);
-      boolean isWanted = proposal.refused().isEmpty() && seen.add(proposal.key());
-      if (!isWanted || proposal.isIn(now) || (namesake.isPresent() ? !replaces : room-- <= 0)) {
+      var existing = proposal.existing(now);
+      boolean isWanted = proposal.rejection().isEmpty() && seen.add(proposal.key());
+      if (!isWanted || proposal.isStoredIn(now) || (existing.isPresent() ? !replaces : room-- <= 0)) {
         continue;
       }
       change.addSet(proposal.setting());
-      namesake.ifPresentOrElse(change::addExpected, () -> change.addAbsent(proposal.key()));
+      existing.ifPresentOrElse(change::addExpected, () -> change.addAbsent(proposal.key()));
     }
     return Optional.of(change).filter(made -> made.getSetCount() > 0);
   }
 
   public ListKeysReply list() {
     var now = state.get();
-    var uses = KeyUses.of(now);
+    var uses = TsigKeyReferences.of(now);
     var reply = ListKeysReply.newBuilder();
     for (var setting : now.all(Kind.TSIG_KEY)) {
       reply.addKeys(info(setting).clearSecret().addAllUses(uses.of(setting.getKey().getName())));
@@ -94,7 +94,7 @@ public record KeyCalls(
         });
     var now = state.get();
     var key = Arguments.tsigKey(now, request.getName());
-    return info(key).addAllUses(KeyUses.of(now).of(key.getKey().getName())).build();
+    return info(key).addAllUses(TsigKeyReferences.of(now).of(key.getKey().getName())).build();
   }
 
   /// @throws io.grpc.StatusRuntimeException when there is no such key
@@ -104,7 +104,7 @@ public record KeyCalls(
         actor.author(),
         now -> {
           var key = Arguments.tsigKey(now, request.getName());
-          var uses = KeyUses.of(now).of(key.getKey().getName());
+          var uses = TsigKeyReferences.of(now).of(key.getKey().getName());
           if (!uses.isEmpty() && !request.getForce()) {
             throw CallFailure.of(
                 Status.FAILED_PRECONDITION,

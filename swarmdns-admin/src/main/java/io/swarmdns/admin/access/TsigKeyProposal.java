@@ -19,15 +19,15 @@ import java.util.Optional;
 
 /// A key that somebody wants the swarm to have.
 ///
-/// @param refused for people: why it cannot be one; empty: it can
-record KeyProposal(Setting setting, String refused) {
-  private static final String USUAL = KeyAlgorithm.HMAC_SHA256.toString();
+/// @param rejection for people: why it cannot be one; empty: it can
+record TsigKeyProposal(Setting setting, String rejection) {
+  private static final String DEFAULT_ALGORITHM = KeyAlgorithm.HMAC_SHA256.toString();
   private static final int SECRET_BYTES_MAX = 1_024;
 
   /// @param random makes the secret, if none is given
-  static KeyProposal of(NewKey key, SecureRandom random, long nowMillis) {
+  static TsigKeyProposal of(NewKey key, SecureRandom random, long nowMillis) {
     try {
-      var algorithm = algorithm(key.getAlgorithm().isEmpty() ? USUAL : key.getAlgorithm());
+      var algorithm = algorithm(key.getAlgorithm().isEmpty() ? DEFAULT_ALGORITHM : key.getAlgorithm());
       var secret = key.getSecret().isEmpty() ? secret(algorithm, random) : key.getSecret();
       if (secret.size() > SECRET_BYTES_MAX) {
         throw new IllegalArgumentException("a secret of more than " + SECRET_BYTES_MAX + " bytes");
@@ -38,10 +38,10 @@ record KeyProposal(Setting setting, String refused) {
               .setSecret(secret)
               .setCreatedMillis(nowMillis);
       var name = Settings.key(Kind.TSIG_KEY, name(key.getName()).toString());
-      return new KeyProposal(Setting.newBuilder().setKey(name).setTsigKey(made).build(), "");
+      return new TsigKeyProposal(Setting.newBuilder().setKey(name).setTsigKey(made).build(), "");
     } catch (IllegalArgumentException e) {
       var name = Settings.key(Kind.TSIG_KEY, key.getName());
-      return new KeyProposal(
+      return new TsigKeyProposal(
           Setting.newBuilder().setKey(name).build(), String.valueOf(e.getMessage()));
     }
   }
@@ -78,13 +78,13 @@ record KeyProposal(Setting setting, String refused) {
   }
 
   /// The key of this name that is there already.
-  Optional<Setting> namesake(Settings now) {
+  Optional<Setting> existing(Settings now) {
     return now.get(Kind.TSIG_KEY, key().getName());
   }
 
   /// Whether the settings have it, whenever it was made.
-  boolean isIn(Settings now) {
-    return namesake(now).map(Setting::getTsigKey).filter(this::isSame).isPresent();
+  boolean isStoredIn(Settings now) {
+    return existing(now).map(Setting::getTsigKey).filter(this::isSame).isPresent();
   }
 
   private boolean isSame(TsigKey other) {
@@ -94,22 +94,22 @@ record KeyProposal(Setting setting, String refused) {
 
   /// What has become of it, now that all that can be are in the settings.
   Outcome outcome(Settings now) {
-    if (refused.isEmpty() && isIn(now)) {
-      return Outcome.newBuilder().setKey(KeyCalls.info(namesake(now).orElseThrow())).build();
+    if (rejection.isEmpty() && isStoredIn(now)) {
+      return Outcome.newBuilder().setKey(TsigKeyHandler.info(existing(now).orElseThrow())).build();
     }
     return Outcome.newBuilder()
-        .setKey(KeyCalls.info(setting).clearSecret())
-        .setRefused(refused.isEmpty() ? obstacle(now) : refused)
+        .setKey(TsigKeyHandler.info(setting).clearSecret())
+        .setRefused(rejection.isEmpty() ? failureReason(now) : rejection)
         .build();
   }
 
-  private String obstacle(Settings now) {
-    if (namesake(now).isPresent()) {
+  private String failureReason(Settings now) {
+    if (existing(now).isPresent()) {
       return "another key of this name is there: choose another name, and grant the new key beside"
           + " the old one";
     }
-    return now.all(Kind.TSIG_KEY).size() >= KeyCalls.KEYS_MAX
-        ? "there are " + KeyCalls.KEYS_MAX + " keys: delete some"
+    return now.all(Kind.TSIG_KEY).size() >= TsigKeyHandler.KEYS_MAX
+        ? "there are " + TsigKeyHandler.KEYS_MAX + " keys: delete some"
         : "it is not there yet: look with swarmctl key list";
   }
 }

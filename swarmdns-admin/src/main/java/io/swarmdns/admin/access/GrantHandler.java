@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /// What others may do by DNS itself.
 ///
 /// @param state the settings as they are
-public record GrantCalls(
+public record GrantHandler(
     Supplier<Settings> state, SettingsDoor settings, ZonePlaces places, InstantSource clock) {
   private static final int GRANTS_MAX = 10_000;
 
@@ -45,9 +45,9 @@ public record GrantCalls(
         state.get(), isForUpdates ? FeatureLevel.UPDATES : FeatureLevel.TRANSFERS);
     var grant = GrantCheck.of(request).toBuilder().setCreatedMillis(clock.millis()).build();
     settings.change(
-        actor.author(), now -> find(now, grant).isPresent() ? Optional.empty() : added(now, grant));
+        actor.author(), now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
     return find(state.get(), grant)
-        .map(GrantCalls::info)
+        .map(GrantHandler::info)
         .orElseGet(GrantInfo::newBuilder)
         .setAdvice(advice(grant))
         .build();
@@ -61,13 +61,13 @@ public record GrantCalls(
         .findFirst();
   }
 
-  private static Optional<SettingsChange.Builder> added(Settings now, Grant grant) {
+  private static Optional<SettingsChange.Builder> addChange(Settings now, Grant grant) {
     var there = now.all(Kind.GRANT);
     if (there.size() >= GRANTS_MAX) {
       throw CallFailure.of(
           Status.RESOURCE_EXHAUSTED, "there are " + GRANTS_MAX + " grants: revoke some");
     }
-    int number = 1 + there.stream().mapToInt(GrantCalls::number).max().orElse(0);
+    int number = 1 + there.stream().mapToInt(GrantHandler::number).max().orElse(0);
     var key = Settings.key(Kind.GRANT, Integer.toString(number));
     var change =
         SettingsChange.newBuilder()
@@ -95,7 +95,7 @@ public record GrantCalls(
     }
     return grant.getZonesList().stream()
         .map(DomainName::parse)
-        .filter(zone -> !isThere(zone))
+        .filter(zone -> !hasZoneAtOrBelow(zone))
         .findFirst()
         .map(zone -> "there is no zone " + zone + " yet, nor any below it" + hint(grant, zone))
         .orElse("");
@@ -110,7 +110,7 @@ public record GrantCalls(
         .orElse("");
   }
 
-  private boolean isThere(DomainName zone) {
+  private boolean hasZoneAtOrBelow(DomainName zone) {
     return places.groupOf(zone).isPresent()
         || places.names().anyMatch(other -> other.isAtOrBelow(zone));
   }
@@ -118,7 +118,7 @@ public record GrantCalls(
   public ListGrantsReply list() {
     var reply = ListGrantsReply.newBuilder();
     state.get().all(Kind.GRANT).stream()
-        .sorted(Comparator.comparingInt(GrantCalls::number))
+        .sorted(Comparator.comparingInt(GrantHandler::number))
         .forEach(grant -> reply.addGrants(info(grant)));
     return reply.build();
   }
@@ -145,7 +145,7 @@ public record GrantCalls(
     return Done.getDefaultInstance();
   }
 
-  public RightDecision decide(RightRequest request) {
-    return new RightQuestion(state.get(), places).answer(request);
+  public RightDecision testAcl(RightRequest request) {
+    return new AclTestHandler(state.get(), places).test(request);
   }
 }

@@ -33,7 +33,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /// Administrators: people and programs with a certificate of their own and what it lets them do.
-public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTable nodes) {
+public record AdministratorHandler(AdminParts context, SettingsDoor settings, NodeTable nodes) {
   private static final int COUNT_MAX = 1_000;
   private static final int ZONES_MAX = 1_000;
 
@@ -49,7 +49,7 @@ public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTa
     var chain = certify(name, enrolment, request.getSigningRequest());
     var setting =
         Setting.newBuilder().setKey(Settings.key(Kind.ADMIN, name)).setAdmin(policy).build();
-    settings.change(actor.author(), now -> Optional.of(created(now, setting)));
+    settings.change(actor.author(), now -> Optional.of(createChange(now, setting)));
     return chain;
   }
 
@@ -69,7 +69,7 @@ public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTa
             .setLevel(level)
             .setEnrolment(ByteString.copyFrom(HexFormat.of().parseHex(enrolment)))
             .setKey(key(request.getSigningRequest()))
-            .setCreatedMillis(parts.clock().millis());
+            .setCreatedMillis(context.clock().millis());
     request.getZonesList().forEach(zone -> policy.addZones(Arguments.origin(zone).toString()));
     return policy;
   }
@@ -83,7 +83,7 @@ public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTa
   }
 
   private CreateAdminReply certify(String name, String enrolment, ByteString signingRequest) {
-    var authority = parts.authority().get().orElseThrow(this::noIssuer);
+    var authority = context.authority().get().orElseThrow(this::noIssuer);
     var subject =
         new CertifiedSubject(authority.swarm(), CertifiedSubject.Kind.ADMIN, name, enrolment);
     try {
@@ -97,18 +97,18 @@ public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTa
   }
 
   private StatusRuntimeException noIssuer() {
-    if (nodes.isAlone(parts.node())) {
+    if (nodes.isAlone(context.node())) {
       return NodeTable.alone();
     }
     return CallFailure.of(
         Status.FAILED_PRECONDITION,
         "this node, "
-            + parts.node()
+            + context.node()
             + ", does not issue certificates: ask a primary"
-            + nodes.primaryBeside(parts.node(), parts.state().settings()));
+            + nodes.primaryBeside(context.node(), context.state().settings()));
   }
 
-  private static SettingsChange.Builder created(Settings now, Setting setting) {
+  private static SettingsChange.Builder createChange(Settings now, Setting setting) {
     var name = setting.getKey().getName();
     if (now.admin(name).isPresent()) {
       throw CallFailure.of(
@@ -127,7 +127,7 @@ public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTa
 
   public ListAdminsReply list() {
     var reply = ListAdminsReply.newBuilder();
-    for (var setting : parts.state().settings().all(Kind.ADMIN)) {
+    for (var setting : context.state().settings().all(Kind.ADMIN)) {
       reply.addAdmins(
           AdminInfo.newBuilder()
               .setName(setting.getKey().getName())
@@ -165,7 +165,7 @@ public record AdministratorCalls(AdminParts parts, SettingsDoor settings, NodeTa
                   .addRemove(seen.getKey())
                   .addSet(
                       NodeCalls.revocation(
-                          enrolment, name, "the administrator was revoked", parts.clock())));
+                          enrolment, name, "the administrator was revoked", context.clock())));
         });
     return Done.getDefaultInstance();
   }

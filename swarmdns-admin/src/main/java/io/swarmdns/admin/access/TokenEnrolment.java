@@ -23,7 +23,7 @@ import java.util.function.Function;
 /// Spends tokens: in one change of the replicated settings, which fails as a whole when the token
 /// or the name are not as they were seen, the token becomes used and the node enrolled. So a token
 /// admits one node, whichever nodes it is shown to at once. Thread-safe.
-public record TokenDesk(
+public record TokenEnrolment(
     GroupState state,
     SettingsDoor settings,
     Function<Settings, List<HostPort>> gossip,
@@ -37,7 +37,7 @@ public record TokenDesk(
   }
 
   @Override
-  public Verdict spend(byte[] secretHash, String node, String enrolment) {
+  public Verdict redeemToken(byte[] secretHash, String node, String enrolment) {
     var verdict = new Verdict[1];
     try {
       var outcome =
@@ -59,13 +59,13 @@ public record TokenDesk(
   }
 
   /// @param change what must be made for the verdict to hold; empty: nothing
-  private record Decided(Verdict verdict, Optional<SettingsChange.Builder> change) {}
+  private record Decision(Verdict verdict, Optional<SettingsChange.Builder> change) {}
 
-  private static Decided refused(Refusal refusal) {
-    return new Decided(new Refused(refusal), Optional.empty());
+  private static Decision refused(Refusal refusal) {
+    return new Decision(new Refused(refusal), Optional.empty());
   }
 
-  private Decided decide(Settings now, byte[] secretHash, String node, String enrolment) {
+  private Decision decide(Settings now, byte[] secretHash, String node, String enrolment) {
     var setting = now.get(Kind.TOKEN, id(secretHash));
     if (setting.isEmpty()
         || !MessageDigest.isEqual(
@@ -75,8 +75,8 @@ public record TokenDesk(
     var token = setting.get().getToken();
     var enrolmentBytes = ByteString.copyFrom(HexFormat.of().parseHex(enrolment));
     if (!token.getUsedByEnrolment().isEmpty()) {
-      return isSameAgain(now, token, node, enrolmentBytes)
-          ? new Decided(granted(now, token.getRole(), node), Optional.empty())
+      return isRetry(now, token, node, enrolmentBytes)
+          ? new Decision(granted(now, token.getRole(), node), Optional.empty())
           : refused(Refusal.USED_TOKEN);
     }
     if (clock.millis() >= token.getExpiresMillis()) {
@@ -91,12 +91,12 @@ public record TokenDesk(
     if (now.nodes().containsKey(node)) {
       return refused(Refusal.NAME_TAKEN);
     }
-    return new Decided(
+    return new Decision(
         granted(now, token.getRole(), node),
-        Optional.of(enrolled(setting.get(), token, node, enrolmentBytes)));
+        Optional.of(enrolChange(setting.get(), token, node, enrolmentBytes)));
   }
 
-  private static boolean isSameAgain(
+  private static boolean isRetry(
       Settings now, JoinToken token, String node, ByteString enrolment) {
     var enrolled = now.nodes().get(node);
     return token.getUsedByNode().equals(node)
@@ -105,7 +105,7 @@ public record TokenDesk(
         && enrolled.getEnrolment().equals(enrolment);
   }
 
-  private SettingsChange.Builder enrolled(
+  private SettingsChange.Builder enrolChange(
       Setting seen, JoinToken token, String node, ByteString enrolment) {
     var key = Settings.key(Kind.NODE, node);
     return SettingsChange.newBuilder()

@@ -29,26 +29,26 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tokens to join with. The swarm keeps hashes of their secrets; a secret is in one answer, once.
-public record TokenCalls(AdminParts parts, SettingsDoor settings, NodeTable nodes) {
-  private static final Duration VALID_USUAL = Duration.ofHours(1);
-  private static final Duration VALID_MAX = Duration.ofDays(7);
+public record JoinTokenHandler(AdminParts context, SettingsDoor settings, NodeTable nodes) {
+  private static final Duration VALIDITY_DEFAULT = Duration.ofHours(1);
+  private static final Duration VALIDITY_MAX = Duration.ofDays(7);
 
   /// Tokens kept at most.
   private static final int COUNT_MAX = 1_000;
 
   /// How long a token is kept for people to see after it has expired.
-  private static final Duration KEPT = Duration.ofDays(7);
+  private static final Duration RETENTION = Duration.ofDays(7);
 
   /// Old tokens that go with one new.
-  private static final int CLEARED_MAX = 100;
+  private static final int PURGED_MAX = 100;
 
   public CreateTokenReply create(Actor actor, CreateTokenRequest request) throws InterruptedException {
     var role = role(request.getRole());
-    long expires = parts.clock().millis() + valid(request.getValidSeconds()).toMillis();
+    long expires = context.clock().millis() + validity(request.getValidSeconds()).toMillis();
     if (!request.getNode().isEmpty()) {
       Arguments.name(request.getNode());
     }
-    if (nodes.isAlone(parts.node())) {
+    if (nodes.isAlone(context.node())) {
       throw NodeTable.alone();
     }
     var addresses = addresses();
@@ -58,8 +58,8 @@ public record TokenCalls(AdminParts parts, SettingsDoor settings, NodeTable node
           "no primary is known to be alive that the new node could join at: see swarmctl"
               + " status");
     }
-    var token = JoinToken.make(SwarmId.fingerprint(parts.root()), addresses, parts.random());
-    var id = TokenDesk.id(token.secretHash());
+    var token = JoinToken.make(SwarmId.fingerprint(context.root()), addresses, context.random());
+    var id = TokenEnrolment.id(token.secretHash());
     var kept =
         Setting.newBuilder()
             .setKey(Settings.key(Kind.TOKEN, id))
@@ -71,7 +71,7 @@ public record TokenCalls(AdminParts parts, SettingsDoor settings, NodeTable node
                     .setExpiresMillis(expires)
                     .setCreatedBy(actor.author()))
             .build();
-    settings.change(actor.author(), now -> Optional.of(created(now, kept)));
+    settings.change(actor.author(), now -> Optional.of(createChange(now, kept)));
     return CreateTokenReply.newBuilder()
         .setToken(token.text())
         .setId(id)
@@ -86,7 +86,7 @@ public record TokenCalls(AdminParts parts, SettingsDoor settings, NodeTable node
         .build();
   }
 
-  private SettingsChange.Builder created(Settings now, Setting token) {
+  private SettingsChange.Builder createChange(Settings now, Setting token) {
     var node = token.getToken().getNode();
     if (now.nodes().containsKey(node)) {
       throw CallFailure.of(
@@ -94,11 +94,11 @@ public record TokenCalls(AdminParts parts, SettingsDoor settings, NodeTable node
           "a node " + node + " is in the swarm: remove it first, or name another");
     }
     var all = now.all(Kind.TOKEN);
-    long longAgo = parts.clock().millis() - KEPT.toMillis();
+    long longAgo = context.clock().millis() - RETENTION.toMillis();
     var old =
         all.stream()
             .filter(other -> other.getToken().getExpiresMillis() < longAgo)
-            .limit(CLEARED_MAX)
+            .limit(PURGED_MAX)
             .toList();
     if (all.size() - old.size() >= COUNT_MAX) {
       throw CallFailure.of(Status.RESOURCE_EXHAUSTED, COUNT_MAX + " tokens are there: revoke some");
@@ -116,26 +116,26 @@ public record TokenCalls(AdminParts parts, SettingsDoor settings, NodeTable node
     };
   }
 
-  private static Duration valid(int seconds) {
-    if (seconds < 0 || seconds > VALID_MAX.toSeconds()) {
+  private static Duration validity(int seconds) {
+    if (seconds < 0 || seconds > VALIDITY_MAX.toSeconds()) {
       throw Arguments.invalid(
           "valid for "
               + Integer.toUnsignedString(seconds)
               + " s; at most "
-              + VALID_MAX.toSeconds()
+              + VALIDITY_MAX.toSeconds()
               + ", a week");
     }
-    return seconds == 0 ? VALID_USUAL : Duration.ofSeconds(seconds);
+    return seconds == 0 ? VALIDITY_DEFAULT : Duration.ofSeconds(seconds);
   }
 
   /// Control ports of living primaries, which can issue certificates: this one first, because it is
   /// known to work.
   private List<HostPort> addresses() {
     var addresses = new ArrayList<HostPort>();
-    nodes.alive(parts.state().settings(), Role.PRIMARY).stream()
+    nodes.alive(context.state().settings(), Role.PRIMARY).stream()
         .sorted(
-            Comparator.comparing(sighting -> !sighting.metadata().getName().equals(parts.node())))
-        .map(sighting -> sighting.metadata())
+            Comparator.comparing(state -> !state.metadata().getName().equals(context.node())))
+        .map(state -> state.metadata())
         .map(node -> NodeTable.address(node.getSwarmHost(), node.getControlPort()))
         .flatMap(Optional::stream)
         .limit(JoinToken.ADDRESSES_MAX)
@@ -145,7 +145,7 @@ public record TokenCalls(AdminParts parts, SettingsDoor settings, NodeTable node
 
   public ListTokensReply list() {
     var reply = ListTokensReply.newBuilder();
-    Collection<Setting> tokens = parts.state().settings().all(Kind.TOKEN);
+    Collection<Setting> tokens = context.state().settings().all(Kind.TOKEN);
     for (var setting : tokens) {
       var token = setting.getToken();
       reply.addTokens(

@@ -16,18 +16,18 @@ import java.util.function.Predicate;
 
 /// Tells who has changed what. Every node has kept what it took part in: this one's record and the
 /// others' are put together, so that one that is new, or whose files were changed, hides nothing.
-public record AuditCalls(AuditReader record, GroupHolders holders) {
-  private static final int USUAL = 100;
-  private static final int MAX = 10_000;
+public record AuditHandler(AuditReader reader, GroupHolders remoteGroups) {
+  private static final int LIMIT_DEFAULT = 100;
+  private static final int LIMIT_MAX = 10_000;
 
   /// Another node asks for this one's record, people for all. Blocks.
   public AuditReply get(AuditRequest request) throws IOException {
-    int limit = Arguments.pageSize(request.getLimit(), USUAL, MAX);
+    int limit = Arguments.pageSize(request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
     var newest = new TreeSet<>(AuditReader.ORDER.reversed());
-    newest.addAll(record.newest(limit + 1, wanted(request)));
+    newest.addAll(reader.newest(limit + 1, filter(request)));
     boolean more = false;
     if (ForwardedCalls.group().isEmpty()) {
-      for (var reply : holders.askAll(0, admin -> ask(admin, request))) {
+      for (var reply : remoteGroups.askAll(0, admin -> queryPeer(admin, request))) {
         newest.addAll(reply.getEntriesList());
         more |= reply.getMore();
       }
@@ -38,7 +38,7 @@ public record AuditCalls(AuditReader record, GroupHolders holders) {
         .build();
   }
 
-  private static AuditReply ask(AdminBlockingStub admin, AuditRequest request) {
+  private static AuditReply queryPeer(AdminBlockingStub admin, AuditRequest request) {
     try {
       return admin.getAudit(request);
     } catch (StatusRuntimeException e) {
@@ -49,7 +49,7 @@ public record AuditCalls(AuditReader record, GroupHolders holders) {
     }
   }
 
-  private static Predicate<AuditEntry> wanted(AuditRequest request) {
+  private static Predicate<AuditEntry> filter(AuditRequest request) {
     long until = request.getUntilMillis() == 0 ? Long.MAX_VALUE : request.getUntilMillis();
     var origin =
         request.getOrigin().isEmpty() ? "" : Arguments.origin(request.getOrigin()).toString();
@@ -57,10 +57,10 @@ public record AuditCalls(AuditReader record, GroupHolders holders) {
         entry.getTimeMillis() >= request.getFromMillis()
             && entry.getTimeMillis() < until
             && (request.getAuthor().isEmpty() || entry.getAuthor().equals(request.getAuthor()))
-            && (origin.isEmpty() || isAbout(origin, entry));
+            && (origin.isEmpty() || mentionsZone(origin, entry));
   }
 
-  private static boolean isAbout(String origin, AuditEntry entry) {
+  private static boolean mentionsZone(String origin, AuditEntry entry) {
     return entry.getZonesList().stream().anyMatch(zone -> zone.getOrigin().equalsIgnoreCase(origin))
         || entry.getSettingsList().stream()
             .anyMatch(sentence -> sentence.startsWith("zone " + origin + " "));

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 
 /// What names keys, as sentences have it: `grant 3`.
-record KeyUses(Map<String, Set<String>> byKey) {
-  static KeyUses of(Settings now) {
-    var uses = new KeyUses(new HashMap<>());
+record TsigKeyReferences(Map<String, Set<String>> byKey) {
+  static TsigKeyReferences of(Settings now) {
+    var uses = new TsigKeyReferences(new HashMap<>());
     for (var grant : now.all(Kind.GRANT)) {
-      var what = GrantCalls.noun(grant.getGrant()) + " " + grant.getKey().getName();
+      var what = GrantHandler.noun(grant.getGrant()) + " " + grant.getKey().getName();
       grant.getGrant().getKeysList().forEach(key -> uses.add(key, what));
     }
     for (var secondary : now.all(Kind.SECONDARY)) {

@@ -9,14 +9,14 @@ import io.swarmdns.proto.NewApiKey;
 import io.swarmdns.proto.PageLink;
 
 /// Makes secrets for HTTP, and says where they are of use.
-public record ApiKeyCalls(ApiKeys keys, NodeFacts node) {
+public record ApiKeyHandler(ApiKeys keys, NodeFacts node) {
 
   public NewApiKey create(Actor actor, ApiKey wanted) throws InterruptedException {
     return keys.create(actor, wanted).toBuilder().setUrl(node.page().orElse("")).build();
   }
 
   /// The secret stands behind `#`, which browsers send to nobody.
-  public PageLink link(Actor actor) throws InterruptedException {
+  public PageLink createLink(Actor actor) throws InterruptedException {
     var page =
         node.page()
             .orElseThrow(() ->
