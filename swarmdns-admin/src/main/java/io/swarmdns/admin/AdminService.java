@@ -8,9 +8,9 @@ import io.swarmdns.admin.access.TsigKeyHandler;
 import io.swarmdns.admin.access.ClusterPolicyHandler;
 import io.swarmdns.admin.access.JoinTokenHandler;
 import io.swarmdns.admin.access.TokenEnrolment;
-import io.swarmdns.admin.backup.BackupCalls;
-import io.swarmdns.admin.backup.BackupHistoryCall;
-import io.swarmdns.admin.backup.SavedCalls;
+import io.swarmdns.admin.backup.BackupHandler;
+import io.swarmdns.admin.backup.BackupHistoryHandler;
+import io.swarmdns.admin.backup.BackupRestoreHandler;
 import io.swarmdns.admin.dnssec.BroughtKeys;
 import io.swarmdns.admin.dnssec.DeviceReport;
 import io.swarmdns.admin.dnssec.SharedZoneCalls;
@@ -220,8 +220,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final SecondaryCalls secondaries;
   private final SecondaryListing secondaryList;
   private final ZoneAtSecondariesCall sendNotify;
-  private final BackupCalls backups;
-  private final SavedCalls restore;
+  private final BackupHandler backups;
+  private final BackupRestoreHandler restore;
   private final AuditHandler audit;
   private final EnrolmentDesk enrolment;
   private final SigningCalls signing;
@@ -291,8 +291,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     secondaries = new SecondaryCalls(context, settings);
     secondaryList = new SecondaryListing(context, remoteGroups);
     sendNotify = new ZoneAtSecondariesCall(context.secondaries(), places);
-    backups = new BackupCalls(context, settings);
-    restore = new SavedCalls(context, settings);
+    backups = new BackupHandler(context, settings);
+    restore = new BackupRestoreHandler(context, settings);
     audit = new AuditHandler(AuditReader.of(context.dataDirectory()), remoteGroups);
     enrolment = new TokenEnrolment(context.state(), settings, table::gossip, context.clock());
     var signed = new SignedZones(settings, context.zoneKeys());
@@ -591,17 +591,17 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void getBackupHistory(BackupsRequest request, StreamObserver<BackupHistory> observer) {
-    respond(observer, Level.READER, _ -> BackupHistoryCall.answer(context));
+    respond(observer, Level.READER, _ -> BackupHistoryHandler.history(context));
   }
 
   @Override
   public void addRecipient(AddRecipientRequest request, StreamObserver<Done> observer) {
-    respond(observer, Level.OWNER, actor -> backups.add(actor, request));
+    respond(observer, Level.OWNER, actor -> backups.addRecipient(actor, request));
   }
 
   @Override
   public void removeRecipient(RemoveRecipientRequest request, StreamObserver<Done> observer) {
-    respond(observer, Level.OWNER, actor -> backups.remove(actor, request.getName()));
+    respond(observer, Level.OWNER, actor -> backups.removeRecipient(actor, request.getName()));
   }
 
   @Override
@@ -611,12 +611,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void listObjects(ObjectName request, StreamObserver<ObjectNames> observer) {
-    respondStreaming(observer, Level.READER, responses -> restore.list(request.getName(), responses));
+    respondStreaming(observer, Level.READER, responses -> restore.listObjects(request.getName(), responses));
   }
 
   @Override
   public void getObject(ObjectName request, StreamObserver<ObjectPiece> observer) {
-    respondStreaming(observer, Level.READER, responses -> restore.get(request.getName(), responses));
+    respondStreaming(observer, Level.READER, responses -> restore.getObject(request.getName(), responses));
   }
 
   @Override

@@ -40,9 +40,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Reads backups for people: as they are stored, and single zones for who has the keys. Blocks.
-public final class SavedCalls {
+public final class BackupRestoreHandler {
   private static final int OBJECT_BYTES_MAX = 1 << 30;
-  private static final int PIECE_BYTES = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
   /// One each night for a year, and some.
   private static final int DRILLS_KEPT = 400;
@@ -50,56 +50,56 @@ public final class SavedCalls {
   /// About half a mebibyte.
   private static final int NAMES_MAX = 8_000;
 
-  private final AdminParts parts;
+  private final AdminParts context;
   private final SettingsDoor settings;
   private final AtomicBoolean drilling = new AtomicBoolean();
 
-  public SavedCalls(AdminParts parts, SettingsDoor settings) {
-    this.parts = parts;
+  public BackupRestoreHandler(AdminParts context, SettingsDoor settings) {
+    this.context = context;
     this.settings = settings;
   }
 
-  public void list(String start, Outlet<ObjectNames> outlet) throws IOException, InterruptedException {
+  public void listObjects(String start, Outlet<ObjectNames> responses) throws IOException, InterruptedException {
     if (!start.matches("[a-z]*|[a-z]+/[0-9a-f/-]*")) {
       throw Arguments.invalid("no objects have such names");
     }
-    var names = parts.vaults().get().list(start).stream().map(ObjectName::text).toList();
+    var names = context.vaults().get().list(start).stream().map(ObjectName::text).toList();
     for (int at = 0; at < names.size(); at += NAMES_MAX) {
       var some = names.subList(at, Math.min(names.size(), at + NAMES_MAX));
-      outlet.sendPatiently(ObjectNames.newBuilder().addAllNames(some).build());
+      responses.sendPatiently(ObjectNames.newBuilder().addAllNames(some).build());
     }
-    outlet.end();
+    responses.end();
   }
 
-  public void get(String name, Outlet<ObjectPiece> outlet) throws IOException, InterruptedException {
+  public void getObject(String name, Outlet<ObjectPiece> responses) throws IOException, InterruptedException {
     var object =
         ObjectName.parse(name)
             .orElseThrow(() -> Arguments.invalid("not the name of an object of a backup"));
     byte[] bytes;
     try {
-      bytes = parts.vaults().get().read(object, OBJECT_BYTES_MAX);
+      bytes = context.vaults().get().read(object, OBJECT_BYTES_MAX);
     } catch (NoSuchFileException e) {
       throw CallFailure.of(Status.NOT_FOUND, "there is no " + object);
     }
-    for (int at = 0; at < bytes.length; at += PIECE_BYTES) {
-      int length = Math.min(PIECE_BYTES, bytes.length - at);
+    for (int at = 0; at < bytes.length; at += CHUNK_BYTES) {
+      int length = Math.min(CHUNK_BYTES, bytes.length - at);
       var piece = ObjectPiece.newBuilder().setName(at == 0 ? name : "");
-      outlet.sendPatiently(
+      responses.sendPatiently(
           piece.setBytes(UnsafeByteOperations.unsafeWrap(bytes, at, length)).build());
     }
-    outlet.end();
+    responses.end();
   }
 
   private SavedZones zones() {
-    return new SavedZones(parts.vaults().get(), signer());
+    return new SavedZones(context.vaults().get(), signer());
   }
 
   private SignerKeys signer() {
-    return parts
+    return context
         .facts()
         .backupSigner()
         .get()
-        .or(parts.state().settings()::backupSigner)
+        .or(context.state().settings()::backupSigner)
         .orElseThrow(() -> CallFailure.of(Status.FAILED_PRECONDITION, "there are no backups yet"));
   }
 
@@ -110,22 +110,22 @@ public final class SavedCalls {
       throw CallFailure.of(Status.RESOURCE_EXHAUSTED, "this node does that already");
     }
     try {
-      var vault = parts.vaults().get();
-      var drill = new io.swarmdns.cluster.backup.BackupDrill(parts.groups(), vault);
-      var swarm = parts.state().settings();
+      var vault = context.vaults().get();
+      var drill = new io.swarmdns.cluster.backup.BackupDrill(context.groups(), vault);
+      var cluster = context.state().settings();
       var outcome =
-          drill.run(swarm, signer, request.getKeysList(), new DrillProcess(vault)).toBuilder()
-              .setTimeMillis(parts.clock().millis())
-              .setNode(parts.node());
+          drill.run(cluster, signer, request.getKeysList(), new DrillProcess(vault)).toBuilder()
+              .setTimeMillis(context.clock().millis())
+              .setNode(context.node());
       boolean good = outcome.getFailure().isEmpty() && outcome.getDifferingCount() == 0;
       outcome.setGoodMillis(
           good
               ? outcome.getTimeMillis()
-              : swarm
+              : cluster
                   .get(Kind.BACKUP_DRILL, Settings.ONLY)
                   .map(last -> last.getBackupDrill().getGoodMillis())
                   .orElse(0L));
-      settings.change(actor.author(), now -> Optional.of(remembering(now, outcome.build())));
+      settings.change(actor.author(), now -> Optional.of(recordDrillChange(now, outcome.build())));
       return outcome.build();
     } finally {
       drilling.set(false);
@@ -133,7 +133,7 @@ public final class SavedCalls {
   }
 
   /// As the last one, and among all.
-  private static SettingsChange.Builder remembering(Settings now, BackupDrill drill) {
+  private static SettingsChange.Builder recordDrillChange(Settings now, BackupDrill drill) {
     var change = SettingsChange.newBuilder();
     for (String name : List.of(Settings.ONLY, String.format("%015d", drill.getTimeMillis()))) {
       change.addSet(
@@ -166,7 +166,7 @@ public final class SavedCalls {
     }
   }
 
-  public void export(SavedZoneRequest request, Outlet<TextPiece> outlet) throws InterruptedException {
+  public void export(SavedZoneRequest request, Outlet<TextPiece> responses) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     var as = request.getAs().isEmpty() ? origin : Arguments.origin(request.getAs());
     var keys = new HashMap<ByteString, ByteString>();
@@ -178,7 +178,7 @@ public final class SavedCalls {
                   origin,
                   untilMillis(request),
                   keys,
-                  (zone, serial) -> ExportCall.write(content(zone, serial, as), outlet));
+                  (zone, serial) -> ExportCall.write(content(zone, serial, as), responses));
       if (!there) {
         throw noSuchZone(origin);
       }
@@ -197,12 +197,12 @@ public final class SavedCalls {
   /// gone since or not. Where the SOA is signed, only its signer can make another.
   private static ZoneContent content(ZoneVersion zone, int highest, DomainName as) {
     if (!as.equals(zone.origin())) {
-      return ZoneContent.of(zone, raised(zone, highest)).as(as);
+      return ZoneContent.of(zone, serialIncrement(zone, highest)).as(as);
     }
-    return ZoneContent.of(zone, zone.isSigned() ? List.of() : raised(zone, highest));
+    return ZoneContent.of(zone, zone.isSigned() ? List.of() : serialIncrement(zone, highest));
   }
 
-  private static List<RRsetChange> raised(ZoneVersion zone, int highest) {
+  private static List<RRsetChange> serialIncrement(ZoneVersion zone, int highest) {
     return Soa.change(zone, SerialArithmetic.next(highest)).stream().toList();
   }
 }

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /// What was saved, for whoever has to account for it: all backups in all vaults that answer, and
 /// who can open them. Takes no key.
-public final class BackupHistoryCall {
-  private static final Logger LOG = LoggerFactory.getLogger(BackupHistoryCall.class);
+public final class BackupHistoryHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupHistoryHandler.class);
   private static final int OBJECT_BYTES_MAX = 16 << 20;
 
   private final AnsweringVaults vaults;
@@ -46,22 +46,22 @@ public final class BackupHistoryCall {
   private final Map<ByteString, String> names = new HashMap<>();
 
   /// When the newest backup was made that somebody can open, by name.
-  private final Map<String, Long> openUntilMillis = new TreeMap<>();
+  private final Map<String, Long> lastReadableMillis = new TreeMap<>();
 
-  private BackupHistoryCall(AdminParts parts) {
-    vaults = parts.vaults().get();
-    settings = parts.state().settings();
+  private BackupHistoryHandler(AdminParts context) {
+    vaults = context.vaults().get();
+    settings = context.state().settings();
     for (var setting : settings.all(Kind.BACKUP_RECIPIENT)) {
       var recipient = Recipient.parse(setting.getBackupRecipient().getRecipient());
       names.putIfAbsent(recipient.id(), setting.getKey().getName());
     }
   }
 
-  public static BackupHistory answer(AdminParts parts) {
-    return new BackupHistoryCall(parts).answer();
+  public static BackupHistory history(AdminParts context) {
+    return new BackupHistoryHandler(context).history();
   }
 
-  private BackupHistory answer() {
+  private BackupHistory history() {
     var history = BackupHistory.newBuilder();
     var holders = holders();
     for (var point : holders.keySet()) {
@@ -81,8 +81,8 @@ public final class BackupHistoryCall {
     history.addAllDrills(drills(settings));
     settings
         .all(Kind.BACKUP_RECIPIENT)
-        .forEach(setting -> openUntilMillis.remove(setting.getKey().getName()));
-    openUntilMillis.forEach((name, millis) ->
+        .forEach(setting -> lastReadableMillis.remove(setting.getKey().getName()));
+    lastReadableMillis.forEach((name, millis) ->
         history.addFormerRecipients(
             FormerRecipient.newBuilder().setName(name).setUntilMillis(millis)));
     return history.build();
@@ -120,7 +120,7 @@ public final class BackupHistoryCall {
     for (var key : point.getKeysCount() > 0 ? point.getKeysList() : keys(point.getEpoch())) {
       recipients.add(name(key));
     }
-    recipients.forEach(each -> openUntilMillis.merge(each, point.getTimeMillis(), Math::max));
+    recipients.forEach(each -> lastReadableMillis.merge(each, point.getTimeMillis(), Math::max));
     return KeptBackup.newBuilder()
         .setGroup(point.getGroup())
         .setNode(point.getNode())

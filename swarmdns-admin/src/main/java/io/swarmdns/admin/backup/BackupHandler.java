@@ -25,17 +25,17 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// Who can open backups, and what has been saved.
-public record BackupCalls(AdminParts parts, SettingsDoor settings) {
+public record BackupHandler(AdminParts context, SettingsDoor settings) {
   /// Each costs 1.2 kB with every backup, and some time.
   private static final int RECIPIENTS_MAX = 20;
 
   /// A backup that is due is being made, as a rule.
-  private static final long LATE_MILLIS_MIN = 60_000;
+  private static final long OVERDUE_MILLIS_MIN = 60_000;
 
   public BackupsReply get() {
-    var now = parts.state().settings();
+    var now = context.state().settings();
     var reply = BackupsReply.newBuilder().setAsked(now.backupsAsked());
-    parts.facts().backupSigner().get().ifPresent(reply::setSigner);
+    context.facts().backupSigner().get().ifPresent(reply::setSigner);
     for (var setting : now.all(Kind.BACKUP_RECIPIENT)) {
       reply.addRecipients(
           RecipientInfo.newBuilder()
@@ -53,7 +53,7 @@ public record BackupCalls(AdminParts parts, SettingsDoor settings) {
     groups.addAll(withZones);
     for (int group : groups) {
       var saved = now.savedGroup(group);
-      var late = late(now, group);
+      var late = overdue(now, group);
       // Else there is nothing to save.
       if (saved.isPresent() || late.isPresent() || withZones.contains(group)) {
         var info = SavedGroupInfo.newBuilder().setGroup(group);
@@ -73,18 +73,18 @@ public record BackupCalls(AdminParts parts, SettingsDoor settings) {
   }
 
   /// Since when a backup is due, and why it is not made, as far as somebody knows.
-  private Optional<Unsaved> late(Settings now, int group) {
+  private Optional<Unsaved> overdue(Settings now, int group) {
     if (now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       return Optional.empty();
     }
     return now.unsavedGroup(group)
         .or(() ->
             now.backupDueMillis(group)
-                .filter(due -> due + LATE_MILLIS_MIN < parts.clock().millis())
+                .filter(due -> due + OVERDUE_MILLIS_MIN < context.clock().millis())
                 .map(due -> Unsaved.newBuilder().setSinceMillis(due).build()));
   }
 
-  public Done add(Actor actor, AddRecipientRequest request) throws InterruptedException {
+  public Done addRecipient(Actor actor, AddRecipientRequest request) throws InterruptedException {
     var name = Arguments.name(request.getName());
     String recipient;
     try {
@@ -98,7 +98,7 @@ public record BackupCalls(AdminParts parts, SettingsDoor settings) {
             .setBackupRecipient(
                 BackupRecipient.newBuilder()
                     .setRecipient(recipient)
-                    .setAddedMillis(parts.clock().millis()))
+                    .setAddedMillis(context.clock().millis()))
             .build();
     settings.change(
         actor.author(),
@@ -117,7 +117,7 @@ public record BackupCalls(AdminParts parts, SettingsDoor settings) {
     return Done.getDefaultInstance();
   }
 
-  public Done remove(Actor actor, String name) throws InterruptedException {
+  public Done removeRecipient(Actor actor, String name) throws InterruptedException {
     settings.change(
         actor.author(),
         now -> {
