@@ -11,10 +11,10 @@ import io.swarmdns.admin.access.TokenEnrolment;
 import io.swarmdns.admin.backup.BackupHandler;
 import io.swarmdns.admin.backup.BackupHistoryHandler;
 import io.swarmdns.admin.backup.BackupRestoreHandler;
-import io.swarmdns.admin.dnssec.BroughtKeys;
-import io.swarmdns.admin.dnssec.DeviceReport;
-import io.swarmdns.admin.dnssec.SharedZoneCalls;
-import io.swarmdns.admin.dnssec.SigningCalls;
+import io.swarmdns.admin.dnssec.ImportedKeyDsCheck;
+import io.swarmdns.admin.dnssec.HsmReport;
+import io.swarmdns.admin.dnssec.ExternalKeyHandler;
+import io.swarmdns.admin.dnssec.DnssecHandler;
 import io.swarmdns.admin.node.GroupRecoveryCall;
 import io.swarmdns.admin.node.IssuerCalls;
 import io.swarmdns.admin.node.NodeCalls;
@@ -224,8 +224,8 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final BackupRestoreHandler restore;
   private final AuditHandler audit;
   private final EnrolmentDesk enrolment;
-  private final SigningCalls signing;
-  private final SharedZoneCalls externalKeys;
+  private final DnssecHandler signing;
+  private final ExternalKeyHandler externalKeys;
   private final TsigKeyHandler tsigKeys;
   private final GrantHandler grants;
   private final ApiKeyHandler apiKeys;
@@ -297,15 +297,15 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     enrolment = new TokenEnrolment(context.state(), settings, table::gossip, context.clock());
     var signed = new SignedZones(settings, context.zoneKeys());
     signing =
-        new SigningCalls(
+        new DnssecHandler(
             places,
             settings,
             signed,
-            DeviceReport.of(context),
-            new BroughtKeys(context.state()::settings, context.nameServers().line()),
+            HsmReport.of(context),
+            new ImportedKeyDsCheck(context.state()::settings, context.nameServers().line()),
             context.nameServers(),
             context.groups());
-    externalKeys = new SharedZoneCalls(settings, signing, new SharedZones(signed));
+    externalKeys = new ExternalKeyHandler(settings, signing, new SharedZones(signed));
     tsigKeys = new TsigKeyHandler(context.state()::settings, settings, context.random(), context.clock());
     apiKeys = new ApiKeyHandler(new ApiKeys(settings, context.random(), context.clock()), context.facts());
     metadata = new MetadataCalls(settings, places);
@@ -764,7 +764,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void endSigning(EndSigningRequest request, StreamObserver<ZoneSigning> observer) {
-    respond(observer, Level.OWNER, actor -> signing.end(actor, request));
+    respond(observer, Level.OWNER, actor -> signing.endSigning(actor, request));
   }
 
   @Override
@@ -779,22 +779,22 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void rollKeys(RollKeysRequest request, StreamObserver<ZoneSigning> observer) {
-    respond(observer, Level.OWNER, actor -> signing.roll(actor, request));
+    respond(observer, Level.OWNER, actor -> signing.rollKeys(actor, request));
   }
 
   @Override
   public void requestSignatures(SignatureRequest request, StreamObserver<SignatureText> observer) {
-    respond(observer, Level.OWNER, actor -> externalKeys.request(actor, request));
+    respond(observer, Level.OWNER, actor -> externalKeys.requestSignatures(actor, request));
   }
 
   @Override
   public void takeSignatures(SignatureText request, StreamObserver<ZoneSigning> observer) {
-    respond(observer, Level.OWNER, actor -> externalKeys.take(actor, request));
+    respond(observer, Level.OWNER, actor -> externalKeys.importSignatures(actor, request));
   }
 
   @Override
   public void changeForeignKeys(ForeignKeysChange request, StreamObserver<ZoneSigning> observer) {
-    respond(observer, Level.OWNER, actor -> externalKeys.change(actor, request));
+    respond(observer, Level.OWNER, actor -> externalKeys.changeForeignKeys(actor, request));
   }
 
   @Override
@@ -802,7 +802,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     respond(
         observer,
         Level.OWNER,
-        actor -> signing.confirm(actor, Arguments.origin(request.getOrigin())));
+        actor -> signing.confirmDs(actor, Arguments.origin(request.getOrigin())));
   }
 
   @Override
@@ -810,18 +810,18 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     respond(
         observer,
         Level.OWNER,
-        actor -> signing.export(actor, Arguments.origin(request.getOrigin())));
+        actor -> signing.exportKeys(actor, Arguments.origin(request.getOrigin())));
   }
 
   @Override
   public void setSigningPolicy(SigningPolicySetting request, StreamObserver<Done> observer) {
-    respond(observer, Level.OWNER, actor -> signing.policy(actor, request));
+    respond(observer, Level.OWNER, actor -> signing.setPolicy(actor, request));
   }
 
   @Override
   public void listSigningPolicies(
       ListSigningPoliciesRequest request, StreamObserver<ListSigningPoliciesReply> observer) {
-    respond(observer, Level.READER, _ -> signing.policies());
+    respond(observer, Level.READER, _ -> signing.listPolicies());
   }
 
   // Keys and rights.

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.node;
 
-import io.swarmdns.admin.dnssec.DeviceReport;
+import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminParts;
 import io.swarmdns.admin.rpc.NodeSighting;
 import io.swarmdns.admin.rpc.NodeTable;
@@ -76,7 +76,7 @@ public record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, 
                     nodes.isAlone(parts.node()),
                     Stream.of(
                             quorums.stream().flatMap(quorum -> quorum.warning().stream()).toList(),
-                            DeviceReport.of(parts).warnings(),
+                            HsmReport.of(parts).warnings(),
                             problems(settings))
                         .flatMap(List::stream)
                         .toList(),

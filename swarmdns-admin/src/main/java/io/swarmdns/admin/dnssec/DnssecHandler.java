@@ -46,19 +46,19 @@ import org.slf4j.LoggerFactory;
 /// placement group does the work.
 ///
 /// @param groups the placement groups that this node holds, by number
-public record SigningCalls(
+public record DnssecHandler(
     ZonePlaces places,
     SettingsDoor settings,
     SignedZones zones,
-    DeviceReport device,
-    BroughtKeys brought,
+    HsmReport hsm,
+    ImportedKeyDsCheck dsCheck,
     NameServerKeys nameServers,
     IntFunction<Optional<GroupParts>> groups) {
-  private static final Logger LOG = LoggerFactory.getLogger(SigningCalls.class);
+  private static final Logger LOG = LoggerFactory.getLogger(DnssecHandler.class);
   private static final int POLICY_NAME_MAX = 100;
-  private static final Duration COMING_MAX = Duration.ofSeconds(1);
+  private static final Duration ZONE_WAIT_MAX = Duration.ofSeconds(1);
 
-  private Settings swarm() {
+  private Settings clusterSettings() {
     return settings.state().settings();
   }
 
@@ -66,56 +66,56 @@ public record SigningCalls(
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     SettingsDoor.requireLevel(
-        swarm(), request.getOfflineKsk() ? FeatureLevel.SIGNING_TOGETHER : FeatureLevel.SIGNING);
+        clusterSettings(), request.getOfflineKsk() ? FeatureLevel.SIGNING_TOGETHER : FeatureLevel.SIGNING);
     awaitZone(origin);
     requirePolicy(request.getPolicy());
     requireSignable(origin);
     try {
-      var keys = keys(origin, request).map(taken -> taken.withParents(request.getParentsList()));
-      var warnings = keys.map(taken -> brought.check(origin, taken, request)).orElse(List.of());
+      var keys = importedKeys(origin, request).map(taken -> taken.withParents(request.getParentsList()));
+      var warnings = keys.map(taken -> dsCheck.check(origin, taken, request)).orElse(List.of());
       zones.sign(actor.author(), origin, request.getPolicy(), keys);
       return show(origin).toBuilder().addAllWarnings(warnings).build();
     } catch (DeviceFailure e) {
-      throw refused(e);
+      throw hsmFailure(e);
     }
   }
 
   /// A zone that was made a moment ago may have yet to come to this node.
   private void awaitZone(DomainName origin) throws InterruptedException {
-    long end = System.nanoTime() + COMING_MAX.toNanos();
-    while (!isHere(origin)) {
+    long end = System.nanoTime() + ZONE_WAIT_MAX.toNanos();
+    while (!isLocal(origin)) {
       if (System.nanoTime() > end) {
         throw MissingZone.failure(places, origin);
       }
-      Thread.sleep(COMING_MAX.toMillis() / 50);
+      Thread.sleep(ZONE_WAIT_MAX.toMillis() / 50);
     }
   }
 
-  private boolean isHere(DomainName origin) {
+  private boolean isLocal(DomainName origin) {
     var zone = lease(origin);
     zone.ifPresent(Lease::close);
     return zone.isPresent();
   }
 
-  private static StatusRuntimeException refused(DeviceFailure why) {
+  private static StatusRuntimeException hsmFailure(DeviceFailure reason) {
     return Arguments.refused(
-        "%s; or ask another primary, whose device works".formatted(why.getMessage()));
+        "%s; or ask another primary, whose device works".formatted(reason.getMessage()));
   }
 
   /// The keys that a signed zone has; none for one that is not signed yet. Whoever trusts these
   /// would refuse the zone with others.
-  private Optional<TakenKeys> keys(DomainName origin, SignZoneRequest request) {
-    if (swarm().signedZone(origin).isPresent()) {
+  private Optional<TakenKeys> importedKeys(DomainName origin, SignZoneRequest request) {
+    if (clusterSettings().signedZone(origin).isPresent()) {
       return Optional.empty();
     }
-    try (var zone = held(origin)) {
+    try (var zone = requireLease(origin)) {
       if (request.getKeysCount() > 0) {
         if (request.getKeysList().stream().anyMatch(key -> !key.getDeviceKey().isEmpty())) {
-          SettingsDoor.requireLevel(swarm(), FeatureLevel.SIGNING_TOGETHER);
+          SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
         }
         return Optional.of(
             TakenKeys.of(
-                zone.get(), request.getKeysList(), request.getOfflineKsk(), device.device()));
+                zone.get(), request.getKeysList(), request.getOfflineKsk(), hsm.hsm()));
       }
       if (zone.get().isSigned()) {
         throw Arguments.refused(
@@ -131,7 +131,7 @@ public record SigningCalls(
     }
   }
 
-  Lease<ZoneVersion> held(DomainName origin) {
+  Lease<ZoneVersion> requireLease(DomainName origin) {
     return lease(origin).orElseThrow(() -> MissingZone.failure(places, origin));
   }
 
@@ -144,14 +144,14 @@ public record SigningCalls(
   }
 
   private void requirePolicy(String name) {
-    if (!name.isEmpty() && swarm().get(Kind.SIGNING_POLICY, name).isEmpty()) {
+    if (!name.isEmpty() && clusterSettings().get(Kind.SIGNING_POLICY, name).isEmpty()) {
       throw Arguments.refused("no policy " + name + "; see swarmctl dnssec policy");
     }
   }
 
   private void requireSignable(DomainName origin) {
-    if (swarm().primarySource(origin).isPresent()) {
-      SettingsDoor.requireLevel(swarm(), FeatureLevel.SIGNING_TOGETHER);
+    if (clusterSettings().primarySource(origin).isPresent()) {
+      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
     }
     boolean isOfFile = groups.apply(0).filter(group -> group.state().isOfFile(origin)).isPresent();
     if (isOfFile) {
@@ -161,20 +161,20 @@ public record SigningCalls(
     }
   }
 
-  public ZoneSigning end(Actor actor, EndSigningRequest request) throws InterruptedException {
+  public ZoneSigning endSigning(Actor actor, EndSigningRequest request) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
-    return shown(origin, zones.end(actor.author(), origin, request.getAtOnce()));
+    return showIfSigned(origin, zones.end(actor.author(), origin, request.getAtOnce()));
   }
 
-  public ZoneSigning roll(Actor actor, RollKeysRequest request) throws InterruptedException {
+  public ZoneSigning rollKeys(Actor actor, RollKeysRequest request) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     if (request.getKeep()) {
-      SettingsDoor.requireLevel(swarm(), FeatureLevel.SIGNING_TOGETHER);
-      return shown(origin, zones.keep(actor.author(), origin));
+      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
+      return showIfSigned(origin, zones.keep(actor.author(), origin));
     }
-    requireKskHere(origin, request);
+    requireOnlineKsk(origin, request);
     var which =
         switch (request.getWhich()) {
           case ALL, UNRECOGNIZED -> Which.ALL;
@@ -182,22 +182,22 @@ public record SigningCalls(
           case ENTRY -> Which.ENTRY;
         };
     try {
-      return shown(origin, zones.roll(actor.author(), origin, which, request.getAtOnce()));
+      return showIfSigned(origin, zones.roll(actor.author(), origin, which, request.getAtOnce()));
     } catch (DeviceFailure e) {
-      throw refused(e);
+      throw hsmFailure(e);
     }
   }
 
-  private void requireKskHere(DomainName origin, RollKeysRequest request) {
+  private void requireOnlineKsk(DomainName origin, RollKeysRequest request) {
     if (request.getWhich() != RollKeysRequest.Which.ZONE
-        && swarm().signedZone(origin).filter(SignedZone::hasOffline).isPresent()) {
+        && clusterSettings().signedZone(origin).filter(SignedZone::hasOffline).isPresent()) {
       throw Arguments.refused(
           "the KSK is kept outside the swarm: another comes with the next request (swarmctl dnssec"
               + " sign-request --new-key, or request --online); --zsk replaces the other key");
     }
   }
 
-  public ZoneSigning confirm(Actor actor, DomainName origin) throws InterruptedException {
+  public ZoneSigning confirmDs(Actor actor, DomainName origin) throws InterruptedException {
     actor.requireZone(origin);
     var signing = show(origin);
     if (signing.getDelegationCount() == 0 && !signing.getEnding()) {
@@ -206,10 +206,10 @@ public record SigningCalls(
               + " signatures; see swarmctl dnssec status "
               + origin);
     }
-    return shown(origin, zones.confirm(actor.author(), origin));
+    return showIfSigned(origin, zones.confirm(actor.author(), origin));
   }
 
-  public ZoneKeyPairs export(Actor actor, DomainName origin) {
+  public ZoneKeyPairs exportKeys(Actor actor, DomainName origin) {
     actor.requireZone(origin);
     var inDevice =
         show(origin).getKeysList().stream()
@@ -226,9 +226,9 @@ public record SigningCalls(
     return ZoneKeyPairs.newBuilder().addAllKeys(zones.open(origin)).build();
   }
 
-  ZoneSigning shown(DomainName origin, boolean isSigned) {
+  ZoneSigning showIfSigned(DomainName origin, boolean isSigned) {
     if (!isSigned) {
-      throw none(origin);
+      throw notSignedFailure(origin);
     }
     return show(origin);
   }
@@ -259,17 +259,17 @@ public record SigningCalls(
 
   ZoneSigning show(DomainName origin) {
     var lease = lease(origin);
-    var report = new SigningReport(swarm());
+    var report = new SigningReport(clusterSettings());
     if (lease.isEmpty()) {
-      return device.with(report.of(origin, Optional.empty()).orElseThrow(() -> none(origin)));
+      return hsm.withHsmStatus(report.of(origin, Optional.empty()).orElseThrow(() -> notSignedFailure(origin)));
     }
     try (var zone = lease.get()) {
-      return device.with(
-          report.of(origin, Optional.of(zone.get())).orElseThrow(() -> none(origin)));
+      return hsm.withHsmStatus(
+          report.of(origin, Optional.of(zone.get())).orElseThrow(() -> notSignedFailure(origin)));
     }
   }
 
-  private StatusRuntimeException none(DomainName origin) {
+  private StatusRuntimeException notSignedFailure(DomainName origin) {
     if (places.groupOf(origin).isEmpty()) {
       return MissingZone.failure(places, origin);
     }
@@ -281,20 +281,20 @@ public record SigningCalls(
   /// All zones that are signed here; without what it takes to read them.
   public ListSigningReply list() {
     var reply = ListSigningReply.newBuilder();
-    var report = new SigningReport(swarm());
-    for (var setting : swarm().all(Kind.SIGNED_ZONE)) {
+    var report = new SigningReport(clusterSettings());
+    for (var setting : clusterSettings().all(Kind.SIGNED_ZONE)) {
       report
           .of(DomainName.parse(setting.getKey().getName()), Optional.empty())
-          .map(device::with)
+          .map(hsm::withHsmStatus)
           .ifPresent(reply::addZones);
     }
     return reply.build();
   }
 
-  public Done policy(Actor actor, SigningPolicySetting request) throws InterruptedException {
+  public Done setPolicy(Actor actor, SigningPolicySetting request) throws InterruptedException {
     var wanted = request.getPolicy();
     SettingsDoor.requireLevel(
-        swarm(),
+        clusterSettings(),
         wanted.getDevice() || wanted.getZonemd() || wanted.getSignal()
             ? FeatureLevel.SIGNING_TOGETHER
             : FeatureLevel.SIGNING);
@@ -315,9 +315,9 @@ public record SigningCalls(
     return Done.getDefaultInstance();
   }
 
-  public ListSigningPoliciesReply policies() {
+  public ListSigningPoliciesReply listPolicies() {
     var reply = ListSigningPoliciesReply.newBuilder();
-    for (var setting : swarm().all(Kind.SIGNING_POLICY)) {
+    for (var setting : clusterSettings().all(Kind.SIGNING_POLICY)) {
       reply.addPolicies(
           SigningPolicySetting.newBuilder()
               .setName(setting.getKey().getName())

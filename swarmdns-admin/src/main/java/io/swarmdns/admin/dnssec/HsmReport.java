@@ -19,15 +19,15 @@ import java.util.function.Supplier;
 ///
 /// @param self this node's name
 /// @param settings the swarm's
-/// @param device as this node reaches it
-public record DeviceReport(
-    String self, Supplier<Settings> settings, NodeSightings nodes, SigningDevice device) {
-  public static DeviceReport of(AdminParts parts) {
-    return new DeviceReport(
-        parts.node(),
-        parts.state()::settings,
-        parts.sightings(),
-        parts.zoneKeys().vault().device());
+/// @param hsm as this node reaches it
+public record HsmReport(
+    String self, Supplier<Settings> settings, NodeSightings nodes, SigningDevice hsm) {
+  public static HsmReport of(AdminParts context) {
+    return new HsmReport(
+        context.node(),
+        context.state()::settings,
+        context.sightings(),
+        context.zoneKeys().vault().device());
   }
 
   /// What other living nodes, and this one, say of themselves.
@@ -41,22 +41,22 @@ public record DeviceReport(
   }
 
   /// How a zone is signed, and that it is not where no node can use its keys.
-  ZoneSigning with(ZoneSigning signing) {
+  ZoneSigning withHsmStatus(ZoneSigning signing) {
     if (signing.getKeysList().stream().allMatch(key -> key.getDeviceKey().isEmpty())) {
       return signing;
     }
-    var swarm = settings.get();
+    var cluster = settings.get();
     var zone = DomainName.parse(signing.getOrigin());
-    int group = swarm.placedZone(zone).getGroup();
+    int group = cluster.placedZone(zone).getGroup();
     if (primaries().stream().anyMatch(node -> node.getDeviceGroupsList().contains(group))) {
       return signing;
     }
-    return swarm
+    return cluster
         .signedZone(zone)
-        .flatMap(each -> DeviceKeys.trouble(each, device))
-        .map(why ->
+        .flatMap(each -> DeviceKeys.trouble(each, hsm))
+        .map(reason ->
             signing.toBuilder()
-                .setNext("cannot be signed, no primary can use its keys: " + why)
+                .setNext("cannot be signed, no primary can use its keys: " + reason)
                 .setNextMillis(0)
                 .build())
         .orElse(signing);
@@ -69,14 +69,14 @@ public record DeviceReport(
     primaries.forEach(node -> usable.addAll(node.getDeviceGroupsList()));
     return primaries.stream()
         .filter(node ->
-            !node.getDeviceGroupsList().containsAll(usable) || here(node.getName()).isPresent())
+            !node.getDeviceGroupsList().containsAll(usable) || localFailure(node.getName()).isPresent())
         .map(node ->
             "%s cannot use all keys of zones that are in the device: %s"
-                .formatted(node.getName(), here(node.getName()).orElse("its log says why")))
+                .formatted(node.getName(), localFailure(node.getName()).orElse("its log says why")))
         .toList();
   }
 
-  private Optional<String> here(String node) {
-    return node.equals(self) && device.isConfigured() ? device.trouble() : Optional.empty();
+  private Optional<String> localFailure(String node) {
+    return node.equals(self) && hsm.isConfigured() ? hsm.trouble() : Optional.empty();
   }
 }

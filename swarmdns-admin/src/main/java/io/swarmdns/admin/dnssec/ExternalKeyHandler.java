@@ -15,17 +15,17 @@ import java.time.Duration;
 
 /// Zones that the swarm signs with somebody else: with a KSK that is kept outside, or with the keys
 /// of other operators.
-public record SharedZoneCalls(SettingsDoor settings, SigningCalls signing, SharedZones zones) {
-  private static final int DAYS = 180;
+public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, SharedZones zones) {
+  private static final int DAYS_DEFAULT = 180;
   private static final int DAYS_MAX = 1_100;
 
   /// What may not fit.
   @FunctionalInterface
   private interface Change {
-    boolean make() throws InterruptedException;
+    boolean apply() throws InterruptedException;
   }
 
-  private DomainName signed(Actor actor, String name) {
+  private DomainName requireSigned(Actor actor, String name) {
     var origin = Arguments.origin(name);
     actor.requireZone(origin);
     SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.SIGNING_TOGETHER);
@@ -33,13 +33,13 @@ public record SharedZoneCalls(SettingsDoor settings, SigningCalls signing, Share
     return origin;
   }
 
-  public SignatureText request(Actor actor, SignatureRequest request) throws InterruptedException {
-    var origin = signed(actor, request.getOrigin());
-    int days = request.getDays() == 0 ? DAYS : request.getDays();
+  public SignatureText requestSignatures(Actor actor, SignatureRequest request) throws InterruptedException {
+    var origin = requireSigned(actor, request.getOrigin());
+    int days = request.getDays() == 0 ? DAYS_DEFAULT : request.getDays();
     if (days < 0 || days > DAYS_MAX) {
       throw Arguments.invalid("a request is for 1 to " + DAYS_MAX + " days");
     }
-    try (var zone = signing.held(origin)) {
+    try (var zone = signing.requireLease(origin)) {
       var written =
           zones.request(actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
       return SignatureText.newBuilder()
@@ -53,24 +53,24 @@ public record SharedZoneCalls(SettingsDoor settings, SigningCalls signing, Share
     }
   }
 
-  public ZoneSigning take(Actor actor, SignatureText response) throws InterruptedException {
-    var origin = signed(actor, response.getOrigin());
-    return after(
+  public ZoneSigning importSignatures(Actor actor, SignatureText response) throws InterruptedException {
+    var origin = requireSigned(actor, response.getOrigin());
+    return applyAndShow(
         origin, "the response ", () -> zones.take(actor.author(), origin, response.getText()));
   }
 
-  public ZoneSigning change(Actor actor, ForeignKeysChange change) throws InterruptedException {
-    var origin = signed(actor, change.getOrigin());
-    return after(
+  public ZoneSigning changeForeignKeys(Actor actor, ForeignKeysChange change) throws InterruptedException {
+    var origin = requireSigned(actor, change.getOrigin());
+    return applyAndShow(
         origin,
         "",
         () -> zones.change(actor.author(), origin, change.getAddList(), change.getRemoveList()));
   }
 
-  private ZoneSigning after(DomainName origin, String subject, Change change)
+  private ZoneSigning applyAndShow(DomainName origin, String subject, Change change)
       throws InterruptedException {
     try {
-      return signing.shown(origin, change.make());
+      return signing.showIfSigned(origin, change.apply());
     } catch (IllegalArgumentException e) {
       throw Arguments.refused(subject + e.getMessage());
     }

@@ -18,20 +18,20 @@ import java.util.function.Supplier;
 /// Refuses keys that a zone's parent does not lead to, by the DS records that somebody says, or
 /// that the parent's servers have where these are named.
 ///
-/// @param swarm the swarm's settings
-public record BroughtKeys(Supplier<Settings> swarm, DelegationCheck parents) {
+/// @param cluster the swarm's settings
+public record ImportedKeyDsCheck(Supplier<Settings> cluster, DelegationCheck parents) {
   /// @return what could not be checked, as sentences
   List<String> check(DomainName zone, TakenKeys taken, SignZoneRequest request) {
     var keys = TrustedKeys.of(zone, taken);
     try {
       if (request.getDelegationCount() > 0) {
-        keys.check(told(zone, request.getDelegationList()));
+        keys.check(parseDsRecords(zone, request.getDelegationList()));
         return List.of();
       }
       var servers =
           request.getParentsCount() > 0
               ? request.getParentsList()
-              : swarm.get().signingPolicy(request.getPolicy()).getParentsList();
+              : cluster.get().signingPolicy(request.getPolicy()).getParentsList();
       return servers.isEmpty()
           ? List.of(
               "not checked whether the parent leads to these keys: compare their tags with dig DS "
@@ -42,7 +42,7 @@ public record BroughtKeys(Supplier<Settings> swarm, DelegationCheck parents) {
     }
   }
 
-  private static List<byte[]> told(DomainName zone, List<String> texts) {
+  private static List<byte[]> parseDsRecords(DomainName zone, List<String> texts) {
     var parser = new RecordText();
     var records = new ArrayList<byte[]>();
     for (var text : texts) {
