@@ -38,20 +38,20 @@ public final class AdminChannel implements AutoCloseable {
         InProcessServerBuilder.forAddress(address)
             .directExecutor()
             .callExecutor(new CallThreads(workers))
-            .intercept(new Holder());
+            .intercept(new ApiKeyInterceptor());
     services.forEach(builder::addService);
     server = builder.build().start();
     channel = InProcessChannelBuilder.forAddress(address).directExecutor().disableRetry().build();
   }
 
-  io.grpc.Channel as(ApiKey key) {
+  io.grpc.Channel forKey(ApiKey key) {
     var headers = new Metadata();
     headers.put(KEY, key.getName());
     return ClientInterceptors.intercept(
         channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  private static final class Holder implements ServerInterceptor {
+  private static final class ApiKeyInterceptor implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

@@ -17,7 +17,7 @@ public final class ApiNames {
   /// With or without its final dot.
   public static DomainName of(String text) {
     if (text.isEmpty() || text.equals("@") || text.chars().anyMatch(c -> c <= ' ' || c > '~')) {
-      throw ApiFailure.invalid(
+      throw ApiException.invalid(
           "Name '"
               + text
               + "' contains unsupported characters; international names are written xn--");
@@ -25,14 +25,14 @@ public final class ApiNames {
     try {
       return OwnerText.parse(text, DomainName.ROOT);
     } catch (TextRefused e) {
-      throw ApiFailure.invalid("Unable to parse DNS Name '" + text + "': " + e.getMessage());
+      throw ApiException.invalid("Unable to parse DNS Name '" + text + "': " + e.getMessage());
     }
   }
 
   /// With its final dot: one without may be meant to be relative.
   public static DomainName canonical(String text) {
     if (!text.endsWith(".")) {
-      throw ApiFailure.invalid("DNS Name '" + text + "' is not canonical");
+      throw ApiException.invalid("DNS Name '" + text + "' is not canonical");
     }
     return of(text);
   }

@@ -16,7 +16,7 @@ public record Route(
     List<String> path,
     List<String> parameters,
     int status,
-    Reach reach,
+    RequiredScope requiredScope,
     String summary,
     Action action,
     Optional<Descriptor> request,
@@ -26,25 +26,25 @@ public record Route(
   public static final String SERVER = "/api/v1/servers/localhost";
 
   /// What a key must be about. Its level is for the admin service to check.
-  public enum Reach {
+  public enum RequiredScope {
     /// No key is needed.
-    NOTHING,
+    NONE,
     /// Some records, of the zone in the path if there is one: the action keeps to these.
     RECORDS,
     /// Whole zones, that in the path among them: the action keeps to these.
     ZONES,
-    EVERYTHING
+    ALL
   }
 
   /// Answers a request.
   @FunctionalInterface
   public interface Action {
-    void answer(Call call) throws IOException, InterruptedException;
+    void handle(ApiCall call) throws IOException, InterruptedException;
   }
 
   /// @param line such as `POST zones?rrsets 201`: relative to [#SERVER] unless it begins with a
   ///   slash, and 200 where it names no status
-  public static Route of(String line, Reach reach, String summary, Action action) {
+  public static Route of(String line, RequiredScope requiredScope, String summary, Action action) {
     var words = line.split(" ", -1);
     var target = List.of(words[1].split("[?&]", -1));
     var path = words[1].startsWith("/") ? target.getFirst() : SERVER + "/" + target.getFirst();
@@ -53,24 +53,24 @@ public record Route(
         List.of(path.substring(1).split("/", -1)),
         target.subList(1, target.size()),
         words.length > 2 ? Integer.parseInt(words[2]) : 200,
-        reach,
+        requiredScope,
         summary,
         action,
         Optional.empty(),
         Optional.empty());
   }
 
-  public Route taking(Descriptor message) {
+  public Route withRequestType(Descriptor message) {
     return new Route(
-        method, path, parameters, status, reach, summary, action, Optional.of(message), reply);
+        method, path, parameters, status, requiredScope, summary, action, Optional.of(message), reply);
   }
 
-  public Route giving(Descriptor message) {
+  public Route withReplyType(Descriptor message) {
     return new Route(
-        method, path, parameters, status, reach, summary, action, request, Optional.of(message));
+        method, path, parameters, status, requiredScope, summary, action, request, Optional.of(message));
   }
 
-  boolean fits(List<String> asked) {
+  boolean matches(List<String> asked) {
     if (asked.size() != path.size()) {
       return false;
     }

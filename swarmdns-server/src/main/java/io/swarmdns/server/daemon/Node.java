@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrin.PrimaryWatch;
-import io.swarmdns.admin.http.ApiCounts;
+import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.cluster.backup.Backups;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.core.AddressText;
@@ -73,7 +73,7 @@ public final class Node implements AutoCloseable {
   private final QueryServer queries;
   private final NodeMode mode;
   private final HealthWatch health;
-  private final ApiCounts apiCounts = new ApiCounts();
+  private final ApiMetrics apiCounts = new ApiMetrics();
   private final Optional<Metrics> metrics;
   private @Nullable StatusServer statusServer;
   private final Object stateChange = new Object();

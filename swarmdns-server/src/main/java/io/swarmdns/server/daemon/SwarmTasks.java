@@ -8,7 +8,7 @@ import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.admin.rpc.NodeFacts;
-import io.swarmdns.admin.http.ApiCounts;
+import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.cluster.backup.BackupHolders;
 import io.swarmdns.cluster.backup.BackupReport;
 import io.swarmdns.cluster.backup.BackupSigners;
@@ -154,7 +154,7 @@ final class SwarmTasks {
   }
 
   /// Lets people ask by HTTP, too. Comes after [#start], once the node has read its zones.
-  void openWeb(ApiCounts counts, Supplier<String> metrics) throws IOException {
+  void openWeb(ApiMetrics counts, Supplier<String> metrics) throws IOException {
     var services = new WebServices(configuration, view.orElseThrow().parts(), forPeople);
     web = Optional.of(services);
     services.open(counts, metrics);

@@ -2,10 +2,10 @@ package io.swarmdns.server.daemon;
 
 import io.grpc.BindableService;
 import io.swarmdns.admin.http.AdminChannel;
-import io.swarmdns.admin.http.ApiCounts;
-import io.swarmdns.admin.http.KeyGate;
+import io.swarmdns.admin.http.ApiMetrics;
+import io.swarmdns.admin.http.ApiKeyAuthenticator;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Router;
+import io.swarmdns.admin.http.ApiRouter;
 import io.swarmdns.admin.http.own.AdminRoutes;
 import io.swarmdns.admin.http.own.BrowseRoutes;
 import io.swarmdns.admin.http.own.ChangeRoutes;
@@ -41,7 +41,7 @@ final class WebServices implements AutoCloseable {
   private final SwarmParts swarm;
   private final WebServer server;
   private final AdminChannel admin;
-  private final KeyGate gate;
+  private final ApiKeyAuthenticator gate;
   private final Optional<OpenId> openId;
 
   static boolean areWanted(Configuration configuration) {
@@ -56,7 +56,7 @@ final class WebServices implements AutoCloseable {
     options = new Options(configuration);
     server = new WebServer(options.frontends().transport());
     admin = new AdminChannel(forPeople, swarm.workers());
-    gate = new KeyGate(swarm, configuration.api().requestsPerSecond());
+    gate = new ApiKeyAuthenticator(swarm, configuration.api().requestsPerSecond());
     openId =
         Optional.of(configuration.openId())
             .filter(section -> !section.issuer().isEmpty())
@@ -75,7 +75,7 @@ final class WebServices implements AutoCloseable {
   /// Begins to listen.
   ///
   /// @param metrics in Prometheus' format
-  void open(ApiCounts counts, Supplier<String> metrics) throws IOException {
+  void open(ApiMetrics counts, Supplier<String> metrics) throws IOException {
     var api = configuration.api();
     if (api.port().enabled()) {
       Optional<TrustManager> clients =
@@ -85,7 +85,7 @@ final class WebServices implements AutoCloseable {
       server.open(
           options.http(api.port()),
           clients,
-          new PageFiles(counts.counting("api", new Router(routes(metrics), gate, swarm, admin))));
+          new PageFiles(counts.counting("api", new ApiRouter(routes(metrics), gate, swarm, admin))));
       LOG.info("API and page at {}; swarmctl web signs in", options.page().orElseThrow());
     }
     var dyndns = configuration.dyndns();
@@ -93,7 +93,7 @@ final class WebServices implements AutoCloseable {
       server.open(
           options.http(dyndns),
           Optional.empty(),
-          counts.counting("dyndns", new Router(new DynDns(gate).routes(), gate, swarm, admin)));
+          counts.counting("dyndns", new ApiRouter(new DynDns(gate).routes(), gate, swarm, admin)));
       LOG.info(
           "/nic/update {} TLS on {}",
           dyndns.isEncrypted() ? "with" : "without",

@@ -16,7 +16,7 @@ import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.gossip.relay.HostCounters;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.gossip.relay.RelayCounters;
-import io.swarmdns.admin.http.ApiCounts;
+import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.cluster.request.RequestCounts;
 import io.swarmdns.zone.answer.AnswerKind;
@@ -48,7 +48,7 @@ class MetricsTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "monitoring.md");
 
   private final EngineCounters counters = new EngineCounters();
-  private final ApiCounts requests = new ApiCounts();
+  private final ApiMetrics requests = new ApiMetrics();
   private final ZoneSummary zones =
       new ZoneSummary(3, 2, 1, 4711, Map.of(DomainName.parse("example.org"), 4294967295L));
   private final SwarmSummary swarm =

@@ -9,11 +9,11 @@ import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.swarmdns.proto.AdminGrpc;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -28,80 +28,80 @@ public final class AdminRoutes {
     return List.of(
         of(
             "GET zones/{zone}/history?page_size&before_serial&owner&type",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Who changed a zone",
             AdminGrpc.getGetHistoryMethod()),
         of(
             "GET zones/{zone}/signing",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "What happens next to its keys, and the DS",
             AdminGrpc.getGetSigningMethod()),
         of(
             "POST zones/{zone}/signing/published",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Says that the parent has the DS",
             AdminGrpc.getConfirmDelegationMethod()),
         of(
             "GET zones/{zone}/secondaries",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Asks its secondaries for their serials",
             AdminGrpc.getGetZoneAtSecondariesMethod()),
         of(
             "GET deleted-zones?contains",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Zones that can be undeleted",
             AdminGrpc.getListDeletedZonesMethod()),
         of(
             "GET swarm",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Nodes, the leader, warnings, and this node's trails",
             AdminGrpc.getGetStatusMethod()),
         of(
             "GET audit?from_millis&until_millis&author&origin&limit",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Who changed what",
             AdminGrpc.getGetAuditMethod()),
         of(
             "GET secondaries",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Secondaries, and how far behind they are",
             AdminGrpc.getListSecondariesMethod()),
         of(
             "GET backups",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "What is saved, and where",
             AdminGrpc.getGetBackupsMethod()),
         of(
             "POST backups 202",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Has everything saved now",
             AdminGrpc.getBackUpNowMethod()),
         of(
             "GET grants",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "What others may do by DNS",
             AdminGrpc.getListGrantsMethod()),
-        of("POST grants 201", Reach.EVERYTHING, "Adds a grant", AdminGrpc.getAddGrantMethod()),
+        of("POST grants 201", RequiredScope.ALL, "Adds a grant", AdminGrpc.getAddGrantMethod()),
         of(
             "DELETE grants/{numbers}",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Revokes one",
             AdminGrpc.getRemoveGrantsMethod()),
-        of("GET api-keys", Reach.EVERYTHING, "Keys for this API", AdminGrpc.getListApiKeysMethod()),
+        of("GET api-keys", RequiredScope.ALL, "Keys for this API", AdminGrpc.getListApiKeysMethod()),
         of(
             "POST api-keys 201",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Makes one, and shows its secret",
             AdminGrpc.getCreateApiKeyMethod()),
         of(
             "DELETE api-keys/{name}",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Revokes one",
             AdminGrpc.getRevokeApiKeyMethod()));
   }
 
   private static <Q extends Message, R extends Message> Route of(
-      String line, Reach reach, String summary, MethodDescriptor<Q, R> method) {
+      String line, RequiredScope reach, String summary, MethodDescriptor<Q, R> method) {
     Q empty = method.parseRequest(InputStream.nullInputStream());
     return Route.of(
             line,
@@ -115,24 +115,24 @@ public final class AdminRoutes {
                   ClientCalls.blockingUnaryCall(
                       call.admin().getChannel(), method, CallOptions.DEFAULT, typed));
             })
-        .taking(empty.getDescriptorForType())
-        .giving(method.parseResponse(InputStream.nullInputStream()).getDescriptorForType());
+        .withRequestType(empty.getDescriptorForType())
+        .withReplyType(method.parseResponse(InputStream.nullInputStream()).getDescriptorForType());
   }
 
   /// The path comes last: the key's scope was checked against that.
-  private static JsonObject arguments(Call call) throws IOException, InterruptedException {
+  private static JsonObject arguments(ApiCall call) throws IOException, InterruptedException {
     call.requireKnownParameters();
-    var all = call.exchange().length() == 0 ? new JsonObject() : call.fields().object();
+    var all = call.exchange().length() == 0 ? new JsonObject() : call.readJson().object();
     call.exchange()
         .parameters()
         .forEach((name, values) -> all.addProperty(name, values.getFirst()));
     for (var part : call.route().path()) {
       switch (part) {
         case "{zone}" -> all.addProperty("origin", call.zone().toString());
-        case "{name}" -> all.addProperty("name", call.part("name"));
+        case "{name}" -> all.addProperty("name", call.pathParameter("name"));
         case "{numbers}" ->
             all.add(
-                "numbers", JsonParser.parseString(Json.text(call.part("numbers").split(",", -1))));
+                "numbers", JsonParser.parseString(Json.text(call.pathParameter("numbers").split(",", -1))));
         default -> {}
       }
     }
@@ -144,7 +144,7 @@ public final class AdminRoutes {
     try {
       JsonFormat.parser().merge(json.toString(), into);
     } catch (InvalidProtocolBufferException e) {
-      throw ApiFailure.invalid(String.valueOf(e.getMessage()));
+      throw ApiException.invalid(String.valueOf(e.getMessage()));
     }
   }
 }

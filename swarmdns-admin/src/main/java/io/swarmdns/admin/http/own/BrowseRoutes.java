@@ -5,13 +5,13 @@ import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePiece;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.JsonList;
+import io.swarmdns.admin.http.JsonArrayWriter;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
-import io.swarmdns.admin.http.ZonePages;
+import io.swarmdns.admin.http.Route.RequiredScope;
+import io.swarmdns.admin.http.ApiZonePager;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,20 +31,20 @@ public final class BrowseRoutes {
     return List.of(
         Route.of(
                 "GET overview?contains&only&after",
-                Reach.ZONES,
+                RequiredScope.ZONES,
                 "100 zones: all, or only changed, unsigned, secondary or troubled ones",
                 BrowseRoutes::zones)
-            .giving(ListZonesReply.getDescriptor()),
+            .withReplyType(ListZonesReply.getDescriptor()),
         Route.of(
                 "GET zones/{zone}/records?contains&owner&limit",
-                Reach.ZONES,
+                RequiredScope.ZONES,
                 "The first of a zone's RRsets that contain a text",
                 BrowseRoutes::records)
-            .giving(ZonePiece.getDescriptor()));
+            .withReplyType(ZonePiece.getDescriptor()));
   }
 
-  private static void zones(Call call) throws IOException {
-    long yesterday = call.swarm().clock().millis() - Duration.ofDays(1).toMillis();
+  private static void zones(ApiCall call) throws IOException {
+    long yesterday = call.cluster().clock().millis() - Duration.ofDays(1).toMillis();
     Predicate<ZoneInfo> wanted =
         switch (call.parameter("only")) {
           case "" -> _ -> true;
@@ -53,10 +53,10 @@ public final class BrowseRoutes {
           case "secondary" -> zone -> zone.getPrimariesCount() > 0;
           case "troubled" ->
               zone -> zone.getUnreachable() || zone.getAwaited() || !zone.getFailure().isEmpty();
-          default -> throw ApiFailure.invalid("'only' is changed, unsigned, secondary or troubled");
+          default -> throw ApiException.invalid("'only' is changed, unsigned, secondary or troubled");
         };
     var found = new ArrayList<ZoneInfo>();
-    new ZonePages(call)
+    new ApiZonePager(call)
         .forEach(
             ListZonesRequest.newBuilder().setContains(call.parameter("contains")),
             zone -> {
@@ -72,7 +72,7 @@ public final class BrowseRoutes {
             .build());
   }
 
-  private static void records(Call call) throws IOException {
+  private static void records(ApiCall call) throws IOException {
     var request =
         ReadZoneRequest.newBuilder()
             .setOrigin(call.zone().toString())
@@ -83,7 +83,7 @@ public final class BrowseRoutes {
     var first = pieces.next();
     var body = call.stream();
     body.write("{\"zone\": " + Json.text(first.getZone()) + ", \"rrsets\": ");
-    var rrsets = new JsonList(body);
+    var rrsets = new JsonArrayWriter(body);
     for (var piece = first; piece != null; piece = pieces.hasNext() ? pieces.next() : null) {
       for (var rrset : piece.getRrsetsList()) {
         rrsets.add(rrset);

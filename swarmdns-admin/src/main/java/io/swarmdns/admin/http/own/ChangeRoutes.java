@@ -9,13 +9,13 @@ import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Edits;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,32 +33,32 @@ public final class ChangeRoutes {
     return List.of(
         Route.of(
                 "POST changesets?dry_run",
-                Reach.ZONES,
+                RequiredScope.ZONES,
                 "Changes several zones, all or none, under preconditions",
                 ChangeRoutes::changeset)
-            .taking(Changeset.getDescriptor()),
+            .withRequestType(Changeset.getDescriptor()),
         Route.of(
             "POST zones/{zone}/undo?serial&dry_run",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Takes back the change that led to a serial, or the last",
             ChangeRoutes::undo),
         Route.of(
             "PUT zones/{zone}/import?dry_run&expected_serial&must_be_new&comment",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Makes a zone what the zone file in the body says",
             ChangeRoutes::importZone),
         Route.of(
             "GET zones/{zone}/diff?from_serial&to_serial",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "What differs between two serials",
             ChangeRoutes::diff));
   }
 
-  private static void changeset(Call call) throws IOException, InterruptedException {
+  private static void changeset(ApiCall call) throws IOException, InterruptedException {
     var changeset = Changeset.newBuilder();
-    AdminRoutes.read(call.fields().object(), changeset);
+    AdminRoutes.read(call.readJson().object(), changeset);
     if (changeset.getZonesList().stream().anyMatch(zone -> zone.hasRemove() && !zone.getRemove())) {
-      throw ApiFailure.invalid("'remove' is true, or not there");
+      throw ApiException.invalid("'remove' is true, or not there");
     }
     changeset.getZonesList().forEach(zone -> call.requireZone(ApiNames.of(zone.getOrigin())));
     changeset
@@ -67,7 +67,7 @@ public final class ChangeRoutes {
     answer(call, changeset);
   }
 
-  private static void undo(Call call) throws IOException {
+  private static void undo(ApiCall call) throws IOException {
     long serial = call.number("serial", -1);
     int undone = serial < 0 ? newest(call) : (int) serial;
     answer(
@@ -78,7 +78,7 @@ public final class ChangeRoutes {
   }
 
   /// The serial of the last change that was not the signer's.
-  private static int newest(Call call) {
+  private static int newest(ApiCall call) {
     var origin = call.zone().toString();
     var zone =
         call.admin()
@@ -97,16 +97,16 @@ public final class ChangeRoutes {
         .orElse(zone.getSerial());
   }
 
-  private static void answer(Call call, Changeset.Builder changeset) throws IOException {
+  private static void answer(ApiCall call, Changeset.Builder changeset) throws IOException {
     call.requireKnownParameters();
-    var edits = new Edits(call);
+    var edits = new ApiEditSubmitter(call);
     call.reply(
         call.flag("dry_run", false) ? plans(edits.plan(changeset)) : edits.commit(changeset));
   }
 
-  private static void importZone(Call call) throws IOException, InterruptedException {
+  private static void importZone(ApiCall call) throws IOException, InterruptedException {
     call.requireKnownParameters();
-    Call.requireWithin(call.exchange().length(), TEXT_BYTES_MAX);
+    ApiCall.requireWithin(call.exchange().length(), TEXT_BYTES_MAX);
     var header =
         ImportHeader.newBuilder()
             .setOrigin(call.zone().toString())
@@ -117,20 +117,20 @@ public final class ChangeRoutes {
       header.setExpectedSerial((int) call.number("expected_serial", 0));
     }
     var bytes = new AtomicLong();
-    Edits.Text text =
+    ApiEditSubmitter.ChunkSource text =
         () -> {
           byte[] piece = call.exchange().read();
-          Call.requireWithin(bytes.addAndGet(piece.length), TEXT_BYTES_MAX);
+          ApiCall.requireWithin(bytes.addAndGet(piece.length), TEXT_BYTES_MAX);
           return piece;
         };
-    var edits = new Edits(call);
+    var edits = new ApiEditSubmitter(call);
     call.reply(
         call.flag("dry_run", false)
             ? plans(edits.planImport(header, text))
             : edits.importZone(header, text));
   }
 
-  private static void diff(Call call) throws IOException {
+  private static void diff(ApiCall call) throws IOException {
     call.requireKnownParameters();
     var request =
         DiffRequest.newBuilder()
@@ -147,7 +147,7 @@ public final class ChangeRoutes {
     while (pieces.hasNext()) {
       var piece = pieces.next();
       if (piece.hasRefused()) {
-        throw ApiFailure.of(piece.getRefused());
+        throw ApiException.of(piece.getRefused());
       }
       if (piece.hasSummary()) {
         lines = new ArrayList<>();

@@ -10,13 +10,13 @@ import io.swarmdns.proto.RRsetText;
 import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZonePiece;
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Edits;
-import io.swarmdns.admin.http.KeyGate;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.ApiKeyAuthenticator;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.zone.name.DomainName;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /// `/nic/update`, by which routers set their addresses. The password is a key; the user is
 /// anything.
-public record DynDns(KeyGate gate) {
+public record DynDns(ApiKeyAuthenticator gate) {
 
   private static final RateLimitedLogger LOG =
       new RateLimitedLogger(LoggerFactory.getLogger(DynDns.class));
@@ -49,11 +49,11 @@ public record DynDns(KeyGate gate) {
 
   public List<Route> routes() {
     return Stream.of("GET /nic/update", "POST /nic/update", "GET /v3/update")
-        .map(line -> Route.of(line, Reach.NOTHING, "Sets the addresses of hosts", this::answer))
+        .map(line -> Route.of(line, RequiredScope.NONE, "Sets the addresses of hosts", this::answer))
         .toList();
   }
 
-  private void answer(Call call) throws IOException {
+  private void answer(ApiCall call) throws IOException {
     var exchange = call.exchange();
     try {
       // A browser remembers the password, and sends it along for an image in anybody's page.
@@ -63,8 +63,8 @@ public record DynDns(KeyGate gate) {
           WebExchange.TEXT,
           isOfPage
               ? "badagent"
-              : update(call.by(gate.admit(password(exchange), exchange.client()))));
-    } catch (ApiFailure e) {
+              : update(call.withKey(gate.authenticate(password(exchange), exchange.client()))));
+    } catch (ApiException e) {
       exchange.set("WWW-Authenticate", "Basic realm=\"SwarmDNS\"");
       exchange.send(e.status(), WebExchange.TEXT, e.status() == 401 ? "badauth" : "911");
     }
@@ -83,7 +83,7 @@ public record DynDns(KeyGate gate) {
     }
   }
 
-  private static String update(Call call) {
+  private static String update(ApiCall call) {
     var hosts = values(call, "hostname");
     if (hosts.isEmpty() || hosts.size() > HOSTS_MAX) {
       return hosts.isEmpty() ? "notfqdn" : "numhost";
@@ -102,7 +102,7 @@ public record DynDns(KeyGate gate) {
     }
   }
 
-  private static List<String> values(Call call, String... parameters) {
+  private static List<String> values(ApiCall call, String... parameters) {
     return Stream.of(parameters)
         .flatMap(name -> call.exchange().parameters().getOrDefault(name, List.of()).stream())
         .flatMap(Pattern.compile("[,\\s]")::splitAsStream)
@@ -110,7 +110,7 @@ public record DynDns(KeyGate gate) {
         .toList();
   }
 
-  private static String update(Call call, String host, List<InetAddress> addresses) {
+  private static String update(ApiCall call, String host, List<InetAddress> addresses) {
     if (host.length() >= DomainName.LENGTH_MAX - 1 || !HOST.matcher(host).matches()) {
       return "notfqdn";
     }
@@ -121,9 +121,9 @@ public record DynDns(KeyGate gate) {
                 Collectors.groupingBy(
                     each -> each instanceof Inet4Address ? RrType.A : RrType.AAAA));
     try {
-      call.swarm().everywhere().catchUp(); // routers that hear of no such host never ask again
+      call.cluster().everywhere().catchUp(); // routers that hear of no such host never ask again
       var zone =
-          new ZonePlaces(call::settings, call.swarm().store())
+          new ZonePlaces(call::settings, call.cluster().store())
               .zoneOf(owner)
               .filter(call.scope()::sees);
       if (zone.isEmpty()
@@ -145,7 +145,7 @@ public record DynDns(KeyGate gate) {
               .addOperationsBuilder()
               .setSet(rrset(owner, RecordTypes.name(type), some, there)));
       var made =
-          new Edits(call)
+          new ApiEditSubmitter(call)
               .commit(
                   Changeset.newBuilder()
                       .addZones(
@@ -154,13 +154,13 @@ public record DynDns(KeyGate gate) {
                               .setOperations(operations)));
       return (made.committed().getZonesCount() == 0 ? "nochg " : "good ")
           + String.join(",", texts(addresses));
-    } catch (ApiFailure | StatusRuntimeException e) {
+    } catch (ApiException | StatusRuntimeException e) {
       LOG.warn(
           "{} is not updated for the key {}: {}",
           owner,
           call.key().getName(),
           String.valueOf(e.getMessage()));
-      return e instanceof ApiFailure refused && refused.status() == 422 ? "dnserr" : "911";
+      return e instanceof ApiException refused && refused.status() == 422 ? "dnserr" : "911";
     }
   }
 

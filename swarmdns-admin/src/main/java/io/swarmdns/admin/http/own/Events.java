@@ -9,11 +9,11 @@ import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.ZoneSerial;
 import io.swarmdns.admin.rpc.ApiKeys;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.cluster.node.SwarmParts;
 import io.swarmdns.zone.name.DomainName;
@@ -56,12 +56,12 @@ public final class Events {
 
   public List<Route> routes() {
     return List.of(
-        Route.of("GET events", Reach.ZONES, "Server-sent events: zone, and swarm", this::send));
+        Route.of("GET events", RequiredScope.ZONES, "Server-sent events: zone, and swarm", this::send));
   }
 
-  private void send(Call call) throws IOException, InterruptedException {
+  private void send(ApiCall call) throws IOException, InterruptedException {
     if (listeners.size() >= LISTENERS_MAX) {
-      throw new ApiFailure(503, LISTENERS_MAX + " listen to this node already: ask another");
+      throw new ApiException(503, LISTENERS_MAX + " listen to this node already: ask another");
     }
     var waiting = new LinkedBlockingQueue<ZoneSerial>(WAITING_MAX);
     listeners.add(waiting);
@@ -91,7 +91,7 @@ public final class Events {
     }
   }
 
-  private boolean isValid(Call call) {
+  private boolean isValid(ApiCall call) {
     return !keys.hasEnded(call.key())
         && call.settings()
             .get(SettingKey.Kind.API_KEY, call.key().getName())
@@ -100,7 +100,7 @@ public final class Events {
   }
 
   /// For one period.
-  private static void sendZones(Call call, BlockingQueue<ZoneSerial> waiting, WebExchange.Body body)
+  private static void sendZones(ApiCall call, BlockingQueue<ZoneSerial> waiting, WebExchange.Body body)
       throws IOException, InterruptedException {
     for (long end = System.nanoTime() + PERIOD_NANOS; end - System.nanoTime() > 0; ) {
       var zone = waiting.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);

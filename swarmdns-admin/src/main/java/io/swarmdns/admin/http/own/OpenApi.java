@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +22,7 @@ public final class OpenApi {
   public static Route route(List<Route> described, String version) {
     return Route.of(
         "GET /api/docs",
-        Reach.NOTHING,
+        RequiredScope.NONE,
         "This description",
         call -> call.reply(new OpenApi().document(described, version)));
   }
@@ -71,7 +71,7 @@ public final class OpenApi {
             "summary", route.summary(),
             "parameters", parameters.toList(),
             "security",
-                route.reach() == Reach.NOTHING ? List.of() : List.of(Json.object("key", List.of())),
+                route.requiredScope() == RequiredScope.NONE ? List.of() : List.of(Json.object("key", List.of())),
             "responses",
                 Json.object(Integer.toString(route.status()), success, "default", failure));
     if (List.of("POST", "PUT", "PATCH").contains(route.method())) {

@@ -11,8 +11,8 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import io.swarmdns.proto.AdminPolicy.Level;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,7 +75,7 @@ public final class OpenId implements AutoCloseable {
   }
 
   /// @param answer the code that the browser has got, and what it has asked for it with
-  Person redeem(Fields answer) throws InterruptedException {
+  Person redeem(JsonFields answer) throws InterruptedException {
     var provider = provider();
     var form =
         "grant_type=authorization_code&client_id="
@@ -88,7 +88,7 @@ public final class OpenId implements AutoCloseable {
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(form));
     options.clientSecretFile().ifPresent(file -> request.header("Authorization", basic(file)));
-    var token = Fields.parse(ask(request)).text("id_token");
+    var token = JsonFields.parse(ask(request)).text("id_token");
     try {
       var checks = new DefaultJWTProcessor<SecurityContext>();
       checks.setJWSKeySelector(
@@ -105,7 +105,7 @@ public final class OpenId implements AutoCloseable {
               options.clientId(), expected, new HashSet<>(List.of("sub", "exp"))));
       return person(checks.process(token, null));
     } catch (ParseException | BadJOSEException | JOSEException e) {
-      throw new ApiFailure(403, "the provider's token is not taken: " + e.getMessage());
+      throw new ApiException(403, "the provider's token is not taken: " + e.getMessage());
     }
   }
 
@@ -130,7 +130,7 @@ public final class OpenId implements AutoCloseable {
         return new Person(names.getFirst(), level.getKey());
       }
     }
-    throw new ApiFailure(403, "none of " + names + " is among openid.owners, editors and readers");
+    throw new ApiException(403, "none of " + names + " is among openid.owners, editors and readers");
   }
 
   /// Addresses are in any case of ASCII's letters.
@@ -141,8 +141,8 @@ public final class OpenId implements AutoCloseable {
         .matches();
   }
 
-  private Fields provider() throws InterruptedException {
-    return Fields.parse(
+  private JsonFields provider() throws InterruptedException {
+    return JsonFields.parse(
         ask(to(options.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
   }
 
@@ -170,14 +170,14 @@ public final class OpenId implements AutoCloseable {
               HttpResponse.BodyHandlers.limiting(
                   HttpResponse.BodyHandlers.ofString(), ANSWER_BYTES_MAX));
       if (response.statusCode() != 200) {
-        throw new ApiFailure(
+        throw new ApiException(
             502,
             "%s answers %d: %.200s"
                 .formatted(response.uri(), response.statusCode(), response.body()));
       }
       return response.body();
     } catch (IOException e) {
-      throw new ApiFailure(502, options.issuer() + " cannot be asked: " + e);
+      throw new ApiException(502, options.issuer() + " cannot be asked: " + e);
     }
   }
 

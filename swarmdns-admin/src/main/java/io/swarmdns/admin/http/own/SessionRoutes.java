@@ -5,12 +5,12 @@ import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.NewApiKey;
 import io.swarmdns.admin.rpc.ApiKeys;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.KeyGate;
+import io.swarmdns.admin.http.ApiKeyAuthenticator;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
@@ -18,13 +18,13 @@ import java.util.Optional;
 
 /// Signs browsers in. A session is a key that the page keeps and sends in a header, so no request
 /// of another page can carry it.
-public record SessionRoutes(KeyGate gate, Optional<OpenId> openId) {
+public record SessionRoutes(ApiKeyAuthenticator gate, Optional<OpenId> openId) {
 
   public List<Route> routes() {
     return List.of(
         Route.of(
             "GET /api/sign-in",
-            Reach.NOTHING,
+            RequiredScope.NONE,
             "The ways to sign in",
             call ->
                 call.reply(
@@ -35,34 +35,34 @@ public record SessionRoutes(KeyGate gate, Optional<OpenId> openId) {
                         openId.isPresent()))),
         Route.of(
             "GET /api/sign-in/openid",
-            Reach.NOTHING,
+            RequiredScope.NONE,
             "Where OpenID Connect begins",
             call -> call.reply(provider(call).beginning())),
         Route.of(
                 "POST /api/session 201",
-                Reach.NOTHING,
+                RequiredScope.NONE,
                 "Signs in by a link, a code or a certificate",
                 this::signIn)
-            .giving(NewApiKey.getDescriptor()),
+            .withReplyType(NewApiKey.getDescriptor()),
         Route.of(
                 "GET /api/session",
-                Reach.RECORDS,
+                RequiredScope.RECORDS,
                 "What the key may do",
                 call -> call.reply(call.key().toBuilder().clearSecretHash().build()))
-            .giving(ApiKey.getDescriptor()),
-        Route.of("DELETE /api/session 204", Reach.RECORDS, "Signs out", this::signOut));
+            .withReplyType(ApiKey.getDescriptor()),
+        Route.of("DELETE /api/session 204", RequiredScope.RECORDS, "Signs out", this::signOut));
   }
 
-  private void signIn(Call call) throws IOException, InterruptedException {
+  private void signIn(ApiCall call) throws IOException, InterruptedException {
     // Browsers show a certificate for other pages, too; these cannot send this type unasked.
     if (!call.exchange().header("Content-Type").startsWith(Json.TYPE)) {
-      throw new ApiFailure(415, "this takes " + Json.TYPE);
+      throw new ApiException(415, "this takes " + Json.TYPE);
     }
-    var fields = call.fields();
+    var fields = call.readJson();
     if (fields.has("link")) {
-      var link = gate.valid(fields.text("link"), call.exchange().client());
+      var link = gate.validate(fields.text("link"), call.exchange().client());
       if (link.getPurpose() != ApiKey.Purpose.LINK) {
-        throw new ApiFailure(401, "that is no link of swarmctl web");
+        throw new ApiException(401, "that is no link of swarmctl web");
       }
       call.reply(gate.keys().signIn(link));
     } else if (fields.has("code")) {
@@ -73,18 +73,18 @@ public record SessionRoutes(KeyGate gate, Optional<OpenId> openId) {
     }
   }
 
-  private OpenId provider(Call call) {
-    gate.spend(call.exchange().client());
-    return openId.orElseThrow(() -> ApiFailure.invalid("this node has no openid.issuer"));
+  private OpenId provider(ApiCall call) {
+    gate.limitUnauthenticated(call.exchange().client());
+    return openId.orElseThrow(() -> ApiException.invalid("this node has no openid.issuer"));
   }
 
-  private CertifiedSubject administrator(Call call) {
-    gate.spend(call.exchange().client());
-    var none = new ApiFailure(401, "no administrator's certificate was shown");
+  private CertifiedSubject administrator(ApiCall call) {
+    gate.limitUnauthenticated(call.exchange().client());
+    var none = new ApiException(401, "no administrator's certificate was shown");
     try {
       var shown = CertifiedKey.of(call.exchange().certificate().orElseThrow(() -> none));
       if (shown.subject().kind() != CertifiedSubject.Kind.ADMIN
-          || call.swarm().trust().isRevoked(shown)) {
+          || call.cluster().trust().isRevoked(shown)) {
         throw none;
       }
       return shown.subject();
@@ -93,10 +93,10 @@ public record SessionRoutes(KeyGate gate, Optional<OpenId> openId) {
     }
   }
 
-  private void signOut(Call call) throws IOException, InterruptedException {
+  private void signOut(ApiCall call) throws IOException, InterruptedException {
     if (call.key().getPurpose() == ApiKey.Purpose.SESSION) {
       gate.keys().revoke(ApiKeys.author(call.key()), call.key().getName());
     }
-    call.done();
+    call.replyEmpty();
   }
 }

@@ -4,10 +4,10 @@ import io.swarmdns.proto.AutoPrimary;
 import io.swarmdns.proto.AutoPrimaryChange;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.util.List;
 
@@ -20,19 +20,19 @@ final class AutoPrimaryRoutes {
     return List.of(
         Route.of(
             "GET autoprimaries",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Servers whose NOTIFY makes zones",
             AutoPrimaryRoutes::list),
-        Route.of("POST autoprimaries 201", Reach.EVERYTHING, "Adds one", AutoPrimaryRoutes::add),
+        Route.of("POST autoprimaries 201", RequiredScope.ALL, "Adds one", AutoPrimaryRoutes::add),
         Route.of(
             "DELETE autoprimaries/{ip}/{nameserver} 204",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Removes one; its zones stay",
             AutoPrimaryRoutes::remove));
   }
 
-  private static void list(Call call) throws IOException {
-    call.swarm().everywhere().catchUp();
+  private static void list(ApiCall call) throws IOException {
+    call.cluster().everywhere().catchUp();
     call.reply(
         call.settings().all(SettingKey.Kind.AUTO_PRIMARY).stream()
             .map(Setting::getAutoPrimary)
@@ -47,23 +47,23 @@ final class AutoPrimaryRoutes {
             .toList());
   }
 
-  private static void add(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
+  private static void add(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
     var primary =
         AutoPrimary.newBuilder()
             .setAddress(fields.text("ip"))
             .setNameServer(fields.text("nameserver"))
             .setAccount(fields.text("account", ""));
     call.admin().changeAutoPrimary(AutoPrimaryChange.newBuilder().setPrimary(primary).build());
-    call.done();
+    call.replyEmpty();
   }
 
-  private static void remove(Call call) throws IOException {
+  private static void remove(ApiCall call) throws IOException {
     var primary =
-        AutoPrimary.newBuilder().setAddress(call.part("ip")).setNameServer(call.part("nameserver"));
+        AutoPrimary.newBuilder().setAddress(call.pathParameter("ip")).setNameServer(call.pathParameter("nameserver"));
     call.admin()
         .changeAutoPrimary(
             AutoPrimaryChange.newBuilder().setPrimary(primary).setRemove(true).build());
-    call.done();
+    call.replyEmpty();
   }
 }

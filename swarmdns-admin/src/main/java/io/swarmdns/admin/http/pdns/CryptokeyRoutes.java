@@ -7,11 +7,11 @@ import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicySetting;
 import io.swarmdns.proto.ZoneKeyInfo;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.zone.sign.BindPrivateKey;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
@@ -37,33 +37,33 @@ final class CryptokeyRoutes {
     return List.of(
         Route.of(
             "GET zones/{zone}/cryptokeys",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "A zone's keys, with their DS",
             call -> call.reply(keys(call).stream().map(CryptokeyRoutes::json).toList())),
         Route.of(
             "POST zones/{zone}/cryptokeys 201",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Signs a zone that is not signed",
             CryptokeyRoutes::create),
         Route.of(
             "GET zones/{zone}/cryptokeys/{id}",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "A key; for owners with its private half",
             call -> show(call, key(call))),
         Route.of(
             "PUT zones/{zone}/cryptokeys/{id} 204",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Succeeds where the key is as it is wanted",
             CryptokeyRoutes::change),
         Route.of(
             "DELETE zones/{zone}/cryptokeys/{id} 204",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Ends signing, where this is the only key",
             CryptokeyRoutes::delete));
   }
 
   /// Signs a zone by a policy that says this, which is made where it needs another.
-  static void sign(Call call, ZoneJson zone, SigningPolicy wanted) {
+  static void sign(ApiCall call, ZoneJson zone, SigningPolicy wanted) {
     var request = SignZoneRequest.newBuilder().setOrigin(zone.zone().getOrigin());
     if (!wanted.equals(zone.policy())) {
       request.setPolicy(
@@ -78,28 +78,28 @@ final class CryptokeyRoutes {
     call.admin().signZone(request.build());
   }
 
-  private static List<ZoneKeyInfo> keys(Call call) {
+  private static List<ZoneKeyInfo> keys(ApiCall call) {
     var _ = ZoneReading.info(call);
     return call.settings().signedZone(call.zone()).filter(zone -> !zone.getEnding()).isEmpty()
         ? List.of()
-        : call.admin().getSigning(call.aboutZone()).getKeysList();
+        : call.admin().getSigning(call.zoneRequest()).getKeysList();
   }
 
-  private static ZoneKeyInfo key(Call call) {
+  private static ZoneKeyInfo key(ApiCall call) {
     return keys(call).stream()
-        .filter(key -> call.part("id").equals(Integer.toString(key.getTag())))
+        .filter(key -> call.pathParameter("id").equals(Integer.toString(key.getTag())))
         .findFirst()
-        .orElseThrow(() -> new ApiFailure(404, "the zone has no such key"));
+        .orElseThrow(() -> new ApiException(404, "the zone has no such key"));
   }
 
-  private static void create(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
+  private static void create(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
     if (fields.has("privatekey") || fields.has("content")) {
-      throw ApiFailure.invalid(
+      throw ApiException.invalid(
           "keys are brought by swarmctl dnssec import, which checks them against the parent's DS");
     }
     if (!fields.flag("active", false) || !keys(call).isEmpty()) {
-      throw ApiFailure.invalid(
+      throw ApiException.invalid(
           "only the first key of a zone is made here, and active; " + BY_ITSELF);
     }
     var zone = new ZoneJson(call.settings(), ZoneReading.info(call));
@@ -119,15 +119,15 @@ final class CryptokeyRoutes {
     return Stream.of(SigningAlgorithm.values())
         .filter(each -> each.name().equals(name) || name.equals(Integer.toString(each.number())))
         .findFirst()
-        .orElseThrow(() -> ApiFailure.invalid("Unknown algorithm: " + text));
+        .orElseThrow(() -> ApiException.invalid("Unknown algorithm: " + text));
   }
 
-  private static void show(Call call, ZoneKeyInfo key) throws IOException {
+  private static void show(ApiCall call, ZoneKeyInfo key) throws IOException {
     var shown = json(key);
     if (call.key().getLevel() == AdminPolicy.Level.OWNER
         && key.getDeviceKey().isEmpty()
         && !key.getOffline()) {
-      for (var pair : call.admin().exportZoneKeys(call.aboutZone()).getKeysList()) {
+      for (var pair : call.admin().exportZoneKeys(call.zoneRequest()).getKeysList()) {
         if (Arrays.equals(pair.getPublicKey().toByteArray(), publicKey(key))) {
           shown.put(
               "privatekey",
@@ -138,23 +138,23 @@ final class CryptokeyRoutes {
     call.reply(shown);
   }
 
-  private static void change(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
+  private static void change(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
     var key = key(call);
     if (fields.flag("active", isActive(key)) != isActive(key)
         || fields.flag("published", isPublished(key)) != isPublished(key)) {
-      throw ApiFailure.invalid(BY_ITSELF);
+      throw ApiException.invalid(BY_ITSELF);
     }
-    call.done();
+    call.replyEmpty();
   }
 
-  private static void delete(Call call) throws IOException {
+  private static void delete(ApiCall call) throws IOException {
     if (!List.of(key(call)).equals(keys(call))) {
-      throw ApiFailure.invalid(BY_ITSELF + "; to end signing, set the zone's dnssec to false");
+      throw ApiException.invalid(BY_ITSELF + "; to end signing, set the zone's dnssec to false");
     }
     call.admin()
         .endSigning(EndSigningRequest.newBuilder().setOrigin(call.zone().toString()).build());
-    call.done();
+    call.replyEmpty();
   }
 
   private static Map<String, Object> json(ZoneKeyInfo key) {

@@ -2,12 +2,12 @@ package io.swarmdns.admin.http.pdns;
 
 import io.swarmdns.authority.state.MetadataOfZone;
 import io.swarmdns.proto.MetadataChange;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -47,70 +47,70 @@ final class MetadataRoutes {
   static List<Route> routes() {
     return List.of(
         Route.of(
-            "GET zones/{zone}/metadata", Reach.ZONES, "A zone's metadata", MetadataRoutes::list),
+            "GET zones/{zone}/metadata", RequiredScope.ZONES, "A zone's metadata", MetadataRoutes::list),
         Route.of(
             "POST zones/{zone}/metadata 201",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Adds values of a kind",
             MetadataRoutes::add),
         Route.of(
             "GET zones/{zone}/metadata/{kind}",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "The values of a kind",
-            call -> show(call, call.part("kind"))),
+            call -> show(call, call.pathParameter("kind"))),
         Route.of(
             "PUT zones/{zone}/metadata/{kind}",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Replaces them",
             MetadataRoutes::replace),
         Route.of(
             "DELETE zones/{zone}/metadata/{kind} 204",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Deletes them",
             MetadataRoutes::delete));
   }
 
-  private static MetadataOfZone current(Call call) {
+  private static MetadataOfZone current(ApiCall call) {
     var origin = ZoneReading.info(call).getOrigin();
     return MetadataOfZone.of(call.settings(), origin);
   }
 
-  private static void list(Call call) throws IOException {
+  private static void list(ApiCall call) throws IOException {
     var all = current(call).all();
     all.keySet().removeAll(Set.of(MetadataOfZone.ACCOUNT, ZoneJson.KIND));
     all.putIfAbsent(ZoneJson.SOA_EDIT_API, List.of("DEFAULT"));
     call.reply(all.entrySet().stream().map(each -> json(each.getKey(), each.getValue())).toList());
   }
 
-  private static void show(Call call, String kind) throws IOException {
+  private static void show(ApiCall call, String kind) throws IOException {
     call.reply(json(kind, current(call).values(INSTEAD.containsKey(kind) ? kind : kept(kind))));
   }
 
-  private static void add(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
+  private static void add(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
     call.admin()
         .changeMetadata(change(call, fields.text("kind"), values(fields)).setAdd(true).build());
     show(call, fields.text("kind"));
   }
 
-  private static void replace(Call call) throws IOException, InterruptedException {
-    call.admin().changeMetadata(change(call, call.part("kind"), values(call.fields())).build());
-    show(call, call.part("kind"));
+  private static void replace(ApiCall call) throws IOException, InterruptedException {
+    call.admin().changeMetadata(change(call, call.pathParameter("kind"), values(call.readJson())).build());
+    show(call, call.pathParameter("kind"));
   }
 
-  private static void delete(Call call) throws IOException {
-    call.admin().changeMetadata(change(call, call.part("kind"), List.of()).build());
-    call.done();
+  private static void delete(ApiCall call) throws IOException {
+    call.admin().changeMetadata(change(call, call.pathParameter("kind"), List.of()).build());
+    call.replyEmpty();
   }
 
-  private static List<String> values(Fields fields) {
+  private static List<String> values(JsonFields fields) {
     if (!fields.has("metadata")) {
-      throw ApiFailure.invalid("metadata is not specified or not an array");
+      throw ApiException.invalid("metadata is not specified or not an array");
     }
     return fields.texts("metadata");
   }
 
-  private static MetadataChange.Builder change(Call call, String kind, List<String> values) {
+  private static MetadataChange.Builder change(ApiCall call, String kind, List<String> values) {
     return MetadataChange.newBuilder()
         .setOrigin(ZoneReading.info(call).getOrigin())
         .addEntries(MetadataOfZone.entry(kept(kind), values));
@@ -120,7 +120,7 @@ final class MetadataRoutes {
     if (KEPT.contains(kind) || kind.startsWith("X-")) {
       return kind;
     }
-    throw ApiFailure.invalid(
+    throw ApiException.invalid(
         "Unsupported metadata kind '"
             + kind
             + "'"

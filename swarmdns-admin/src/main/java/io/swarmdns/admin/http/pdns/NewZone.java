@@ -5,11 +5,11 @@ import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Edits;
-import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -25,20 +25,20 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 
 /// Makes a zone. That takes several steps, and one that is refused takes the zone away again.
-record NewZone(Call call, DomainName origin, Fields fields) {
+record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
 
   static final int TTL_SECONDS = 3600;
 
   private static final int PATCHES_AT_ONCE = 200;
 
-  static void answer(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
+  static void answer(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
     var origin = ApiNames.canonical(fields.text("name"));
     call.requireZone(origin);
-    call.require(AdminPolicy.Level.EDITOR, "making zones");
+    call.requireLevel(AdminPolicy.Level.EDITOR, "making zones");
     var reading = new ZoneReading(call, origin);
     if (reading.find().isPresent()) {
-      throw new ApiFailure(409, "Domain '" + origin + "' already exists");
+      throw new ApiException(409, "Domain '" + origin + "' already exists");
     }
     new NewZone(call, origin, fields).make();
     reading.answer();
@@ -52,7 +52,7 @@ record NewZone(Call call, DomainName origin, Fields fields) {
     var rrsets = fields.objects("rrsets").stream().map(each -> SentRRset.of(each, origin)).toList();
     if (!isSecondary) {
       var text = new ByteArrayInputStream(text(rrsets).getBytes(StandardCharsets.UTF_8));
-      new Edits(call)
+      new ApiEditSubmitter(call)
           .importZone(
               ImportHeader.newBuilder()
                   .setOrigin(origin.toString())
@@ -62,14 +62,14 @@ record NewZone(Call call, DomainName origin, Fields fields) {
     } else if (rrsets.isEmpty() && fields.text("zone", "").isEmpty()) {
       properties.followAsNew();
     } else {
-      throw ApiFailure.invalid("a zone that comes from a primary takes neither rrsets nor zone");
+      throw ApiException.invalid("a zone that comes from a primary takes neither rrsets nor zone");
     }
     var made = new ZoneReading(call, origin).info();
     try {
       addNotes(rrsets);
       properties.beginMetadata();
       properties.changeSigning(made);
-    } catch (ApiFailure | StatusRuntimeException e) {
+    } catch (ApiException | StatusRuntimeException e) {
       ZoneRoutes.remove(call, made);
       throw e;
     }
@@ -82,16 +82,16 @@ record NewZone(Call call, DomainName origin, Fields fields) {
             .toList();
     var text = new StringBuilder(fields.text("zone", ""));
     if (!text.isEmpty() && !rrsets.isEmpty()) {
-      throw ApiFailure.invalid("You cannot give rrsets AND zone data as text");
+      throw ApiException.invalid("You cannot give rrsets AND zone data as text");
     }
     if (!servers.isEmpty() && hasAtApex(rrsets, RrType.NS)) {
-      throw ApiFailure.invalid("Nameservers list MUST NOT be mixed with zone-level NS in rrsets");
+      throw ApiException.invalid("Nameservers list MUST NOT be mixed with zone-level NS in rrsets");
     }
     var usual = call.settings().zoneDefaults().getNameServersList();
     if (servers.isEmpty() && text.isEmpty() && !hasAtApex(rrsets, RrType.NS)) {
       servers = usual;
       if (servers.isEmpty()) {
-        throw ApiFailure.invalid(
+        throw ApiException.invalid(
             "a zone needs name servers: name them, or once for all with swarmctl zone defaults --ns");
       }
     }
@@ -114,7 +114,7 @@ record NewZone(Call call, DomainName origin, Fields fields) {
   private String soa(String server) {
     var contact = call.settings().zoneDefaults().getContact();
     int serial =
-        SerialArithmetic.ofDay(LocalDate.ofInstant(call.swarm().clock().instant(), ZoneOffset.UTC))
+        SerialArithmetic.ofDay(LocalDate.ofInstant(call.cluster().clock().instant(), ZoneOffset.UTC))
             + 1;
     return "@ %d SOA %s %s %d 10800 3600 604800 3600"
         .formatted(TTL_SECONDS, server, contact.isEmpty() ? "hostmaster" : contact, serial);
@@ -139,7 +139,7 @@ record NewZone(Call call, DomainName origin, Fields fields) {
   }
 
   private RRsetPatch patch(SentRRset sent) {
-    return sent.patch("REPLACE", call.swarm().clock().instant());
+    return sent.patch("REPLACE", call.cluster().clock().instant());
   }
 
   /// Comments, disabled records and spellings, which no text has.
@@ -152,7 +152,7 @@ record NewZone(Call call, DomainName origin, Fields fields) {
                     sent.type() == RrType.SOA ? RRsetPatch.Records.KEEP : RRsetPatch.Records.EXTEND)
                 .build())
         .gather(Gatherers.windowFixed(PATCHES_AT_ONCE))
-        .forEach(some -> new Edits(call).commit(Edits.of(origin, some)));
+        .forEach(some -> new ApiEditSubmitter(call).commit(ApiEditSubmitter.changeset(origin, some)));
   }
 
   private boolean hasNotes(SentRRset sent) {

@@ -2,12 +2,12 @@ package io.swarmdns.admin.http.pdns;
 
 import io.swarmdns.proto.SearchReply;
 import io.swarmdns.proto.SearchRequest;
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,14 +24,14 @@ final class SearchRoutes {
     return List.of(
         Route.of(
             "GET search-data?q&max&object_type",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Finds names, data and comments, with * and ?",
             SearchRoutes::search));
   }
 
-  private static void search(Call call) throws IOException {
+  private static void search(ApiCall call) throws IOException {
     if (call.parameter("q").isEmpty()) {
-      throw ApiFailure.invalid("Query q can't be blank");
+      throw ApiException.invalid("Query q can't be blank");
     }
     var place =
         switch (call.parameter("object_type")) {
@@ -40,11 +40,11 @@ final class SearchRoutes {
           case "record" -> SearchRequest.Place.RECORD;
           case "comment" -> SearchRequest.Place.COMMENT;
           default ->
-              throw ApiFailure.invalid(
+              throw ApiException.invalid(
                   "object_type must be one of the following options: all, zone, record, comment");
         };
     long max = call.number("max", 100);
-    call.swarm().everywhere().catchUp();
+    call.cluster().everywhere().catchUp();
     var reply =
         call.admin()
             .search(
@@ -55,7 +55,7 @@ final class SearchRoutes {
                     .addAllZones(call.key().getZonesList())
                     .build());
     if (max > MAX && reply.getHitsCount() == MAX) {
-      throw ApiFailure.invalid("more than " + MAX + " rrsets are found: ask for fewer");
+      throw ApiException.invalid("more than " + MAX + " rrsets are found: ask for fewer");
     }
     call.reply(
         reply.getHitsList().stream().flatMap(hit -> items(hit).stream()).limit(max).toList());

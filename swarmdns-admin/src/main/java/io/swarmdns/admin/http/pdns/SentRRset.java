@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetPatch;
 import io.swarmdns.proto.RRsetPatch.Records;
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.text.RdataText;
 import io.swarmdns.zone.text.RecordTexts;
@@ -18,21 +18,21 @@ import java.util.HashSet;
 import java.util.List;
 
 /// An rrset as a client has sent it.
-record SentRRset(Fields fields, DomainName owner, int type) {
+record SentRRset(JsonFields fields, DomainName owner, int type) {
 
   /// Names that come out otherwise under this origin lack their final dot.
   private static final DomainName ELSEWHERE = DomainName.parse("x.");
 
-  static SentRRset of(Fields fields, DomainName origin) {
+  static SentRRset of(JsonFields fields, DomainName origin) {
     var owner = ApiNames.canonical(fields.text("name"));
     var type = RecordTypes.parse(fields.text("type"));
     if (type.isEmpty() || RecordTypes.isMeta(type.getAsInt())) {
-      throw ApiFailure.invalid(
+      throw ApiException.invalid(
           "RRset " + owner + " IN " + fields.text("type") + ": unknown type given");
     }
     var sent = new SentRRset(fields, owner, type.getAsInt());
     if (!owner.isAtOrBelow(origin)) {
-      throw ApiFailure.invalid(sent + ": Name is out of zone");
+      throw ApiException.invalid(sent + ": Name is out of zone");
     }
     return sent;
   }
@@ -45,10 +45,10 @@ record SentRRset(Fields fields, DomainName owner, int type) {
       return patch.setRecords(Records.REPLACE).setReplaceComments(true).build();
     }
     if (!List.of("REPLACE", "EXTEND", "PRUNE").contains(change)) {
-      throw ApiFailure.invalid("Changetype not understood");
+      throw ApiException.invalid("Changetype not understood");
     }
     if (!fields.has("records") && !fields.has("comments")) {
-      throw ApiFailure.invalid("No change for " + this);
+      throw ApiException.invalid("No change for " + this);
     }
     if (fields.has("records")) {
       addRecords(rrset, change);
@@ -79,7 +79,7 @@ record SentRRset(Fields fields, DomainName owner, int type) {
     for (var record : fields.objects("records")) {
       var content = record.text("content");
       if (!seen.add(ByteString.copyFrom(data(content)))) {
-        throw ApiFailure.invalid(
+        throw ApiException.invalid(
             "Duplicate record in " + this + " with content \"" + content + "\"");
       }
       if (record.flag("disabled", false)) {
@@ -114,8 +114,8 @@ record SentRRset(Fields fields, DomainName owner, int type) {
     }
   }
 
-  private ApiFailure refused(String content, String why) {
-    return ApiFailure.invalid(
+  private ApiException refused(String content, String why) {
+    return ApiException.invalid(
         "Record " + owner + "/" + RecordTypes.name(type) + " '" + content + "': " + why);
   }
 

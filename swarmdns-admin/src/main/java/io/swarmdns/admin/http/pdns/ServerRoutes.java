@@ -1,11 +1,11 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -40,12 +40,12 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
         List.of(
             Route.of(
                 "GET /api",
-                Reach.RECORDS,
+                RequiredScope.RECORDS,
                 "The versions of the API",
                 call -> call.reply(List.of(Json.object("url", "/api/v1", "version", 1)))),
             Route.of(
                 "GET /api/v1",
-                Reach.RECORDS,
+                RequiredScope.RECORDS,
                 "Where servers are",
                 call ->
                     call.reply(
@@ -57,20 +57,20 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
                                 "/api/v1/servers{/server}")))),
             Route.of(
                 "GET /api/v1/servers",
-                Reach.RECORDS,
+                RequiredScope.RECORDS,
                 "The one server",
                 call -> call.reply(List.of(server()))),
             Route.of(
-                "GET " + Route.SERVER, Reach.RECORDS, "The server", call -> call.reply(server())),
-            Route.of("GET config", Reach.RECORDS, "What PowerDNS' settings would be", this::config),
+                "GET " + Route.SERVER, RequiredScope.RECORDS, "The server", call -> call.reply(server())),
+            Route.of("GET config", RequiredScope.RECORDS, "What PowerDNS' settings would be", this::config),
             Route.of(
                 "GET statistics?statistic",
-                Reach.EVERYTHING,
+                RequiredScope.ALL,
                 "This node's metrics",
                 this::statistics),
             Route.of(
                 "PUT cache/flush?domain",
-                Reach.RECORDS,
+                RequiredScope.RECORDS,
                 "Does nothing: there is no cache",
                 ServerRoutes::flush));
     return Stream.of(
@@ -105,7 +105,7 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
         Route.SERVER + "/zones{/zone}");
   }
 
-  private void config(Call call) throws IOException {
+  private void config(ApiCall call) throws IOException {
     var settings =
         Json.object(
             "api",
@@ -119,13 +119,13 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
             "secondary",
             "yes",
             "server-id",
-            call.swarm().name(),
+            call.cluster().name(),
             "version-string",
             "SwarmDNS " + version);
     call.reply(items("ConfigSetting", settings));
   }
 
-  private void statistics(Call call) throws IOException {
+  private void statistics(ApiCall call) throws IOException {
     var all =
         Json.object(
             "uptime", Long.toString(ManagementFactory.getRuntimeMXBean().getUptime() / 1_000));
@@ -142,7 +142,7 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
             .ifPresent(count -> all.put(name, count)));
     var wanted = call.parameter("statistic");
     if (!wanted.isEmpty() && !all.containsKey(wanted)) {
-      throw ApiFailure.invalid("Unknown statistic name");
+      throw ApiException.invalid("Unknown statistic name");
     }
     call.reply(
         items("StatisticItem", wanted.isEmpty() ? all : all.subMap(wanted, true, wanted, true)));
@@ -161,7 +161,7 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
         .toList();
   }
 
-  private static void flush(Call call) throws IOException {
+  private static void flush(ApiCall call) throws IOException {
     var _ = ApiNames.canonical(call.parameter("domain"));
     call.reply(Json.object("count", 0, "result", "Flushed cache."));
   }

@@ -6,13 +6,13 @@ import io.swarmdns.proto.ListKeysRequest;
 import io.swarmdns.proto.PutKeysRequest;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SharedKeyInfo;
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -26,47 +26,47 @@ final class TsigKeyRoutes {
     return List.of(
         Route.of(
             "GET tsigkeys",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "TSIG keys, without their secrets",
             TsigKeyRoutes::list),
         Route.of(
             "POST tsigkeys 201",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Makes a key, or takes one",
             TsigKeyRoutes::create),
         Route.of(
             "GET tsigkeys/{id}",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "A key with its secret, which is logged",
             call -> call.reply(json(call.admin().showKey(about(call))))),
         Route.of(
             "PUT tsigkeys/{id}",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Changes its name, algorithm or secret",
             TsigKeyRoutes::change),
         Route.of(
             "DELETE tsigkeys/{id} 204",
-            Reach.EVERYTHING,
+            RequiredScope.ALL,
             "Deletes one that nothing uses",
             TsigKeyRoutes::delete));
   }
 
-  private static KeyRequest about(Call call) {
-    call.swarm().everywhere().catchUp();
-    return KeyRequest.newBuilder().setName(ApiNames.ofId(call.part("id")).toString()).build();
+  private static KeyRequest about(ApiCall call) {
+    call.cluster().everywhere().catchUp();
+    return KeyRequest.newBuilder().setName(ApiNames.ofId(call.pathParameter("id")).toString()).build();
   }
 
-  private static void list(Call call) throws IOException {
-    call.swarm().everywhere().catchUp();
+  private static void list(ApiCall call) throws IOException {
+    call.cluster().everywhere().catchUp();
     call.reply(
         call.admin().listKeys(ListKeysRequest.getDefaultInstance()).getKeysList().stream()
             .map(TsigKeyRoutes::json)
             .toList());
   }
 
-  private static void create(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
-    call.swarm().everywhere().catchUp();
+  private static void create(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
+    call.cluster().everywhere().catchUp();
     call.reply(
         json(
             put(
@@ -76,13 +76,13 @@ final class TsigKeyRoutes {
                 SharedKeyInfo.getDefaultInstance())));
   }
 
-  private static void change(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
+  private static void change(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
     var before = call.admin().showKey(about(call));
     var name = ApiNames.of(fields.text("name", before.getName())).toString();
     boolean isRenamed = !name.equals(before.getName());
     if (isRenamed && before.getUsesCount() > 0) {
-      throw ApiFailure.invalid("the key keeps its name while it is used by " + before.getUses(0));
+      throw ApiException.invalid("the key keeps its name while it is used by " + before.getUses(0));
     }
     var after = put(call, name, fields, before);
     if (isRenamed) {
@@ -92,10 +92,10 @@ final class TsigKeyRoutes {
   }
 
   /// @param before has what the client does not say
-  private static SharedKeyInfo put(Call call, String name, Fields fields, SharedKeyInfo before) {
+  private static SharedKeyInfo put(ApiCall call, String name, JsonFields fields, SharedKeyInfo before) {
     boolean replaces = name.equals(before.getName());
     if (!replaces && call.settings().get(SettingKey.Kind.TSIG_KEY, name).isPresent()) {
-      throw new ApiFailure(409, "A TSIG key with the name '" + name + "' already exists");
+      throw new ApiException(409, "A TSIG key with the name '" + name + "' already exists");
     }
     var request = PutKeysRequest.newBuilder().setReplace(replaces);
     request
@@ -106,7 +106,7 @@ final class TsigKeyRoutes {
             fields.text("key", "").isEmpty() ? before.getSecret() : secret(fields.text("key")));
     var outcome = call.admin().putKeys(request.build()).getOutcomes(0);
     if (!outcome.getRefused().isEmpty()) {
-      throw ApiFailure.invalid(outcome.getRefused());
+      throw ApiException.invalid(outcome.getRefused());
     }
     return outcome.getKey();
   }
@@ -115,13 +115,13 @@ final class TsigKeyRoutes {
     try {
       return ByteString.copyFrom(Base64.getDecoder().decode(text.strip()));
     } catch (IllegalArgumentException _) {
-      throw ApiFailure.invalid("the key is not in Base64");
+      throw ApiException.invalid("the key is not in Base64");
     }
   }
 
-  private static void delete(Call call) throws IOException {
+  private static void delete(ApiCall call) throws IOException {
     call.admin().deleteKey(about(call));
-    call.done();
+    call.replyEmpty();
   }
 
   private static Object json(SharedKeyInfo key) {

@@ -3,9 +3,9 @@ package io.swarmdns.admin.http.pdns;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.JsonList;
-import io.swarmdns.admin.http.ZonePages;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.JsonArrayWriter;
+import io.swarmdns.admin.http.ApiZonePager;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.util.HashSet;
@@ -15,15 +15,15 @@ import java.util.Set;
 /// The list of zones: whole, or no valid JSON at all. PowerDNS-Admin deletes what it lacks.
 final class ZoneList {
 
-  private final Call call;
-  private final JsonList list;
+  private final ApiCall call;
+  private final JsonArrayWriter list;
   private final boolean withSigning;
   private final Set<String> listed = new HashSet<>();
   private long left;
 
-  ZoneList(Call call) throws IOException {
+  ZoneList(ApiCall call) throws IOException {
     this.call = call;
-    list = new JsonList(call.stream());
+    list = new JsonArrayWriter(call.stream());
     withSigning = call.flag("dnssec", true);
     left = call.number("limit", Long.MAX_VALUE);
   }
@@ -38,9 +38,9 @@ final class ZoneList {
   }
 
   private void addAll() throws IOException {
-    call.swarm().everywhere().catchUp();
+    call.cluster().everywhere().catchUp();
     var placed = call.settings().placedZones().keySet();
-    new ZonePages(call).forEach(ListZonesRequest.newBuilder().setCurrent(true), this::add);
+    new ApiZonePager(call).forEach(ListZonesRequest.newBuilder().setCurrent(true), this::add);
     if (call.parameter("after").isEmpty() && call.parameter("limit").isEmpty()) {
       // A zone that has moved meanwhile may have been in neither group when that was asked.
       for (var zones : List.of(placed, call.settings().placedZones().keySet())) {

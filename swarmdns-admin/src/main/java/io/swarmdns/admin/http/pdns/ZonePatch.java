@@ -2,9 +2,9 @@ package io.swarmdns.admin.http.pdns;
 
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.RRsetPatch;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Edits;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.sign.SigningPlan;
@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.Locale;
 
 /// Changes rrsets of a zone, in one edit.
-record ZonePatch(Call call) {
+record ZonePatch(ApiCall call) {
 
   private static final int ATTEMPTS_MAX = 10;
 
   void answer() throws IOException, InterruptedException {
-    var fields = call.fields();
+    var fields = call.readJson();
     if (!fields.has("rrsets")) {
-      throw ApiFailure.invalid("No rrsets given in update request");
+      throw ApiException.invalid("No rrsets given in update request");
     }
     var patches = new ArrayList<RRsetPatch>();
     var seen = new HashSet<String>();
@@ -36,24 +36,24 @@ record ZonePatch(Call call) {
       var sent = SentRRset.of(each, call.zone());
       requireOurs(sent);
       if (List.of("REPLACE", "DELETE").contains(change) && !seen.add(sent + " " + change)) {
-        throw ApiFailure.invalid("Duplicate " + sent + " with changetype: " + change);
+        throw ApiException.invalid("Duplicate " + sent + " with changetype: " + change);
       }
-      patches.add(sent.patch(change, call.swarm().clock().instant()));
+      patches.add(sent.patch(change, call.cluster().clock().instant()));
     }
     commit(patches)
         .getZonesList()
         .forEach(zone ->
             call.exchange().set("X-PDNS-New-Serial", Integer.toUnsignedString(zone.getSerial())));
-    call.done();
+    call.replyEmpty();
   }
 
   private void requireOurs(SentRRset sent) {
     if (!call.scope().has(sent.owner(), sent.type())) {
-      throw new ApiFailure(403, "this key is not for the " + sent);
+      throw new ApiException(403, "this key is not for the " + sent);
     }
     if (SigningPlan.isOurs(sent.type(), sent.owner().equals(call.zone()))
         && call.settings().signedZone(call.zone()).isPresent()) {
-      throw ApiFailure.invalid(
+      throw ApiException.invalid(
           sent + ": the zone's signer makes these; for keys of others see swarmctl dnssec foreign");
     }
   }
@@ -62,10 +62,10 @@ record ZonePatch(Call call) {
   private Committed commit(List<RRsetPatch> patches) {
     for (int attempt = 1; ; attempt++) {
       try {
-        return new Edits(call)
-            .commit(Edits.of(call.zone(), patches.stream().map(this::withNextSerial).toList()))
+        return new ApiEditSubmitter(call)
+            .commit(ApiEditSubmitter.changeset(call.zone(), patches.stream().map(this::withNextSerial).toList()))
             .committed();
-      } catch (ApiFailure e) {
+      } catch (ApiException e) {
         if (e.status() != 412 || attempt == ATTEMPTS_MAX) {
           throw e;
         }

@@ -11,17 +11,17 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SigningPolicy.Denial;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneMetadata;
-import io.swarmdns.admin.http.ApiFailure;
+import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Fields;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.JsonFields;
 import io.swarmdns.zone.name.DomainName;
 import java.util.List;
 import java.util.Locale;
 
 /// What a client wants of a zone beside its records. What it sends back as it has read it changes
 /// nothing, and takes no right.
-record ZoneProperties(Call call, DomainName origin, Fields fields) {
+record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
 
   /// As PowerDNS writes it.
   static String kind(String text) {
@@ -31,7 +31,7 @@ record ZoneProperties(Call call, DomainName origin, Fields fields) {
       case "slave", "secondary" -> "Slave";
       case "consumer" -> "Consumer";
       case "producer" -> "Producer";
-      default -> throw ApiFailure.invalid("Zone kind '" + text + "' is not known");
+      default -> throw ApiException.invalid("Zone kind '" + text + "' is not known");
     };
   }
 
@@ -49,17 +49,17 @@ record ZoneProperties(Call call, DomainName origin, Fields fields) {
     var catalog = fields.text("catalog", "");
     if (kind(now).equals("Producer") != now.kind().equals("Producer")
         || !catalog.isEmpty() && !catalog.equals(now.source().getMember().getCatalog())) {
-      throw ApiFailure.invalid(
+      throw ApiException.invalid(
           "catalogs list zones by their names here: see swarmctl catalog create");
     }
     if (fields.flag("nsec3narrow", false)) {
-      throw ApiFailure.invalid("there is no nsec3narrow: zones are signed in advance");
+      throw ApiException.invalid("there is no nsec3narrow: zones are signed in advance");
     }
     if (fields.texts("slave_tsig_key_ids").size() > 1) {
-      throw ApiFailure.invalid("primaries are asked with one key");
+      throw ApiException.invalid("primaries are asked with one key");
     }
     if (changesSigning(now)) {
-      call.require(AdminPolicy.Level.OWNER, "signing");
+      call.requireLevel(AdminPolicy.Level.OWNER, "signing");
     }
   }
 
@@ -72,10 +72,10 @@ record ZoneProperties(Call call, DomainName origin, Fields fields) {
     var now = new ZoneJson(call.settings(), zone);
     var kind = kind(now);
     if (!isSecondary(kind) && zone.getAwaited()) {
-      throw ApiFailure.invalid("the zone has not come from its primary yet, and would be gone");
+      throw ApiException.invalid("the zone has not come from its primary yet, and would be gone");
     }
     if (now.kind().equals("Consumer") && !kind.equals("Consumer")) {
-      call.admin().forgetCatalog(call.aboutZone());
+      call.admin().forgetCatalog(call.zoneRequest());
     }
     if (isSecondary(kind)) {
       var before = now.source();
@@ -88,7 +88,7 @@ record ZoneProperties(Call call, DomainName origin, Fields fields) {
         follow(kind, wanted);
       }
     } else if (isSecondary(now.kind())) {
-      call.admin().releaseZone(call.aboutZone());
+      call.admin().releaseZone(call.zoneRequest());
     }
   }
 
@@ -122,7 +122,7 @@ record ZoneProperties(Call call, DomainName origin, Fields fields) {
     var names = fields.texts(field).stream().map(id -> ApiNames.ofId(id).toString()).toList();
     for (var name : names) {
       if (call.settings().get(SettingKey.Kind.TSIG_KEY, name).isEmpty()) {
-        throw ApiFailure.invalid("A TSIG key with the name '" + name + "' does not exist");
+        throw ApiException.invalid("A TSIG key with the name '" + name + "' does not exist");
       }
     }
     return names;
@@ -183,7 +183,7 @@ record ZoneProperties(Call call, DomainName origin, Fields fields) {
       case "1 0 0 -" -> Denial.NSEC3;
       case "1 1 0 -" -> Denial.NSEC3_OPT_OUT;
       default ->
-          throw ApiFailure.invalid(
+          throw ApiException.invalid(
               "NSEC3 has neither salt nor iterations here (RFC 9276): '1 0 0 -', or '1 1 0 -'");
     };
   }

@@ -6,9 +6,9 @@ import io.swarmdns.proto.ReadZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZonePiece;
 import io.swarmdns.admin.http.ApiNames;
-import io.swarmdns.admin.http.Call;
+import io.swarmdns.admin.http.ApiCall;
 import io.swarmdns.admin.http.Json;
-import io.swarmdns.admin.http.JsonList;
+import io.swarmdns.admin.http.JsonArrayWriter;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordTypes;
@@ -18,10 +18,10 @@ import java.util.Optional;
 
 /// Reads a zone with every edit that was acknowledged before, at whichever node: clients write back
 /// what they have read.
-record ZoneReading(Call call, DomainName origin) {
+record ZoneReading(ApiCall call, DomainName origin) {
 
   /// Of the zone in the path. The settings are as current afterwards.
-  static ZoneInfo info(Call call) {
+  static ZoneInfo info(ApiCall call) {
     return new ZoneReading(call, call.zone()).info();
   }
 
@@ -42,7 +42,7 @@ record ZoneReading(Call call, DomainName origin) {
   }
 
   private Iterator<ZonePiece> read(ReadZoneRequest.Builder request) {
-    call.swarm().everywhere().catchUp();
+    call.cluster().everywhere().catchUp();
     boolean isElsewhere = call.settings().placedZone(origin).getGroup() != 0;
     return call.admin()
         .readZone(request.setOrigin(origin.toString()).setCurrent(isElsewhere).build());
@@ -65,7 +65,7 @@ record ZoneReading(Call call, DomainName origin) {
     var before = Json.text(fields.headMap("rrsets"));
     var body = call.stream();
     body.write(before.substring(0, before.length() - 1) + ", \"rrsets\": ");
-    var rrsets = new JsonList(body);
+    var rrsets = new JsonArrayWriter(body);
     add(first, rrsets);
     while (pieces.hasNext()) {
       add(pieces.next(), rrsets);
@@ -73,7 +73,7 @@ record ZoneReading(Call call, DomainName origin) {
     rrsets.end(", " + Json.text(fields.tailMap("rrsets")).substring(1));
   }
 
-  private void add(ZonePiece piece, JsonList to) throws IOException {
+  private void add(ZonePiece piece, JsonArrayWriter to) throws IOException {
     boolean withDisabled = call.flag("include_disabled", true);
     for (var rrset : piece.getRrsetsList()) {
       if (call.scope().hasWholeZones()

@@ -7,12 +7,12 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.admin.http.ApiFailure;
-import io.swarmdns.admin.http.Call;
-import io.swarmdns.admin.http.Edits;
+import io.swarmdns.admin.http.ApiException;
+import io.swarmdns.admin.http.ApiCall;
+import io.swarmdns.admin.http.ApiEditSubmitter;
 import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
-import io.swarmdns.admin.http.Route.Reach;
+import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.transport.http.WebExchange;
 import java.io.IOException;
 import java.util.List;
@@ -27,62 +27,62 @@ final class ZoneRoutes {
     return List.of(
         Route.of(
             "PATCH zones/{zone} 204",
-            Reach.RECORDS,
+            RequiredScope.RECORDS,
             "Changes rrsets, all or none",
             call -> new ZonePatch(call).answer()),
         Route.of(
             "GET zones?zone&dnssec&after&limit",
-            Reach.RECORDS,
+            RequiredScope.RECORDS,
             "Every zone that the key sees",
             call -> new ZoneList(call).answer()),
-        Route.of("POST zones?rrsets 201", Reach.ZONES, "Makes a zone", NewZone::answer),
+        Route.of("POST zones?rrsets 201", RequiredScope.ZONES, "Makes a zone", NewZone::answer),
         Route.of(
             "GET zones/{zone}?rrsets&rrset_name&rrset_type&include_disabled",
-            Reach.RECORDS,
+            RequiredScope.RECORDS,
             "A zone with its rrsets",
             call -> new ZoneReading(call, call.zone()).answer()),
         Route.of(
             "PUT zones/{zone} 204",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Changes kind, masters, account or signing",
             ZoneRoutes::change),
-        Route.of("DELETE zones/{zone} 204", Reach.ZONES, "Deletes a zone", ZoneRoutes::delete),
-        Route.of("GET zones/{zone}/export", Reach.ZONES, "As a zone file", ZoneRoutes::export),
+        Route.of("DELETE zones/{zone} 204", RequiredScope.ZONES, "Deletes a zone", ZoneRoutes::delete),
+        Route.of("GET zones/{zone}/export", RequiredScope.ZONES, "As a zone file", ZoneRoutes::export),
         Route.of(
             "PUT zones/{zone}/notify",
-            Reach.RECORDS,
+            RequiredScope.RECORDS,
             "Tells its secondaries once more",
             ZoneRoutes::notifyAgain),
         Route.of(
             "PUT zones/{zone}/axfr-retrieve",
-            Reach.ZONES,
+            RequiredScope.ZONES,
             "Has its primary send it",
             ZoneRoutes::retrieve),
         Route.of(
             "PUT zones/{zone}/rectify",
-            Reach.RECORDS,
+            RequiredScope.RECORDS,
             "Does nothing: every change leaves it right",
             ZoneRoutes::rectify));
   }
 
-  private static void change(Call call) throws IOException, InterruptedException {
-    var fields = call.fields();
+  private static void change(ApiCall call) throws IOException, InterruptedException {
+    var fields = call.readJson();
     var zone = ZoneReading.info(call);
     var properties = new ZoneProperties(call, call.zone(), fields);
     properties.check(zone);
     properties.changeSource(zone);
     properties.changeMetadata();
     properties.changeSigning(zone);
-    call.done();
+    call.replyEmpty();
   }
 
-  private static void delete(Call call) throws IOException {
+  private static void delete(ApiCall call) throws IOException {
     remove(call, ZoneReading.info(call));
-    call.done();
+    call.replyEmpty();
   }
 
   /// Deletes a zone, wherever it comes from by DNS.
-  static void remove(Call call, ZoneInfo zone) {
+  static void remove(ApiCall call, ZoneInfo zone) {
     var about = ZoneRequest.newBuilder().setOrigin(zone.getOrigin()).build();
     if (call.settings().get(SettingKey.Kind.FOLLOWED_CATALOG, zone.getOrigin()).isPresent()) {
       call.admin().forgetCatalog(about);
@@ -90,13 +90,13 @@ final class ZoneRoutes {
     if (zone.getPrimariesCount() > 0) {
       call.admin().releaseZone(about);
     }
-    new Edits(call)
+    new ApiEditSubmitter(call)
         .commit(
             Changeset.newBuilder()
                 .addZones(ZoneEdit.newBuilder().setOrigin(zone.getOrigin()).setRemove(true)));
   }
 
-  private static void export(Call call) throws IOException {
+  private static void export(ApiCall call) throws IOException {
     var request = ExportRequest.newBuilder().setOrigin(ZoneReading.info(call).getOrigin()).build();
     boolean isJson = call.exchange().header("Accept").contains(Json.TYPE);
     var body = isJson ? call.stream() : call.exchange().stream(200, WebExchange.TEXT);
@@ -120,21 +120,21 @@ final class ZoneRoutes {
 
   /// A key for some records changes nothing by it: secondaries are told of each change anyway, and
   /// its client need not wait for one that is silent.
-  private static void notifyAgain(Call call) throws IOException {
-    call.require(AdminPolicy.Level.EDITOR, "NOTIFY");
+  private static void notifyAgain(ApiCall call) throws IOException {
+    call.requireLevel(AdminPolicy.Level.EDITOR, "NOTIFY");
     if (!ZoneReading.info(call).getAwaited() && call.scope().hasWholeZones()) {
-      call.admin().notifyZone(call.aboutZone());
+      call.admin().notifyZone(call.zoneRequest());
     }
     call.reply(Json.object("result", "Notification queued"));
   }
 
-  private static void retrieve(Call call) throws IOException {
+  private static void retrieve(ApiCall call) throws IOException {
     var zone = ZoneReading.info(call);
     if (zone.getPrimariesCount() == 0) {
-      throw ApiFailure.invalid(
+      throw ApiException.invalid(
           "Domain '" + call.zone() + "' is not a slave domain (or has no master defined)");
     }
-    call.admin().refreshZone(call.aboutZone().toBuilder().setWhole(true).build());
+    call.admin().refreshZone(call.zoneRequest().toBuilder().setWhole(true).build());
     call.reply(
         Json.object(
             "result",
@@ -144,7 +144,7 @@ final class ZoneRoutes {
                 + ZoneJson.address(zone.getPrimaries(0))));
   }
 
-  private static void rectify(Call call) throws IOException {
+  private static void rectify(ApiCall call) throws IOException {
     var _ = ZoneReading.info(call);
     call.reply(Json.object("result", "Rectified"));
   }

@@ -21,43 +21,43 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// A request whose key is known, with all that it takes to answer it. Belongs to one thread.
-public final class Call implements AutoCloseable {
+public final class ApiCall implements AutoCloseable {
 
   /// Of a body that is read whole; PowerDNS takes 2 MB. Large ones share as much memory.
   static final int BODY_BYTES_MAX = 4 << 20;
 
   private static final int SMALL_BODY_BYTES = 16 << 10;
-  private static final Duration BODY_TIME_MAX = Duration.ofSeconds(30);
+  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(30);
 
   private final WebExchange exchange;
   private final Route route;
   private final ApiKey key;
   private final KeyScope scope;
-  private final SwarmParts swarm;
+  private final SwarmParts cluster;
   private final AdminChannel admin;
   private final Semaphore bodyBytes;
-  private int takenBytes;
+  private int reservedBytes;
   private @Nullable DomainName zone;
 
-  Call(
+  ApiCall(
       WebExchange exchange,
       Route route,
       ApiKey key,
-      SwarmParts swarm,
+      SwarmParts cluster,
       AdminChannel admin,
       Semaphore bodyBytes) {
     this.exchange = exchange;
     this.route = route;
     this.key = key;
-    this.swarm = swarm;
+    this.cluster = cluster;
     this.admin = admin;
     this.bodyBytes = bodyBytes;
     scope = new KeyScope(key);
   }
 
   /// The same request for a route that finds the key itself, and reads no body.
-  public Call by(ApiKey shown) {
-    return new Call(exchange, route, shown, swarm, admin, bodyBytes);
+  public ApiCall withKey(ApiKey shown) {
+    return new ApiCall(exchange, route, shown, cluster, admin, bodyBytes);
   }
 
   public WebExchange exchange() {
@@ -76,47 +76,47 @@ public final class Call implements AutoCloseable {
     return scope;
   }
 
-  public SwarmParts swarm() {
-    return swarm;
+  public SwarmParts cluster() {
+    return cluster;
   }
 
   public Settings settings() {
-    return swarm.state().settings();
+    return cluster.state().settings();
   }
 
   /// The admin service, which sees the key as its caller.
   public AdminGrpc.AdminBlockingStub admin() {
-    return AdminGrpc.newBlockingStub(admin.as(key));
+    return AdminGrpc.newBlockingStub(admin.forKey(key));
   }
 
   /// What stands for `{name}` in the path.
-  public String part(String name) {
+  public String pathParameter(String name) {
     return exchange.path().get(route.path().indexOf("{" + name + "}"));
   }
 
   /// The zone in the path.
   public DomainName zone() {
     if (zone == null) {
-      zone = ApiNames.ofId(part("zone"));
+      zone = ApiNames.ofId(pathParameter("zone"));
     }
     return zone;
   }
 
-  public ZoneRequest aboutZone() {
+  public ZoneRequest zoneRequest() {
     return ZoneRequest.newBuilder().setOrigin(zone().toString()).build();
   }
 
   /// Says the same whether there is such a zone or not.
   public void requireZone(DomainName origin) {
     if (!scope.sees(origin)) {
-      throw new ApiFailure(403, "this key is not for the zone " + origin);
+      throw new ApiException(403, "this key is not for the zone " + origin);
     }
   }
 
   /// For what must not be begun when a later step would be refused.
-  public void require(AdminPolicy.Level least, String what) {
+  public void requireLevel(AdminPolicy.Level least, String what) {
     if (key.getLevelValue() < least.getNumber()) {
-      throw new ApiFailure(
+      throw new ApiException(
           403, what + " takes a key of the level " + least.name().toLowerCase(Locale.ROOT));
     }
   }
@@ -126,21 +126,21 @@ public final class Call implements AutoCloseable {
     return exchange.parameter(name);
   }
 
-  public long number(String name, long otherwise) {
+  public long number(String name, long fallback) {
     var text = parameter(name);
     if (!text.matches("\\d{0,10}")) {
-      throw ApiFailure.invalid("'" + name + "' is no number");
+      throw ApiException.invalid("'" + name + "' is no number");
     }
-    return text.isEmpty() ? otherwise : Long.parseLong(text);
+    return text.isEmpty() ? fallback : Long.parseLong(text);
   }
 
   /// A parameter without a value is true.
-  public boolean flag(String name, boolean otherwise) {
+  public boolean flag(String name, boolean fallback) {
     return switch (parameter(name).toLowerCase(Locale.ROOT)) {
-      case "" -> otherwise || exchange.parameters().containsKey(name);
+      case "" -> fallback || exchange.parameters().containsKey(name);
       case "true", "1", "yes" -> true;
       case "false", "0", "no" -> false;
-      default -> throw ApiFailure.invalid("'" + name + "' is neither true nor false");
+      default -> throw ApiException.invalid("'" + name + "' is neither true nor false");
     };
   }
 
@@ -149,52 +149,52 @@ public final class Call implements AutoCloseable {
   public void requireKnownParameters() {
     for (var name : exchange.parameters().keySet()) {
       if (!route.parameters().contains(name)) {
-        throw ApiFailure.invalid("no parameter '" + name + "' here, but " + route.parameters());
+        throw ApiException.invalid("no parameter '" + name + "' here, but " + route.parameters());
       }
     }
   }
 
   /// Reads the body.
-  public Fields fields() throws IOException, InterruptedException {
+  public JsonFields readJson() throws IOException, InterruptedException {
     int max =
-        route.reach() == Route.Reach.NOTHING || !scope.hasWholeZones()
+        route.requiredScope() == Route.RequiredScope.NONE || !scope.hasWholeZones()
             ? SMALL_BODY_BYTES
             : BODY_BYTES_MAX;
     requireWithin(exchange.length(), max);
-    long end = System.nanoTime() + BODY_TIME_MAX.toNanos();
+    long end = System.nanoTime() + BODY_TIMEOUT.toNanos();
     var bytes = new ByteArrayOutputStream();
     for (byte[] piece = exchange.read(); piece.length > 0; piece = exchange.read()) {
       bytes.write(piece);
       requireWithin(bytes.size(), max);
       if (System.nanoTime() - end > 0) {
-        throw new ApiFailure(408, "the body takes longer than " + BODY_TIME_MAX.toSeconds() + " s");
+        throw new ApiException(408, "the body takes longer than " + BODY_TIMEOUT.toSeconds() + " s");
       }
-      if (bytes.size() > SMALL_BODY_BYTES && takenBytes == 0) {
-        take(exchange.length() < 0 ? max : (int) exchange.length());
+      if (bytes.size() > SMALL_BODY_BYTES && reservedBytes == 0) {
+        reserveBodyBytes(exchange.length() < 0 ? max : (int) exchange.length());
       }
     }
     try {
-      return Fields.parse(
+      return JsonFields.parse(
           StandardCharsets.UTF_8
               .newDecoder()
               .decode(ByteBuffer.wrap(bytes.toByteArray()))
               .toString());
     } catch (CharacterCodingException _) {
-      throw ApiFailure.invalid("the body is not in UTF-8");
+      throw ApiException.invalid("the body is not in UTF-8");
     }
   }
 
   public static void requireWithin(long bytes, long max) {
     if (bytes > max) {
-      throw new ApiFailure(413, "this request may have " + max + " bytes at most");
+      throw new ApiException(413, "this request may have " + max + " bytes at most");
     }
   }
 
-  private void take(int bytes) throws InterruptedException {
-    if (!bodyBytes.tryAcquire(bytes, BODY_TIME_MAX.toSeconds() / 2, TimeUnit.SECONDS)) {
-      throw new ApiFailure(503, "other large requests are under way: try again");
+  private void reserveBodyBytes(int bytes) throws InterruptedException {
+    if (!bodyBytes.tryAcquire(bytes, BODY_TIMEOUT.toSeconds() / 2, TimeUnit.SECONDS)) {
+      throw new ApiException(503, "other large requests are under way: try again");
     }
-    takenBytes = bytes;
+    reservedBytes = bytes;
   }
 
   /// Responds with the route's status, and JSON.
@@ -203,7 +203,7 @@ public final class Call implements AutoCloseable {
   }
 
   /// The same without a body.
-  public void done() throws IOException {
+  public void replyEmpty() throws IOException {
     exchange.send(route.status(), WebExchange.TEXT, "");
   }
 
@@ -214,6 +214,6 @@ public final class Call implements AutoCloseable {
 
   @Override
   public void close() {
-    bodyBytes.release(takenBytes);
+    bodyBytes.release(reservedBytes);
   }
 }

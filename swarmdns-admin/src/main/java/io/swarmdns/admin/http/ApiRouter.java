@@ -17,23 +17,23 @@ import org.slf4j.LoggerFactory;
 
 /// Brings each request to its route, if its key reaches that far, and turns failures into
 /// responses.
-public final class Router implements WebServer.Handler {
+public final class ApiRouter implements WebServer.Handler {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Router.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ApiRouter.class);
 
   /// PowerDNS answers these with their bare names, unless JSON is asked for.
-  private static final Set<Integer> BARE = Set.of(400, 401, 404, 405, 409);
+  private static final Set<Integer> PLAIN_TEXT_STATUSES = Set.of(400, 401, 404, 405, 409);
 
   private final List<Route> routes;
-  private final KeyGate gate;
-  private final SwarmParts swarm;
+  private final ApiKeyAuthenticator authenticator;
+  private final SwarmParts cluster;
   private final AdminChannel admin;
-  private final Semaphore bodyBytes = new Semaphore(Call.BODY_BYTES_MAX);
+  private final Semaphore bodyBytes = new Semaphore(ApiCall.BODY_BYTES_MAX);
 
-  public Router(List<Route> routes, KeyGate gate, SwarmParts swarm, AdminChannel admin) {
+  public ApiRouter(List<Route> routes, ApiKeyAuthenticator authenticator, SwarmParts cluster, AdminChannel admin) {
     this.routes = List.copyOf(routes);
-    this.gate = gate;
-    this.swarm = swarm;
+    this.authenticator = authenticator;
+    this.cluster = cluster;
     this.admin = admin;
   }
 
@@ -43,37 +43,37 @@ public final class Router implements WebServer.Handler {
     var context = Context.ROOT.withCancellation();
     var outer = context.attach();
     try {
-      answer(exchange);
-    } catch (ApiFailure e) {
-      refuse(exchange, e);
+      dispatch(exchange);
+    } catch (ApiException e) {
+      sendError(exchange, e);
     } catch (StatusRuntimeException e) {
-      refuse(exchange, ApiFailure.of(e.getStatus()));
+      sendError(exchange, ApiException.of(e.getStatus()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     } catch (RuntimeException e) {
       LOG.error("a request by HTTP failed", e);
-      refuse(exchange, new ApiFailure(500, "this node failed; its log says why"));
+      sendError(exchange, new ApiException(500, "this node failed; its log says why"));
     } finally {
       context.detachAndCancel(outer, null);
     }
   }
 
-  private void answer(WebExchange exchange) throws IOException, InterruptedException {
+  private void dispatch(WebExchange exchange) throws IOException, InterruptedException {
     var route = route(exchange);
     var key =
-        route.reach() == Route.Reach.NOTHING
+        route.requiredScope() == Route.RequiredScope.NONE
             ? ApiKey.getDefaultInstance()
-            : gate.admit(secret(exchange), exchange.client());
-    try (var call = new Call(exchange, route, key, swarm, admin, bodyBytes)) {
+            : authenticator.authenticate(secret(exchange), exchange.client());
+    try (var call = new ApiCall(exchange, route, key, cluster, admin, bodyBytes)) {
       boolean reaches =
-          switch (route.reach()) {
-            case NOTHING, RECORDS -> true;
+          switch (route.requiredScope()) {
+            case NONE, RECORDS -> true;
             case ZONES -> call.scope().hasWholeZones();
-            case EVERYTHING -> call.scope().hasEverything();
+            case ALL -> call.scope().hasEverything();
           };
       if (!reaches) {
-        throw new ApiFailure(
+        throw new ApiException(
             403,
             "this is not for a key that is limited to some "
                 + (call.scope().hasWholeZones() ? "zones" : "records"));
@@ -81,7 +81,7 @@ public final class Router implements WebServer.Handler {
       if (route.path().contains("{zone}")) {
         call.requireZone(call.zone());
       }
-      route.action().answer(call);
+      route.action().handle(call);
     }
   }
 
@@ -90,7 +90,7 @@ public final class Router implements WebServer.Handler {
     var method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
     var others = new TreeSet<String>();
     for (var route : routes) {
-      if (route.fits(path)) {
+      if (route.matches(path)) {
         if (route.method().equals(method)) {
           return route;
         }
@@ -98,10 +98,10 @@ public final class Router implements WebServer.Handler {
       }
     }
     if (others.isEmpty()) {
-      throw new ApiFailure(404, "there is no such path; see /api/docs");
+      throw new ApiException(404, "there is no such path; see /api/docs");
     }
     exchange.set("Allow", String.join(", ", others));
-    throw new ApiFailure(405, "this path takes " + String.join(", ", others));
+    throw new ApiException(405, "this path takes " + String.join(", ", others));
   }
 
   /// Never from a cookie, which a browser would send for other pages, too.
@@ -112,7 +112,7 @@ public final class Router implements WebServer.Handler {
         : secret;
   }
 
-  private static void refuse(WebExchange exchange, ApiFailure failure) throws IOException {
+  private static void sendError(WebExchange exchange, ApiException failure) throws IOException {
     if (exchange.status() != 0) {
       throw new IOException("the response has begun", failure);
     }
@@ -121,7 +121,7 @@ public final class Router implements WebServer.Handler {
     } else if (failure.status() == 429 || failure.status() == 503) {
       exchange.set("Retry-After", "1");
     }
-    if (BARE.contains(failure.status()) && !exchange.header("Accept").contains(Json.TYPE)) {
+    if (PLAIN_TEXT_STATUSES.contains(failure.status()) && !exchange.header("Accept").contains(Json.TYPE)) {
       exchange.sendReason(failure.status());
     } else {
       exchange.send(

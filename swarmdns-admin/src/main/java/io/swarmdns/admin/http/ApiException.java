@@ -7,23 +7,23 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /// Ends a request with an HTTP status, and a sentence for whoever made it.
-public final class ApiFailure extends RuntimeException {
+public final class ApiException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final int status;
 
-  public ApiFailure(int status, String why) {
-    super(why, null, false, false);
+  public ApiException(int status, String reason) {
+    super(reason, null, false, false);
     this.status = status;
   }
 
   /// It can be read, and not be done.
-  public static ApiFailure invalid(String why) {
-    return new ApiFailure(422, why);
+  public static ApiException invalid(String reason) {
+    return new ApiException(422, reason);
   }
 
-  static ApiFailure of(Status failed) {
+  static ApiException of(Status failed) {
     int status =
         switch (failed.getCode()) {
           case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 422;
@@ -34,12 +34,12 @@ public final class ApiFailure extends RuntimeException {
           case UNAVAILABLE, RESOURCE_EXHAUSTED, DEADLINE_EXCEEDED, CANCELLED, UNIMPLEMENTED -> 503;
           case OK, UNKNOWN, INTERNAL, DATA_LOSS -> 500;
         };
-    return new ApiFailure(
+    return new ApiException(
         status, Objects.requireNonNullElse(failed.getDescription(), failed.getCode().toString()));
   }
 
   /// With a line for each problem.
-  public static ApiFailure of(Refused refused) {
+  public static ApiException of(Refused refused) {
     int status =
         switch (refused.getKind()) {
           case NO_SUCH_ZONE -> 404;
@@ -60,9 +60,9 @@ public final class ApiFailure extends RuntimeException {
               UNRECOGNIZED ->
               422;
         };
-    return new ApiFailure(
+    return new ApiException(
         status,
-        refused.getProblemsList().stream().map(ApiFailure::line).collect(Collectors.joining("\n")));
+        refused.getProblemsList().stream().map(ApiException::line).collect(Collectors.joining("\n")));
   }
 
   private static String line(TextProblem problem) {

@@ -7,21 +7,21 @@ import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 
 /// Goes through the zones that a key sees, in canonical order, a page at a time.
-public record ZonePages(Call call) {
+public record ApiZonePager(ApiCall call) {
 
   /// Pages of the longest names fit into a message between nodes.
-  private static final int PAGE = 5_000;
+  private static final int PAGE_SIZE = 5_000;
 
   /// Is shown zones.
   @FunctionalInterface
   public interface Visitor {
     /// Answers whether it wants more.
-    boolean take(ZoneInfo zone) throws IOException;
+    boolean visit(ZoneInfo zone) throws IOException;
   }
 
   /// Begins behind the parameter `after`, if there is one.
   public void forEach(ListZonesRequest.Builder request, Visitor visitor) throws IOException {
-    request.setAfter(call.parameter("after")).setPageSize(PAGE / 10);
+    request.setAfter(call.parameter("after")).setPageSize(PAGE_SIZE / 10);
     if (call.key().getZonesCount() == 1 && request.getContains().isEmpty()) {
       request.setContains(call.key().getZones(0));
     }
@@ -30,10 +30,10 @@ public record ZonePages(Call call) {
       page = call.admin().listZones(request.build());
       for (var zone : page.getZonesList()) {
         if ((call.scope().hasEverything() || call.scope().sees(DomainName.parse(zone.getOrigin())))
-            && !visitor.take(zone)) {
+            && !visitor.visit(zone)) {
           return;
         }
-        request.setAfter(zone.getOrigin()).setPageSize(PAGE);
+        request.setAfter(zone.getOrigin()).setPageSize(PAGE_SIZE);
       }
     } while (page.getMore());
   }

@@ -4,12 +4,12 @@ import io.swarmdns.transport.http.WebExchange;
 import java.io.IOException;
 
 /// A list of any length on its way to a client.
-public final class JsonList {
+public final class JsonArrayWriter {
 
   private final WebExchange.Body body;
   private String separator = "";
 
-  public JsonList(WebExchange.Body body) throws IOException {
+  public JsonArrayWriter(WebExchange.Body body) throws IOException {
     this.body = body;
     body.write("[");
   }

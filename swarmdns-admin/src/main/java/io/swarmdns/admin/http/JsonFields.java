@@ -17,26 +17,26 @@ import org.jspecify.annotations.Nullable;
 
 /// A JSON object of a client. Fields that nobody asks for do not matter, `null` is as good as
 /// nothing, and a value of the wrong kind ends the request.
-public record Fields(JsonObject object) {
+public record JsonFields(JsonObject object) {
 
   /// Each takes a hundred bytes of memory, though it may come in two.
   private static final int VALUES_MAX = 300_000;
 
-  public static Fields parse(String text) {
+  public static JsonFields parse(String text) {
     if (text.chars().filter(c -> c == '{' || c == '[' || c == ',').count() > VALUES_MAX) {
-      throw new ApiFailure(413, "a request has " + VALUES_MAX + " values at most");
+      throw new ApiException(413, "a request has " + VALUES_MAX + " values at most");
     }
     try (var reader = new JsonReader(new StringReader(text))) {
       reader.setStrictness(Strictness.STRICT);
       if (JsonParser.parseReader(reader) instanceof JsonObject object
           && reader.peek() == JsonToken.END_DOCUMENT) {
-        return new Fields(object);
+        return new JsonFields(object);
       }
-      throw new ApiFailure(400, "the body is no JSON object");
+      throw new ApiException(400, "the body is no JSON object");
     } catch (JsonParseException | IOException e) {
       var place =
           Pattern.compile(" at line \\d+ column \\d+").matcher(String.valueOf(e.getMessage()));
-      throw new ApiFailure(400, "the body is no JSON" + (place.find() ? place.group() : ""));
+      throw new ApiException(400, "the body is no JSON" + (place.find() ? place.group() : ""));
     }
   }
 
@@ -48,15 +48,15 @@ public record Fields(JsonObject object) {
     return text(name, object.get(name));
   }
 
-  public String text(String name, String otherwise) {
-    return has(name) ? text(name) : otherwise;
+  public String text(String name, String fallback) {
+    return has(name) ? text(name) : fallback;
   }
 
   private static String text(String name, @Nullable JsonElement value) {
     if (value instanceof JsonPrimitive plain && plain.isString()) {
       return plain.getAsString();
     }
-    throw wrong(name, "not present or not a String");
+    throw invalidField(name, "not present or not a String");
   }
 
   /// A whole number from 0 on, with or without quotes.
@@ -67,19 +67,19 @@ public record Fields(JsonObject object) {
       if (number <= max) {
         return number;
       }
-      throw wrong(name, "is above " + max);
+      throw invalidField(name, "is above " + max);
     }
-    throw wrong(name, "not an Integer or not present");
+    throw invalidField(name, "not an Integer or not present");
   }
 
-  public boolean flag(String name, boolean otherwise) {
+  public boolean flag(String name, boolean fallback) {
     if (object.get(name) instanceof JsonPrimitive plain && plain.isBoolean()) {
       return plain.getAsBoolean();
     }
     if (has(name)) {
-      throw wrong(name, "not present or not a Bool");
+      throw invalidField(name, "not present or not a Bool");
     }
-    return otherwise;
+    return fallback;
   }
 
   /// None where the field is not there.
@@ -88,11 +88,11 @@ public record Fields(JsonObject object) {
   }
 
   /// None where the field is not there.
-  public List<Fields> objects(String name) {
+  public List<JsonFields> objects(String name) {
     if (!list(name).stream().allMatch(JsonElement::isJsonObject)) {
-      throw wrong(name, "has other things than Objects");
+      throw invalidField(name, "has other things than Objects");
     }
-    return list(name).stream().map(each -> new Fields(each.getAsJsonObject())).toList();
+    return list(name).stream().map(each -> new JsonFields(each.getAsJsonObject())).toList();
   }
 
   private List<JsonElement> list(String name) {
@@ -100,12 +100,12 @@ public record Fields(JsonObject object) {
       return array.asList();
     }
     if (has(name)) {
-      throw wrong(name, "not an Array");
+      throw invalidField(name, "not an Array");
     }
     return List.of();
   }
 
-  private static ApiFailure wrong(String name, String what) {
-    return ApiFailure.invalid("Key '" + name + "' " + what);
+  private static ApiException invalidField(String name, String what) {
+    return ApiException.invalid("Key '" + name + "' " + what);
   }
 }

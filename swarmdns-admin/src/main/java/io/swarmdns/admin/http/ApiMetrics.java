@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
 /// Counts requests by what became of them. Thread-safe.
-public final class ApiCounts implements MetricSource {
+public final class ApiMetrics implements MetricSource {
 
   private record Outcome(String service, int status) {}
 

@@ -28,29 +28,29 @@ import java.util.List;
 
 /// Changes zones for a request, and waits two seconds at most until every node answers with that:
 /// certificate authorities ask any of them.
-public record Edits(Call call) {
+public record ApiEditSubmitter(ApiCall call) {
 
   private static final int LIVE_MILLIS = 2_000;
 
   /// An edit that was made.
-  public record Made(Committed committed, LiveOutcome live, List<TextProblem> warnings) {}
+  public record Result(Committed committed, LiveOutcome live, List<TextProblem> warnings) {}
 
   /// The text of a zone file.
   @FunctionalInterface
-  public interface Text {
+  public interface ChunkSource {
     /// The next piece; an empty one at the end.
     byte[] next() throws IOException;
   }
 
-  public static Changeset.Builder of(DomainName origin, List<RRsetPatch> patches) {
+  public static Changeset.Builder changeset(DomainName origin, List<RRsetPatch> patches) {
     var operations = Operations.newBuilder();
     patches.forEach(patch -> operations.addOperationsBuilder().setPatch(patch));
     return Changeset.newBuilder()
         .addZones(ZoneEdit.newBuilder().setOrigin(origin.toString()).setOperations(operations));
   }
 
-  /// @throws ApiFailure when it is not made, or nobody knows
-  public Made commit(Changeset.Builder changeset) {
+  /// @throws ApiException when it is not made, or nobody knows
+  public Result commit(Changeset.Builder changeset) {
     return outcome(call.admin().edit(request(changeset)));
   }
 
@@ -69,18 +69,18 @@ public record Edits(Call call) {
         .build();
   }
 
-  public Made importZone(ImportHeader.Builder header, Text text)
+  public Result importZone(ImportHeader.Builder header, ChunkSource text)
       throws IOException, InterruptedException {
     return outcome(upload(AdminGrpc.getImportMethod(), header, text));
   }
 
-  public Iterator<PlanPiece> planImport(ImportHeader.Builder header, Text text)
+  public Iterator<PlanPiece> planImport(ImportHeader.Builder header, ChunkSource text)
       throws IOException, InterruptedException {
     return upload(AdminGrpc.getPlanImportMethod(), header, text);
   }
 
   private <R> Iterator<R> upload(
-      MethodDescriptor<ImportRequest, R> method, ImportHeader.Builder header, Text text)
+      MethodDescriptor<ImportRequest, R> method, ImportHeader.Builder header, ChunkSource text)
       throws IOException, InterruptedException {
     var upload =
         ClientCalls.blockingBidiStreamingCall(
@@ -101,15 +101,15 @@ public record Edits(Call call) {
       }
       return answers.iterator();
     } catch (StatusException e) {
-      throw ApiFailure.of(e.getStatus());
+      throw ApiException.of(e.getStatus());
     }
   }
 
   private ByteString newId() {
-    return io.swarmdns.authority.edit.EditRequest.newId(call.swarm().random());
+    return io.swarmdns.authority.edit.EditRequest.newId(call.cluster().random());
   }
 
-  private static Made outcome(Iterator<EditProgress> answers) {
+  private static Result outcome(Iterator<EditProgress> answers) {
     var committed = Committed.getDefaultInstance();
     var live = LiveOutcome.getDefaultInstance();
     var warnings = new LinkedHashSet<TextProblem>();
@@ -119,13 +119,13 @@ public record Edits(Call call) {
         case COMMITTED -> committed = progress.getCommitted();
         case LIVE -> live = progress.getLive();
         case IMPORTING -> warnings.addAll(progress.getImporting().getWarningsList());
-        case REFUSED -> throw ApiFailure.of(progress.getRefused());
+        case REFUSED -> throw ApiException.of(progress.getRefused());
         case UNKNOWN ->
-            throw new ApiFailure(
+            throw new ApiException(
                 504, "it is not known whether this was done (" + progress.getUnknown() + "): look");
         case NODE, PROGRESS_NOT_SET -> {}
       }
     }
-    return new Made(committed, live, List.copyOf(warnings));
+    return new Result(committed, live, List.copyOf(warnings));
   }
 }

@@ -1,0 +1,132 @@
+package io.swarmdns.admin.http;
+
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.proto.ApiKey;
+import io.swarmdns.admin.rpc.ApiKeys;
+import io.swarmdns.system.RateLimitedLogger;
+import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.zone.text.Prefix;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+
+/// Finds out whose a request is. Nobody is ever locked out: secrets cannot be guessed, so a right
+/// one passes whatever else has come from its address. Wrong ones are only made cheap. Thread-safe.
+public final class ApiKeyAuthenticator {
+
+  private static final RateLimitedLogger LOG =
+      new RateLimitedLogger(LoggerFactory.getLogger(ApiKeyAuthenticator.class));
+
+  private static final int UNAUTHENTICATED_PER_SECOND = 10;
+  private static final int CATCH_UPS_PER_SECOND = 50;
+  private static final long USAGE_INTERVAL_MILLIS = Duration.ofHours(1).toMillis();
+  private static final long USAGE_FLUSH_SECONDS = 5;
+
+  private final SwarmParts cluster;
+  private final ApiKeys keys;
+  private final ApiRateLimiter keyLimiter;
+  private final ApiRateLimiter clientLimiter;
+  private final ApiRateLimiter catchUpLimiter;
+
+  /// Keys whose use is to be written down.
+  private final Set<String> usedKeys = new HashSet<>();
+
+  public ApiKeyAuthenticator(SwarmParts cluster, int requestsPerSecond) {
+    this.cluster = cluster;
+    keys = new ApiKeys(cluster.settings(), cluster.random(), cluster.clock());
+    keyLimiter = new ApiRateLimiter(requestsPerSecond, cluster.clock());
+    clientLimiter = new ApiRateLimiter(UNAUTHENTICATED_PER_SECOND, cluster.clock());
+    catchUpLimiter = new ApiRateLimiter(CATCH_UPS_PER_SECOND, cluster.clock());
+  }
+
+  public ApiKeys keys() {
+    return keys;
+  }
+
+  /// The key of a program or of a session.
+  ///
+  /// @throws ApiException 401 or 429
+  public ApiKey authenticate(String secret, InetAddress client) {
+    var key = validate(secret, client);
+    if (key.getPurpose() == ApiKey.Purpose.LINK) {
+      throw new ApiException(401, "that is a link, to be opened in a browser");
+    }
+    if (!keyLimiter.tryAcquire(key.getName())) {
+      throw new ApiException(429, "this key makes more requests than api.requests-per-second allows");
+    }
+    if (cluster.clock().millis() - key.getUsedMillis() > USAGE_INTERVAL_MILLIS) {
+      recordUsage(key.getName());
+    }
+    return key;
+  }
+
+  /// The key of any purpose.
+  public ApiKey validate(String secret, InetAddress client) {
+    var key = keys.find(secret).or(() -> findAfterCatchUp(secret, client));
+    if (key.isPresent() && !keys.hasEnded(key.get())) {
+      return key.get();
+    }
+    var reason =
+        key.map(ended -> "the key " + ended.getName() + " has ended")
+            .orElse("no known key; see swarmctl api-key");
+    if (!secret.isEmpty()) {
+      LOG.warn("{} is refused by HTTP: {}", client.getHostAddress(), reason);
+    }
+    throw new ApiException(401, reason);
+  }
+
+  /// Counts work for somebody who is not known.
+  ///
+  /// @throws ApiException 429
+  public void limitUnauthenticated(InetAddress client) {
+    if (!clientLimiter.tryAcquire(Prefix.around(client, client instanceof Inet4Address ? 32 : 64))) {
+      throw new ApiException(429, "too many requests without a known key");
+    }
+  }
+
+  /// A key that was made at another node may be on its way here.
+  private Optional<ApiKey> findAfterCatchUp(String secret, InetAddress client) {
+    if (secret.isEmpty()) {
+      return Optional.empty(); // some clients show theirs only when they are asked for it
+    }
+    limitUnauthenticated(client);
+    try {
+      if (ApiKeys.SECRET.matcher(secret).matches() && catchUpLimiter.tryAcquire(this)) {
+        cluster.everywhere().catchUp();
+      }
+      return keys.find(secret);
+    } catch (StatusRuntimeException e) {
+      throw ApiException.of(e.getStatus()); // routers give up for good when told that theirs is wrong
+    }
+  }
+
+  private synchronized void recordUsage(String name) {
+    if (usedKeys.isEmpty()) {
+      var _ =
+          cluster
+              .timer()
+              .schedule(
+                  () -> cluster.workers().execute(this::flushUsage), USAGE_FLUSH_SECONDS, TimeUnit.SECONDS);
+    }
+    usedKeys.add(name);
+  }
+
+  private void flushUsage() {
+    List<String> names;
+    synchronized (this) {
+      names = usedKeys.stream().limit(500).toList();
+      usedKeys.clear();
+    }
+    try {
+      keys.used(names);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
