@@ -9,11 +9,11 @@ import io.swarmdns.admin.http.ApiRouter;
 import io.swarmdns.admin.http.own.AdminRoutes;
 import io.swarmdns.admin.http.own.BrowseRoutes;
 import io.swarmdns.admin.http.own.ChangeRoutes;
-import io.swarmdns.admin.http.own.DynDns;
-import io.swarmdns.admin.http.own.Events;
+import io.swarmdns.admin.http.own.DynDnsRoutes;
+import io.swarmdns.admin.http.own.ServerSentEvents;
 import io.swarmdns.admin.http.own.OpenApi;
-import io.swarmdns.admin.http.own.OpenId;
-import io.swarmdns.admin.http.own.PageFiles;
+import io.swarmdns.admin.http.own.OpenIdClient;
+import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.own.SessionRoutes;
 import io.swarmdns.admin.http.pdns.ServerRoutes;
 import io.swarmdns.server.config.Configuration;
@@ -42,7 +42,7 @@ final class WebServices implements AutoCloseable {
   private final WebServer server;
   private final AdminChannel admin;
   private final ApiKeyAuthenticator gate;
-  private final Optional<OpenId> openId;
+  private final Optional<OpenIdClient> openId;
 
   static boolean areWanted(Configuration configuration) {
     return configuration.api().port().enabled() || configuration.dyndns().enabled();
@@ -61,8 +61,8 @@ final class WebServices implements AutoCloseable {
         Optional.of(configuration.openId())
             .filter(section -> !section.issuer().isEmpty())
             .map(section ->
-                new OpenId(
-                    new OpenId.Client(
+                new OpenIdClient(
+                    new OpenIdClient.Client(
                         section.issuer(),
                         section.clientId(),
                         section.clientSecretFile(),
@@ -85,7 +85,7 @@ final class WebServices implements AutoCloseable {
       server.open(
           options.http(api.port()),
           clients,
-          new PageFiles(counts.counting("api", new ApiRouter(routes(metrics), gate, swarm, admin))));
+          new WebUiFiles(counts.counting("api", new ApiRouter(routes(metrics), gate, swarm, admin))));
       LOG.info("API and page at {}; swarmctl web signs in", options.page().orElseThrow());
     }
     var dyndns = configuration.dyndns();
@@ -93,7 +93,7 @@ final class WebServices implements AutoCloseable {
       server.open(
           options.http(dyndns),
           Optional.empty(),
-          counts.counting("dyndns", new ApiRouter(new DynDns(gate).routes(), gate, swarm, admin)));
+          counts.counting("dyndns", new ApiRouter(new DynDnsRoutes(gate).routes(), gate, swarm, admin)));
       LOG.info(
           "/nic/update {} TLS on {}",
           dyndns.isEncrypted() ? "with" : "without",
@@ -106,7 +106,7 @@ final class WebServices implements AutoCloseable {
     routes.addAll(ChangeRoutes.routes());
     routes.addAll(BrowseRoutes.routes());
     routes.addAll(AdminRoutes.routes());
-    routes.addAll(new Events(swarm, gate.keys()).routes());
+    routes.addAll(new ServerSentEvents(swarm, gate.keys()).routes());
     routes.addAll(new SessionRoutes(gate, openId).routes());
     routes.add(OpenApi.route(List.copyOf(routes), Version.ours()));
     return routes;
@@ -121,6 +121,6 @@ final class WebServices implements AutoCloseable {
   public void close() {
     server.close();
     admin.close();
-    openId.ifPresent(OpenId::close);
+    openId.ifPresent(OpenIdClient::close);
   }
 }

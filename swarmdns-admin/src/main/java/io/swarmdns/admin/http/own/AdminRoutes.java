@@ -101,11 +101,11 @@ public final class AdminRoutes {
   }
 
   private static <Q extends Message, R extends Message> Route of(
-      String line, RequiredScope reach, String summary, MethodDescriptor<Q, R> method) {
+      String line, RequiredScope requiredScope, String summary, MethodDescriptor<Q, R> method) {
     Q empty = method.parseRequest(InputStream.nullInputStream());
     return Route.of(
             line,
-            reach,
+            requiredScope,
             summary,
             call -> {
               var request = empty.newBuilderForType();

@@ -64,13 +64,13 @@ public final class ChangeRoutes {
     changeset
         .getPreconditionsList()
         .forEach(condition -> call.requireZone(ApiNames.of(condition.getOrigin())));
-    answer(call, changeset);
+    commitOrPlan(call, changeset);
   }
 
   private static void undo(ApiCall call) throws IOException {
     long serial = call.number("serial", -1);
-    int undone = serial < 0 ? newest(call) : (int) serial;
-    answer(
+    int undone = serial < 0 ? lastUserSerial(call) : (int) serial;
+    commitOrPlan(
         call,
         Changeset.newBuilder()
             .setComment("undoes " + Integer.toUnsignedString(undone))
@@ -78,7 +78,7 @@ public final class ChangeRoutes {
   }
 
   /// The serial of the last change that was not the signer's.
-  private static int newest(ApiCall call) {
+  private static int lastUserSerial(ApiCall call) {
     var origin = call.zone().toString();
     var zone =
         call.admin()
@@ -97,7 +97,7 @@ public final class ChangeRoutes {
         .orElse(zone.getSerial());
   }
 
-  private static void answer(ApiCall call, Changeset.Builder changeset) throws IOException {
+  private static void commitOrPlan(ApiCall call, Changeset.Builder changeset) throws IOException {
     call.requireKnownParameters();
     var edits = new ApiEditSubmitter(call);
     call.reply(

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// Signs browsers in. A session is a key that the page keeps and sends in a header, so no request
 /// of another page can carry it.
-public record SessionRoutes(ApiKeyAuthenticator gate, Optional<OpenId> openId) {
+public record SessionRoutes(ApiKeyAuthenticator authenticator, Optional<OpenIdClient> openId) {
 
   public List<Route> routes() {
     return List.of(
@@ -37,7 +37,7 @@ public record SessionRoutes(ApiKeyAuthenticator gate, Optional<OpenId> openId) {
             "GET /api/sign-in/openid",
             RequiredScope.NONE,
             "Where OpenID Connect begins",
-            call -> call.reply(provider(call).beginning())),
+            call -> call.reply(provider(call).authorizationParameters())),
         Route.of(
                 "POST /api/session 201",
                 RequiredScope.NONE,
@@ -60,26 +60,26 @@ public record SessionRoutes(ApiKeyAuthenticator gate, Optional<OpenId> openId) {
     }
     var fields = call.readJson();
     if (fields.has("link")) {
-      var link = gate.validate(fields.text("link"), call.exchange().client());
+      var link = authenticator.validate(fields.text("link"), call.exchange().client());
       if (link.getPurpose() != ApiKey.Purpose.LINK) {
         throw new ApiException(401, "that is no link of swarmctl web");
       }
-      call.reply(gate.keys().signIn(link));
+      call.reply(authenticator.keys().signIn(link));
     } else if (fields.has("code")) {
       var person = provider(call).redeem(fields);
-      call.reply(gate.keys().signIn(person.name(), person.level()));
+      call.reply(authenticator.keys().signIn(person.name(), person.level()));
     } else {
-      call.reply(gate.keys().signIn(administrator(call)));
+      call.reply(authenticator.keys().signIn(administrator(call)));
     }
   }
 
-  private OpenId provider(ApiCall call) {
-    gate.limitUnauthenticated(call.exchange().client());
+  private OpenIdClient provider(ApiCall call) {
+    authenticator.limitUnauthenticated(call.exchange().client());
     return openId.orElseThrow(() -> ApiException.invalid("this node has no openid.issuer"));
   }
 
   private CertifiedSubject administrator(ApiCall call) {
-    gate.limitUnauthenticated(call.exchange().client());
+    authenticator.limitUnauthenticated(call.exchange().client());
     var none = new ApiException(401, "no administrator's certificate was shown");
     try {
       var shown = CertifiedKey.of(call.exchange().certificate().orElseThrow(() -> none));
@@ -95,7 +95,7 @@ public record SessionRoutes(ApiKeyAuthenticator gate, Optional<OpenId> openId) {
 
   private void signOut(ApiCall call) throws IOException, InterruptedException {
     if (call.key().getPurpose() == ApiKey.Purpose.SESSION) {
-      gate.keys().revoke(ApiKeys.author(call.key()), call.key().getName());
+      authenticator.keys().revoke(ApiKeys.author(call.key()), call.key().getName());
     }
     call.replyEmpty();
   }

@@ -33,24 +33,24 @@ import java.util.stream.Stream;
 /// What happens, as server-sent events: `zone` when one that this node holds has changed, and
 /// `swarm` each second with what every node says of itself. Nodes are asked only while somebody
 /// listens.
-public final class Events {
+public final class ServerSentEvents {
 
   private static final int LISTENERS_MAX = 100;
 
   /// A listener who is so far behind is cut off, and so knows that it has missed something.
-  private static final int WAITING_MAX = 10_000;
+  private static final int QUEUED_MAX = 10_000;
 
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final SwarmParts swarm;
+  private final SwarmParts cluster;
   private final ApiKeys keys;
   private final Set<BlockingQueue<ZoneSerial>> listeners = ConcurrentHashMap.newKeySet();
-  private final Set<GroupState> heard = Collections.newSetFromMap(new WeakHashMap<>());
-  private List<SwarmStatus> others = List.of();
-  private long askedNanos = System.nanoTime() - PERIOD_NANOS;
+  private final Set<GroupState> subscribed = Collections.newSetFromMap(new WeakHashMap<>());
+  private List<SwarmStatus> peerStatuses = List.of();
+  private long polledNanos = System.nanoTime() - PERIOD_NANOS;
 
-  public Events(SwarmParts swarm, ApiKeys keys) {
-    this.swarm = swarm;
+  public ServerSentEvents(SwarmParts cluster, ApiKeys keys) {
+    this.cluster = cluster;
     this.keys = keys;
   }
 
@@ -63,7 +63,7 @@ public final class Events {
     if (listeners.size() >= LISTENERS_MAX) {
       throw new ApiException(503, LISTENERS_MAX + " listen to this node already: ask another");
     }
-    var waiting = new LinkedBlockingQueue<ZoneSerial>(WAITING_MAX);
+    var waiting = new LinkedBlockingQueue<ZoneSerial>(QUEUED_MAX);
     listeners.add(waiting);
     try {
       call.exchange().set("X-Accel-Buffering", "no");
@@ -71,14 +71,14 @@ public final class Events {
       while (listeners.contains(waiting)
           && isValid(call)
           && call.exchange().method().equals("GET")) {
-        hearGroups();
+        subscribeToGroups();
         body.write(
             call.scope().hasEverything()
                 ? event(
                     "swarm",
                     Json.object(
                         "others",
-                        others(),
+                        peerStatuses(),
                         "status",
                         call.admin().getStatus(StatusRequest.getDefaultInstance())))
                 : ":\n\n");
@@ -117,18 +117,18 @@ public final class Events {
     return "event: " + name + "\ndata: " + Json.text(data) + "\n\n";
   }
 
-  private synchronized void hearGroups() {
-    Stream.concat(Stream.of(0), swarm.state().settings().groups().keySet().stream())
-        .flatMap(number -> swarm.groups().apply(number).stream())
+  private synchronized void subscribeToGroups() {
+    Stream.concat(Stream.of(0), cluster.state().settings().groups().keySet().stream())
+        .flatMap(number -> cluster.groups().apply(number).stream())
         .map(GroupParts::state)
-        .filter(heard::add)
+        .filter(subscribed::add)
         .forEach(state ->
             state.subscribe(
-                (_, results) -> results.values().forEach(result -> tell(state, result))));
+                (_, results) -> results.values().forEach(result -> publish(state, result))));
   }
 
   /// The copies that a move makes and clears are no news.
-  private void tell(GroupState state, Applied result) {
+  private void publish(GroupState state, Applied result) {
     if (!listeners.isEmpty() && result instanceof Applied.Done done) {
       done.zones().stream()
           .filter(zone -> !state.settings().isMovesAlone(DomainName.parse(zone.getOrigin())))
@@ -136,23 +136,23 @@ public final class Events {
     }
   }
 
-  private synchronized List<SwarmStatus> others() throws InterruptedException {
-    if (System.nanoTime() - askedNanos >= PERIOD_NANOS) {
-      askedNanos = System.nanoTime();
+  private synchronized List<SwarmStatus> peerStatuses() throws InterruptedException {
+    if (System.nanoTime() - polledNanos >= PERIOD_NANOS) {
+      polledNanos = System.nanoTime();
       var questions =
-          swarm.peers().control(0).stream()
+          cluster.peers().control(0).stream()
               .<Callable<SwarmStatus>>map(node ->
                   () ->
                       AdminGrpc.newBlockingStub(node)
                           .withDeadlineAfter(PERIOD_NANOS, TimeUnit.NANOSECONDS)
                           .getStatus(StatusRequest.getDefaultInstance()))
               .toList();
-      others =
-          swarm.workers().invokeAll(questions).stream()
+      peerStatuses =
+          cluster.workers().invokeAll(questions).stream()
               .filter(answer -> answer.state() == Future.State.SUCCESS)
               .map(answer -> answer.resultNow().toBuilder().clearNodes().clearWarnings().build())
               .toList();
     }
-    return others;
+    return peerStatuses;
   }
 }

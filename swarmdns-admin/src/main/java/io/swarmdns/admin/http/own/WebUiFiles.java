@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 
 /// The files of the page, as they lie in the jar; all other requests are the API's.
-public record PageFiles(WebServer.Handler api) implements WebServer.Handler {
+public record WebUiFiles(WebServer.Handler api) implements WebServer.Handler {
 
   /// Nothing runs or is loaded but our own files, and no text can be made markup.
-  private static final String POLICY =
+  private static final String CONTENT_SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
   private static final Pattern NAME = Pattern.compile("[a-z-]+\\.(html|css|js|svg)");
@@ -20,13 +20,13 @@ public record PageFiles(WebServer.Handler api) implements WebServer.Handler {
     var name = NAME.matcher(path.isEmpty() ? "index.html" : path.getFirst());
     try (var file =
         path.size() <= 1 && name.matches()
-            ? PageFiles.class.getResourceAsStream("/page/" + name.group())
+            ? WebUiFiles.class.getResourceAsStream("/page/" + name.group())
             : null) {
       if (file == null) {
         api.handle(exchange);
         return;
       }
-      exchange.set("Content-Security-Policy", POLICY);
+      exchange.set("Content-Security-Policy", CONTENT_SECURITY_POLICY);
       exchange.set("Cross-Origin-Opener-Policy", "same-origin");
       exchange.set("Referrer-Policy", "no-referrer");
       var type =

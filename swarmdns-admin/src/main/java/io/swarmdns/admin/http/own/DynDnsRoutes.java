@@ -37,10 +37,10 @@ import org.slf4j.LoggerFactory;
 
 /// `/nic/update`, by which routers set their addresses. The password is a key; the user is
 /// anything.
-public record DynDns(ApiKeyAuthenticator gate) {
+public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
 
   private static final RateLimitedLogger LOG =
-      new RateLimitedLogger(LoggerFactory.getLogger(DynDns.class));
+      new RateLimitedLogger(LoggerFactory.getLogger(DynDnsRoutes.class));
 
   private static final int HOSTS_MAX = 20;
   private static final int TTL_SECONDS = 60;
@@ -49,11 +49,11 @@ public record DynDns(ApiKeyAuthenticator gate) {
 
   public List<Route> routes() {
     return Stream.of("GET /nic/update", "POST /nic/update", "GET /v3/update")
-        .map(line -> Route.of(line, RequiredScope.NONE, "Sets the addresses of hosts", this::answer))
+        .map(line -> Route.of(line, RequiredScope.NONE, "Sets the addresses of hosts", this::handle))
         .toList();
   }
 
-  private void answer(ApiCall call) throws IOException {
+  private void handle(ApiCall call) throws IOException {
     var exchange = call.exchange();
     try {
       // A browser remembers the password, and sends it along for an image in anybody's page.
@@ -63,7 +63,7 @@ public record DynDns(ApiKeyAuthenticator gate) {
           WebExchange.TEXT,
           isOfPage
               ? "badagent"
-              : update(call.withKey(gate.authenticate(password(exchange), exchange.client()))));
+              : update(call.withKey(authenticator.authenticate(password(exchange), exchange.client()))));
     } catch (ApiException e) {
       exchange.set("WWW-Authenticate", "Basic realm=\"SwarmDNS\"");
       exchange.send(e.status(), WebExchange.TEXT, e.status() == 401 ? "badauth" : "911");

@@ -38,13 +38,13 @@ import java.util.stream.Stream;
 
 /// OpenID Connect's flow with a code and PKCE. The browser keeps state, nonce and verifier, so it
 /// may come back to any node. Blocks. Thread-safe.
-public final class OpenId implements AutoCloseable {
+public final class OpenIdClient implements AutoCloseable {
 
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
-  private static final int ANSWER_BYTES_MAX = 1 << 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
   private final Client options;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(ANSWER_MAX).build();
+  private final HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
   /// This cluster's registration at the provider, and who gets which role.
   public record Client(
@@ -57,26 +57,26 @@ public final class OpenId implements AutoCloseable {
       List<String> readers) {}
 
   /// Whom the provider vouches for.
-  record Person(String name, Level level) {}
+  record User(String name, Level level) {}
 
-  public OpenId(Client options) {
+  public OpenIdClient(Client options) {
     this.options = options;
   }
 
   /// What the browser needs to go to the provider.
-  Object beginning() throws InterruptedException {
+  Object authorizationParameters() throws InterruptedException {
     return Json.object(
         "client_id",
         options.clientId(),
         "scope",
         options.scopes(),
         "url",
-        provider().text("authorization_endpoint"));
+        discover().text("authorization_endpoint"));
   }
 
   /// @param answer the code that the browser has got, and what it has asked for it with
-  Person redeem(JsonFields answer) throws InterruptedException {
-    var provider = provider();
+  User redeem(JsonFields answer) throws InterruptedException {
+    var provider = discover();
     var form =
         "grant_type=authorization_code&client_id="
             + encoded(options.clientId())
@@ -84,17 +84,17 @@ public final class OpenId implements AutoCloseable {
                 .map(name -> "&" + name + "=" + encoded(answer.text(name)))
                 .collect(Collectors.joining());
     var request =
-        to(provider.text("token_endpoint"))
+        requestTo(provider.text("token_endpoint"))
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(form));
-    options.clientSecretFile().ifPresent(file -> request.header("Authorization", basic(file)));
-    var token = JsonFields.parse(ask(request)).text("id_token");
+    options.clientSecretFile().ifPresent(file -> request.header("Authorization", basicAuth(file)));
+    var token = JsonFields.parse(fetch(request)).text("id_token");
     try {
       var checks = new DefaultJWTProcessor<SecurityContext>();
       checks.setJWSKeySelector(
           new JWSVerificationKeySelector<>(
               JWSAlgorithm.Family.SIGNATURE,
-              new ImmutableJWKSet<>(JWKSet.parse(ask(to(provider.text("jwks_uri")))))));
+              new ImmutableJWKSet<>(JWKSet.parse(fetch(requestTo(provider.text("jwks_uri")))))));
       var expected =
           new JWTClaimsSet.Builder()
               .issuer(options.issuer())
@@ -103,13 +103,13 @@ public final class OpenId implements AutoCloseable {
       checks.setJWTClaimsSetVerifier(
           new DefaultJWTClaimsVerifier<>(
               options.clientId(), expected, new HashSet<>(List.of("sub", "exp"))));
-      return person(checks.process(token, null));
+      return user(checks.process(token, null));
     } catch (ParseException | BadJOSEException | JOSEException e) {
       throw new ApiException(403, "the provider's token is not taken: " + e.getMessage());
     }
   }
 
-  private Person person(JWTClaimsSet claims) throws ParseException {
+  private User user(JWTClaimsSet claims) throws ParseException {
     var names = new ArrayList<String>();
     if (claims.getClaim("email") instanceof String address
         && address.matches("[^:]+@[^:]+")
@@ -127,7 +127,7 @@ public final class OpenId implements AutoCloseable {
             Map.entry(Level.READER, options.readers()))) {
       if (level.getValue().stream()
           .anyMatch(listed -> names.stream().anyMatch(name -> isSame(listed, name)))) {
-        return new Person(names.getFirst(), level.getKey());
+        return new User(names.getFirst(), level.getKey());
       }
     }
     throw new ApiException(403, "none of " + names + " is among openid.owners, editors and readers");
@@ -141,12 +141,12 @@ public final class OpenId implements AutoCloseable {
         .matches();
   }
 
-  private JsonFields provider() throws InterruptedException {
+  private JsonFields discover() throws InterruptedException {
     return JsonFields.parse(
-        ask(to(options.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
+        fetch(requestTo(options.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
   }
 
-  private String basic(Path secret) {
+  private String basicAuth(Path secret) {
     try {
       var both =
           encoded(options.clientId())
@@ -158,17 +158,17 @@ public final class OpenId implements AutoCloseable {
     }
   }
 
-  private static HttpRequest.Builder to(String url) {
-    return HttpRequest.newBuilder(URI.create(url)).timeout(ANSWER_MAX);
+  private static HttpRequest.Builder requestTo(String url) {
+    return HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT);
   }
 
-  private String ask(HttpRequest.Builder request) throws InterruptedException {
+  private String fetch(HttpRequest.Builder request) throws InterruptedException {
     try {
       var response =
           http.send(
               request.build(),
               HttpResponse.BodyHandlers.limiting(
-                  HttpResponse.BodyHandlers.ofString(), ANSWER_BYTES_MAX));
+                  HttpResponse.BodyHandlers.ofString(), RESPONSE_BYTES_MAX));
       if (response.statusCode() != 200) {
         throw new ApiException(
             502,
