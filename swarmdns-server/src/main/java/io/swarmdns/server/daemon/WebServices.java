@@ -15,7 +15,7 @@ import io.swarmdns.admin.http.own.OpenApi;
 import io.swarmdns.admin.http.own.OpenIdClient;
 import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.own.SessionRoutes;
-import io.swarmdns.admin.http.pdns.ServerRoutes;
+import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.core.AddressText;
 import io.swarmdns.transport.http.WebServer;
@@ -102,7 +102,7 @@ final class WebServices implements AutoCloseable {
   }
 
   private List<Route> routes(Supplier<String> metrics) {
-    var routes = new ArrayList<>(new ServerRoutes(Version.ours(), metrics).all());
+    var routes = new ArrayList<>(new PowerDnsRoutes(Version.ours(), metrics).all());
     routes.addAll(ChangeRoutes.routes());
     routes.addAll(BrowseRoutes.routes());
     routes.addAll(AdminRoutes.routes());

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// client can begin and end that, and not switch single ones.
 final class CryptokeyRoutes {
 
-  private static final String BY_ITSELF =
+  private static final String AUTOMATIC_ROLLOVER =
       "the swarm replaces keys by itself, in a safe order: see swarmctl dnssec roll";
 
   private CryptokeyRoutes() {}
@@ -79,7 +79,7 @@ final class CryptokeyRoutes {
   }
 
   private static List<ZoneKeyInfo> keys(ApiCall call) {
-    var _ = ZoneReading.info(call);
+    var _ = GetZoneAction.info(call);
     return call.settings().signedZone(call.zone()).filter(zone -> !zone.getEnding()).isEmpty()
         ? List.of()
         : call.admin().getSigning(call.zoneRequest()).getKeysList();
@@ -100,9 +100,9 @@ final class CryptokeyRoutes {
     }
     if (!fields.flag("active", false) || !keys(call).isEmpty()) {
       throw ApiException.invalid(
-          "only the first key of a zone is made here, and active; " + BY_ITSELF);
+          "only the first key of a zone is made here, and active; " + AUTOMATIC_ROLLOVER);
     }
-    var zone = new ZoneJson(call.settings(), ZoneReading.info(call));
+    var zone = new ZoneJson(call.settings(), GetZoneAction.info(call));
     var policy = zone.policy().toBuilder();
     if (fields.has("algorithm")) {
       policy.setAlgorithm(
@@ -111,7 +111,7 @@ final class CryptokeyRoutes {
     sign(call, zone, policy.build());
     show(
         call,
-        keys(call).stream().max(Comparator.comparing(CryptokeyRoutes::isEntry)).orElseThrow());
+        keys(call).stream().max(Comparator.comparing(CryptokeyRoutes::isKsk)).orElseThrow());
   }
 
   private static SigningAlgorithm algorithm(String text) {
@@ -143,14 +143,14 @@ final class CryptokeyRoutes {
     var key = key(call);
     if (fields.flag("active", isActive(key)) != isActive(key)
         || fields.flag("published", isPublished(key)) != isPublished(key)) {
-      throw ApiException.invalid(BY_ITSELF);
+      throw ApiException.invalid(AUTOMATIC_ROLLOVER);
     }
     call.replyEmpty();
   }
 
   private static void delete(ApiCall call) throws IOException {
     if (!List.of(key(call)).equals(keys(call))) {
-      throw ApiException.invalid(BY_ITSELF + "; to end signing, set the zone's dnssec to false");
+      throw ApiException.invalid(AUTOMATIC_ROLLOVER + "; to end signing, set the zone's dnssec to false");
     }
     call.admin()
         .endSigning(EndSigningRequest.newBuilder().setOrigin(call.zone().toString()).build());
@@ -169,25 +169,25 @@ final class CryptokeyRoutes {
         "dnskey",
         key.getDnskey(),
         "ds",
-        isEntry(key) ? List.of(key.getDs().toLowerCase(Locale.ROOT)) : List.of(),
+        isKsk(key) ? List.of(key.getDs().toLowerCase(Locale.ROOT)) : List.of(),
         "flags",
         Integer.parseInt(key.getDnskey().split(" ", 2)[0]),
         "id",
         key.getTag(),
         "keytype",
-        !isEntry(key) ? "zsk" : signsZone ? "csk" : "ksk",
+        !isKsk(key) ? "zsk" : signsZone ? "csk" : "ksk",
         "published",
         isPublished(key),
         "type",
         "Cryptokey");
   }
 
-  private static boolean isEntry(ZoneKeyInfo key) {
+  private static boolean isKsk(ZoneKeyInfo key) {
     return key.getEntry() != SigningKey.Stage.STAGE_UNSPECIFIED;
   }
 
   private static boolean isActive(ZoneKeyInfo key) {
-    return isEntry(key)
+    return isKsk(key)
         || key.getZone() != SigningKey.Stage.COMING && key.getZone() != SigningKey.Stage.REPLACED;
   }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 final class MetadataRoutes {
 
   /// The first two count. What the others ask for is always so.
-  private static final Set<String> KEPT =
+  private static final Set<String> SUPPORTED_KINDS =
       Set.of(
           MetadataOfZone.TRANSFER_NETWORKS,
           MetadataOfZone.TRANSFER_KEYS,
@@ -31,7 +31,7 @@ final class MetadataRoutes {
           "PUBLISH-CDS",
           "PUBLISH-CDNSKEY");
 
-  private static final Map<String, String> INSTEAD =
+  private static final Map<String, String> ALTERNATIVES =
       Map.of(
           "ALSO-NOTIFY", "swarmctl secondary add",
           "ALLOW-DNSUPDATE-FROM", "swarmctl grant update",
@@ -71,7 +71,7 @@ final class MetadataRoutes {
   }
 
   private static MetadataOfZone current(ApiCall call) {
-    var origin = ZoneReading.info(call).getOrigin();
+    var origin = GetZoneAction.info(call).getOrigin();
     return MetadataOfZone.of(call.settings(), origin);
   }
 
@@ -83,7 +83,7 @@ final class MetadataRoutes {
   }
 
   private static void show(ApiCall call, String kind) throws IOException {
-    call.reply(json(kind, current(call).values(INSTEAD.containsKey(kind) ? kind : kept(kind))));
+    call.reply(json(kind, current(call).values(ALTERNATIVES.containsKey(kind) ? kind : requireSupported(kind))));
   }
 
   private static void add(ApiCall call) throws IOException, InterruptedException {
@@ -112,19 +112,19 @@ final class MetadataRoutes {
 
   private static MetadataChange.Builder change(ApiCall call, String kind, List<String> values) {
     return MetadataChange.newBuilder()
-        .setOrigin(ZoneReading.info(call).getOrigin())
-        .addEntries(MetadataOfZone.entry(kept(kind), values));
+        .setOrigin(GetZoneAction.info(call).getOrigin())
+        .addEntries(MetadataOfZone.entry(requireSupported(kind), values));
   }
 
-  private static String kept(String kind) {
-    if (KEPT.contains(kind) || kind.startsWith("X-")) {
+  private static String requireSupported(String kind) {
+    if (SUPPORTED_KINDS.contains(kind) || kind.startsWith("X-")) {
       return kind;
     }
     throw ApiException.invalid(
         "Unsupported metadata kind '"
             + kind
             + "'"
-            + (INSTEAD.containsKey(kind) ? "; see " + INSTEAD.get(kind) : ""));
+            + (ALTERNATIVES.containsKey(kind) ? "; see " + ALTERNATIVES.get(kind) : ""));
   }
 
   private static Object json(String kind, List<String> values) {

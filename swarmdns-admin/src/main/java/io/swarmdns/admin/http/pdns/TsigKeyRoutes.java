@@ -38,7 +38,7 @@ final class TsigKeyRoutes {
             "GET tsigkeys/{id}",
             RequiredScope.ALL,
             "A key with its secret, which is logged",
-            call -> call.reply(json(call.admin().showKey(about(call))))),
+            call -> call.reply(json(call.admin().showKey(keyRequest(call))))),
         Route.of(
             "PUT tsigkeys/{id}",
             RequiredScope.ALL,
@@ -51,7 +51,7 @@ final class TsigKeyRoutes {
             TsigKeyRoutes::delete));
   }
 
-  private static KeyRequest about(ApiCall call) {
+  private static KeyRequest keyRequest(ApiCall call) {
     call.cluster().everywhere().catchUp();
     return KeyRequest.newBuilder().setName(ApiNames.ofId(call.pathParameter("id")).toString()).build();
   }
@@ -78,7 +78,7 @@ final class TsigKeyRoutes {
 
   private static void change(ApiCall call) throws IOException, InterruptedException {
     var fields = call.readJson();
-    var before = call.admin().showKey(about(call));
+    var before = call.admin().showKey(keyRequest(call));
     var name = ApiNames.of(fields.text("name", before.getName())).toString();
     boolean isRenamed = !name.equals(before.getName());
     if (isRenamed && before.getUsesCount() > 0) {
@@ -86,7 +86,7 @@ final class TsigKeyRoutes {
     }
     var after = put(call, name, fields, before);
     if (isRenamed) {
-      call.admin().deleteKey(about(call));
+      call.admin().deleteKey(keyRequest(call));
     }
     call.reply(json(after));
   }
@@ -120,7 +120,7 @@ final class TsigKeyRoutes {
   }
 
   private static void delete(ApiCall call) throws IOException {
-    call.admin().deleteKey(about(call));
+    call.admin().deleteKey(keyRequest(call));
     call.replyEmpty();
   }
 

@@ -27,7 +27,7 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
   static final String API_RECTIFY = "API-RECTIFY";
 
   /// As lists have it.
-  NavigableMap<String, Object> brief() {
+  NavigableMap<String, Object> summary() {
     var id = ApiNames.id(zone.getOrigin());
     long serial = Integer.toUnsignedLong(zone.getSerial());
     return Json.object(
@@ -58,9 +58,9 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
   }
 
   /// All but its rrsets.
-  NavigableMap<String, Object> whole() {
+  NavigableMap<String, Object> details() {
     var metadata = metadata();
-    var all = brief();
+    var all = summary();
     all.putAll(
         Json.object(
             "api_rectify", metadata.value(API_RECTIFY, "").equals("1"),

@@ -83,7 +83,7 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
       boolean isSame =
           kind.equals(now.kind())
               && wanted.getKey().equals(before.getKey())
-              && shown(wanted.getAddressesList()).equals(shown(before.getAddressesList()));
+              && withoutDefaultPort(wanted.getAddressesList()).equals(withoutDefaultPort(before.getAddressesList()));
       if (!isSame) {
         follow(kind, wanted);
       }
@@ -92,7 +92,7 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
     }
   }
 
-  private static List<String> shown(List<String> addresses) {
+  private static List<String> withoutDefaultPort(List<String> addresses) {
     return addresses.stream().map(ZoneJson::address).toList();
   }
 
@@ -129,7 +129,7 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
   }
 
   /// For a new zone, which has nothing of an earlier one of its name.
-  void beginMetadata() {
+  void initMetadata() {
     call.admin().changeMetadata(metadata().setWhole(true).build());
   }
 
@@ -164,8 +164,8 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
   }
 
   /// What is usual is not kept.
-  private static ZoneMetadata.Entry entry(String kind, String value, String usual) {
-    return MetadataOfZone.entry(kind, value.equals(usual) ? List.of() : List.of(value));
+  private static ZoneMetadata.Entry entry(String kind, String value, String defaultValue) {
+    return MetadataOfZone.entry(kind, value.equals(defaultValue) ? List.of() : List.of(value));
   }
 
   private boolean changesSigning(ZoneJson now) {

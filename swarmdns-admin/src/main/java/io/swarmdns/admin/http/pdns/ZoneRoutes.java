@@ -29,18 +29,18 @@ final class ZoneRoutes {
             "PATCH zones/{zone} 204",
             RequiredScope.RECORDS,
             "Changes rrsets, all or none",
-            call -> new ZonePatch(call).answer()),
+            call -> new PatchZoneAction(call).handle()),
         Route.of(
             "GET zones?zone&dnssec&after&limit",
             RequiredScope.RECORDS,
             "Every zone that the key sees",
-            call -> new ZoneList(call).answer()),
-        Route.of("POST zones?rrsets 201", RequiredScope.ZONES, "Makes a zone", NewZone::answer),
+            call -> new ListZonesAction(call).handle()),
+        Route.of("POST zones?rrsets 201", RequiredScope.ZONES, "Makes a zone", CreateZoneAction::handle),
         Route.of(
             "GET zones/{zone}?rrsets&rrset_name&rrset_type&include_disabled",
             RequiredScope.RECORDS,
             "A zone with its rrsets",
-            call -> new ZoneReading(call, call.zone()).answer()),
+            call -> new GetZoneAction(call, call.zone()).handle()),
         Route.of(
             "PUT zones/{zone} 204",
             RequiredScope.ZONES,
@@ -52,12 +52,12 @@ final class ZoneRoutes {
             "PUT zones/{zone}/notify",
             RequiredScope.RECORDS,
             "Tells its secondaries once more",
-            ZoneRoutes::notifyAgain),
+            ZoneRoutes::sendNotify),
         Route.of(
             "PUT zones/{zone}/axfr-retrieve",
             RequiredScope.ZONES,
             "Has its primary send it",
-            ZoneRoutes::retrieve),
+            ZoneRoutes::axfrRetrieve),
         Route.of(
             "PUT zones/{zone}/rectify",
             RequiredScope.RECORDS,
@@ -67,7 +67,7 @@ final class ZoneRoutes {
 
   private static void change(ApiCall call) throws IOException, InterruptedException {
     var fields = call.readJson();
-    var zone = ZoneReading.info(call);
+    var zone = GetZoneAction.info(call);
     var properties = new ZoneProperties(call, call.zone(), fields);
     properties.check(zone);
     properties.changeSource(zone);
@@ -77,7 +77,7 @@ final class ZoneRoutes {
   }
 
   private static void delete(ApiCall call) throws IOException {
-    remove(call, ZoneReading.info(call));
+    remove(call, GetZoneAction.info(call));
     call.replyEmpty();
   }
 
@@ -97,7 +97,7 @@ final class ZoneRoutes {
   }
 
   private static void export(ApiCall call) throws IOException {
-    var request = ExportRequest.newBuilder().setOrigin(ZoneReading.info(call).getOrigin()).build();
+    var request = ExportRequest.newBuilder().setOrigin(GetZoneAction.info(call).getOrigin()).build();
     boolean isJson = call.exchange().header("Accept").contains(Json.TYPE);
     var body = isJson ? call.stream() : call.exchange().stream(200, WebExchange.TEXT);
     body.write(isJson ? "{\"zone\": \"" : "");
@@ -120,16 +120,16 @@ final class ZoneRoutes {
 
   /// A key for some records changes nothing by it: secondaries are told of each change anyway, and
   /// its client need not wait for one that is silent.
-  private static void notifyAgain(ApiCall call) throws IOException {
+  private static void sendNotify(ApiCall call) throws IOException {
     call.requireLevel(AdminPolicy.Level.EDITOR, "NOTIFY");
-    if (!ZoneReading.info(call).getAwaited() && call.scope().hasWholeZones()) {
+    if (!GetZoneAction.info(call).getAwaited() && call.scope().hasWholeZones()) {
       call.admin().notifyZone(call.zoneRequest());
     }
     call.reply(Json.object("result", "Notification queued"));
   }
 
-  private static void retrieve(ApiCall call) throws IOException {
-    var zone = ZoneReading.info(call);
+  private static void axfrRetrieve(ApiCall call) throws IOException {
+    var zone = GetZoneAction.info(call);
     if (zone.getPrimariesCount() == 0) {
       throw ApiException.invalid(
           "Domain '" + call.zone() + "' is not a slave domain (or has no master defined)");
@@ -145,7 +145,7 @@ final class ZoneRoutes {
   }
 
   private static void rectify(ApiCall call) throws IOException {
-    var _ = ZoneReading.info(call);
+    var _ = GetZoneAction.info(call);
     call.reply(Json.object("result", "Rectified"));
   }
 }

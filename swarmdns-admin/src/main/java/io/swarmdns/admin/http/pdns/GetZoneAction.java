@@ -18,11 +18,11 @@ import java.util.Optional;
 
 /// Reads a zone with every edit that was acknowledged before, at whichever node: clients write back
 /// what they have read.
-record ZoneReading(ApiCall call, DomainName origin) {
+record GetZoneAction(ApiCall call, DomainName origin) {
 
   /// Of the zone in the path. The settings are as current afterwards.
   static ZoneInfo info(ApiCall call) {
-    return new ZoneReading(call, call.zone()).info();
+    return new GetZoneAction(call, call.zone()).info();
   }
 
   ZoneInfo info() {
@@ -48,10 +48,10 @@ record ZoneReading(ApiCall call, DomainName origin) {
         .readZone(request.setOrigin(origin.toString()).setCurrent(isElsewhere).build());
   }
 
-  void answer() throws IOException {
+  void handle() throws IOException {
     if (!call.flag("rrsets", true)) {
       var zone = info();
-      call.reply(new ZoneJson(call.settings(), zone).whole());
+      call.reply(new ZoneJson(call.settings(), zone).details());
       return;
     }
     var name = call.parameter("rrset_name");
@@ -61,7 +61,7 @@ record ZoneReading(ApiCall call, DomainName origin) {
                 .setOwner(name.isEmpty() ? "" : ApiNames.of(name).toString())
                 .setType(call.parameter("rrset_type")));
     var first = pieces.next();
-    var fields = new ZoneJson(call.settings(), first.getZone()).whole();
+    var fields = new ZoneJson(call.settings(), first.getZone()).details();
     var before = Json.text(fields.headMap("rrsets"));
     var body = call.stream();
     body.write(before.substring(0, before.length() - 1) + ", \"rrsets\": ");

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// @param version ours
 /// @param metrics in Prometheus' format
-public record ServerRoutes(String version, Supplier<String> metrics) {
+public record PowerDnsRoutes(String version, Supplier<String> metrics) {
 
   /// Clients choose their ways by it: the first that has EXTEND and PRUNE.
   private static final String POWERDNS_VERSION = "4.9.12";
@@ -72,7 +72,7 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
                 "PUT cache/flush?domain",
                 RequiredScope.RECORDS,
                 "Does nothing: there is no cache",
-                ServerRoutes::flush));
+                PowerDnsRoutes::flush));
     return Stream.of(
             ZoneRoutes.routes(),
             own,
@@ -113,7 +113,7 @@ public record ServerRoutes(String version, Supplier<String> metrics) {
             "autosecondary",
             "yes",
             "default-ttl",
-            Integer.toString(NewZone.TTL_SECONDS),
+            Integer.toString(CreateZoneAction.TTL_SECONDS),
             "primary",
             "yes",
             "secondary",

@@ -25,31 +25,31 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 
 /// Makes a zone. That takes several steps, and one that is refused takes the zone away again.
-record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
+record CreateZoneAction(ApiCall call, DomainName origin, JsonFields fields) {
 
   static final int TTL_SECONDS = 3600;
 
-  private static final int PATCHES_AT_ONCE = 200;
+  private static final int PATCHES_PER_EDIT = 200;
 
-  static void answer(ApiCall call) throws IOException, InterruptedException {
+  static void handle(ApiCall call) throws IOException, InterruptedException {
     var fields = call.readJson();
     var origin = ApiNames.canonical(fields.text("name"));
     call.requireZone(origin);
     call.requireLevel(AdminPolicy.Level.EDITOR, "making zones");
-    var reading = new ZoneReading(call, origin);
+    var reading = new GetZoneAction(call, origin);
     if (reading.find().isPresent()) {
       throw new ApiException(409, "Domain '" + origin + "' already exists");
     }
-    new NewZone(call, origin, fields).make();
-    reading.answer();
+    new CreateZoneAction(call, origin, fields).create();
+    reading.handle();
   }
 
-  private void make() throws IOException, InterruptedException {
+  private void create() throws IOException, InterruptedException {
     var properties = new ZoneProperties(call, origin, fields);
     var nothing = ZoneInfo.newBuilder().setOrigin(origin.toString()).build();
     boolean isSecondary = ZoneProperties.isSecondary(ZoneProperties.kind(fields.text("kind")));
     properties.check(nothing);
-    var rrsets = fields.objects("rrsets").stream().map(each -> SentRRset.of(each, origin)).toList();
+    var rrsets = fields.objects("rrsets").stream().map(each -> RRsetJson.of(each, origin)).toList();
     if (!isSecondary) {
       var text = new ByteArrayInputStream(text(rrsets).getBytes(StandardCharsets.UTF_8));
       new ApiEditSubmitter(call)
@@ -64,10 +64,10 @@ record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
     } else {
       throw ApiException.invalid("a zone that comes from a primary takes neither rrsets nor zone");
     }
-    var made = new ZoneReading(call, origin).info();
+    var made = new GetZoneAction(call, origin).info();
     try {
       addNotes(rrsets);
-      properties.beginMetadata();
+      properties.initMetadata();
       properties.changeSigning(made);
     } catch (ApiException | StatusRuntimeException e) {
       ZoneRoutes.remove(call, made);
@@ -75,7 +75,7 @@ record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
     }
   }
 
-  private String text(List<SentRRset> rrsets) throws IOException {
+  private String text(List<RRsetJson> rrsets) throws IOException {
     var servers =
         fields.texts("nameservers").stream()
             .map(name -> ApiNames.canonical(name).toString())
@@ -87,9 +87,9 @@ record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
     if (!servers.isEmpty() && hasAtApex(rrsets, RrType.NS)) {
       throw ApiException.invalid("Nameservers list MUST NOT be mixed with zone-level NS in rrsets");
     }
-    var usual = call.settings().zoneDefaults().getNameServersList();
+    var defaultValue = call.settings().zoneDefaults().getNameServersList();
     if (servers.isEmpty() && text.isEmpty() && !hasAtApex(rrsets, RrType.NS)) {
-      servers = usual;
+      servers = defaultValue;
       if (servers.isEmpty()) {
         throw ApiException.invalid(
             "a zone needs name servers: name them, or once for all with swarmctl zone defaults --ns");
@@ -104,7 +104,7 @@ record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
     for (var sent : rrsets) {
       var rrset = patch(sent).getRrset();
       for (var content : rrset.getRecordsList()) {
-        writer.record(sent.owner(), sent.type(), rrset.getTtlSeconds(), sent.data(content));
+        writer.record(sent.owner(), sent.type(), rrset.getTtlSeconds(), sent.rdata(content));
       }
     }
     writer.flush();
@@ -120,16 +120,16 @@ record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
         .formatted(TTL_SECONDS, server, contact.isEmpty() ? "hostmaster" : contact, serial);
   }
 
-  private String firstServer(List<SentRRset> rrsets) {
+  private String firstServer(List<RRsetJson> rrsets) {
     var sent = atApex(rrsets, RrType.NS).orElseThrow();
-    return RdataText.of(RrType.NS, sent.data(patch(sent).getRrset().getRecords(0)));
+    return RdataText.of(RrType.NS, sent.rdata(patch(sent).getRrset().getRecords(0)));
   }
 
-  private boolean hasAtApex(List<SentRRset> rrsets, int type) {
+  private boolean hasAtApex(List<RRsetJson> rrsets, int type) {
     return atApex(rrsets, type).isPresent();
   }
 
-  private Optional<SentRRset> atApex(List<SentRRset> rrsets, int type) {
+  private Optional<RRsetJson> atApex(List<RRsetJson> rrsets, int type) {
     return rrsets.stream()
         .filter(sent ->
             sent.type() == type
@@ -138,12 +138,12 @@ record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
         .findFirst();
   }
 
-  private RRsetPatch patch(SentRRset sent) {
+  private RRsetPatch patch(RRsetJson sent) {
     return sent.patch("REPLACE", call.cluster().clock().instant());
   }
 
   /// Comments, disabled records and spellings, which no text has.
-  private void addNotes(List<SentRRset> rrsets) {
+  private void addNotes(List<RRsetJson> rrsets) {
     rrsets.stream()
         .filter(this::hasNotes)
         .map(sent ->
@@ -151,14 +151,14 @@ record NewZone(ApiCall call, DomainName origin, JsonFields fields) {
                 .setRecords(
                     sent.type() == RrType.SOA ? RRsetPatch.Records.KEEP : RRsetPatch.Records.EXTEND)
                 .build())
-        .gather(Gatherers.windowFixed(PATCHES_AT_ONCE))
+        .gather(Gatherers.windowFixed(PATCHES_PER_EDIT))
         .forEach(some -> new ApiEditSubmitter(call).commit(ApiEditSubmitter.changeset(origin, some)));
   }
 
-  private boolean hasNotes(SentRRset sent) {
+  private boolean hasNotes(RRsetJson sent) {
     var rrset = patch(sent).getRrset();
     return rrset.getCommentsCount() + rrset.getDisabledCount() > 0
         || rrset.getRecordsList().stream()
-            .anyMatch(text -> !text.equals(RdataText.of(sent.type(), sent.data(text))));
+            .anyMatch(text -> !text.equals(RdataText.of(sent.type(), sent.rdata(text))));
   }
 }

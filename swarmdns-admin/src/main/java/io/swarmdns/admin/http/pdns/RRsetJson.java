@@ -18,19 +18,19 @@ import java.util.HashSet;
 import java.util.List;
 
 /// An rrset as a client has sent it.
-record SentRRset(JsonFields fields, DomainName owner, int type) {
+record RRsetJson(JsonFields fields, DomainName owner, int type) {
 
   /// Names that come out otherwise under this origin lack their final dot.
-  private static final DomainName ELSEWHERE = DomainName.parse("x.");
+  private static final DomainName PROBE_ORIGIN = DomainName.parse("x.");
 
-  static SentRRset of(JsonFields fields, DomainName origin) {
+  static RRsetJson of(JsonFields fields, DomainName origin) {
     var owner = ApiNames.canonical(fields.text("name"));
     var type = RecordTypes.parse(fields.text("type"));
     if (type.isEmpty() || RecordTypes.isMeta(type.getAsInt())) {
       throw ApiException.invalid(
           "RRset " + owner + " IN " + fields.text("type") + ": unknown type given");
     }
-    var sent = new SentRRset(fields, owner, type.getAsInt());
+    var sent = new RRsetJson(fields, owner, type.getAsInt());
     if (!owner.isAtOrBelow(origin)) {
       throw ApiException.invalid(sent + ": Name is out of zone");
     }
@@ -78,7 +78,7 @@ record SentRRset(JsonFields fields, DomainName owner, int type) {
     var seen = new HashSet<ByteString>();
     for (var record : fields.objects("records")) {
       var content = record.text("content");
-      if (!seen.add(ByteString.copyFrom(data(content)))) {
+      if (!seen.add(ByteString.copyFrom(rdata(content)))) {
         throw ApiException.invalid(
             "Duplicate record in " + this + " with content \"" + content + "\"");
       }
@@ -91,22 +91,22 @@ record SentRRset(JsonFields fields, DomainName owner, int type) {
   }
 
   /// A record's data. What a zone file would read otherwise than it is meant is refused.
-  byte[] data(String content) {
+  byte[] rdata(String content) {
     try {
       if (RecordTexts.hasStrings(type) && !content.startsWith("\"") && !content.startsWith("\\#")) {
-        throw refused(content, "Data field in DNS should start with quote (\")");
+        throw invalidRecord(content, "Data field in DNS should start with quote (\")");
       }
       if (RecordTexts.hasComment(content)) {
-        throw refused(content, "what follows a semicolon outside of quotes would be lost");
+        throw invalidRecord(content, "what follows a semicolon outside of quotes would be lost");
       }
       byte[] data = RecordTexts.parse(type, content, DomainName.ROOT);
-      if (!Arrays.equals(data, RecordTexts.parse(type, content, ELSEWHERE))) {
-        throw refused(
+      if (!Arrays.equals(data, RecordTexts.parse(type, content, PROBE_ORIGIN))) {
+        throw invalidRecord(
             content, "Not in expected format (parsed as '" + RdataText.of(type, data) + "')");
       }
       return data;
     } catch (TextRefused e) {
-      throw refused(
+      throw invalidRecord(
           content,
           "Parsing record content: "
               + e.getMessage()
@@ -114,9 +114,9 @@ record SentRRset(JsonFields fields, DomainName owner, int type) {
     }
   }
 
-  private ApiException refused(String content, String why) {
+  private ApiException invalidRecord(String content, String reason) {
     return ApiException.invalid(
-        "Record " + owner + "/" + RecordTypes.name(type) + " '" + content + "': " + why);
+        "Record " + owner + "/" + RecordTypes.name(type) + " '" + content + "': " + reason);
   }
 
   @Override

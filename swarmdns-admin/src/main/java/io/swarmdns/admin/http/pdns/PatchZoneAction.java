@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Locale;
 
 /// Changes rrsets of a zone, in one edit.
-record ZonePatch(ApiCall call) {
+record PatchZoneAction(ApiCall call) {
 
   private static final int ATTEMPTS_MAX = 10;
 
-  void answer() throws IOException, InterruptedException {
+  void handle() throws IOException, InterruptedException {
     var fields = call.readJson();
     if (!fields.has("rrsets")) {
       throw ApiException.invalid("No rrsets given in update request");
@@ -33,8 +33,8 @@ record ZonePatch(ApiCall call) {
     var seen = new HashSet<String>();
     for (var each : fields.objects("rrsets")) {
       var change = each.text("changetype").toUpperCase(Locale.ROOT);
-      var sent = SentRRset.of(each, call.zone());
-      requireOurs(sent);
+      var sent = RRsetJson.of(each, call.zone());
+      requireEditable(sent);
       if (List.of("REPLACE", "DELETE").contains(change) && !seen.add(sent + " " + change)) {
         throw ApiException.invalid("Duplicate " + sent + " with changetype: " + change);
       }
@@ -47,7 +47,7 @@ record ZonePatch(ApiCall call) {
     call.replyEmpty();
   }
 
-  private void requireOurs(SentRRset sent) {
+  private void requireEditable(RRsetJson sent) {
     if (!call.scope().has(sent.owner(), sent.type())) {
       throw new ApiException(403, "this key is not for the " + sent);
     }
@@ -79,7 +79,7 @@ record ZonePatch(ApiCall call) {
     }
     try {
       byte[] soa = RecordTexts.parse(RrType.SOA, patch.getRrset().getRecords(0), DomainName.ROOT);
-      int next = SerialArithmetic.next(ZoneReading.info(call).getSerial());
+      int next = SerialArithmetic.next(GetZoneAction.info(call).getSerial());
       Soa.putSerial(soa, soa.length, SerialArithmetic.higher(Soa.serial(soa, soa.length), next));
       return patch.toBuilder()
           .setRrset(patch.getRrset().toBuilder().setRecords(0, RdataText.of(RrType.SOA, soa)))

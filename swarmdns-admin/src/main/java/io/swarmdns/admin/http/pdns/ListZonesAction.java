@@ -13,22 +13,22 @@ import java.util.List;
 import java.util.Set;
 
 /// The list of zones: whole, or no valid JSON at all. PowerDNS-Admin deletes what it lacks.
-final class ZoneList {
+final class ListZonesAction {
 
   private final ApiCall call;
   private final JsonArrayWriter list;
-  private final boolean withSigning;
+  private final boolean withDnssec;
   private final Set<String> listed = new HashSet<>();
-  private long left;
+  private long remaining;
 
-  ZoneList(ApiCall call) throws IOException {
+  ListZonesAction(ApiCall call) throws IOException {
     this.call = call;
     list = new JsonArrayWriter(call.stream());
-    withSigning = call.flag("dnssec", true);
-    left = call.number("limit", Long.MAX_VALUE);
+    withDnssec = call.flag("dnssec", true);
+    remaining = call.number("limit", Long.MAX_VALUE);
   }
 
-  void answer() throws IOException {
+  void handle() throws IOException {
     if (call.parameter("zone").isEmpty()) {
       addAll();
     } else {
@@ -53,7 +53,7 @@ final class ZoneList {
 
   private void add(DomainName origin) throws IOException {
     if (!listed.contains(origin.toString()) && call.scope().sees(origin)) {
-      var zone = new ZoneReading(call, origin).find();
+      var zone = new GetZoneAction(call, origin).find();
       if (zone.isPresent()) {
         add(zone.get());
       }
@@ -61,14 +61,14 @@ final class ZoneList {
   }
 
   private boolean add(ZoneInfo zone) throws IOException {
-    if (left-- <= 0) {
+    if (remaining-- <= 0) {
       return false;
     }
     if (!call.settings().placedZones().isEmpty()) {
       listed.add(zone.getOrigin());
     }
-    var fields = new ZoneJson(call.settings(), zone).brief();
-    if (!withSigning) {
+    var fields = new ZoneJson(call.settings(), zone).summary();
+    if (!withDnssec) {
       fields.remove("dnssec");
       fields.remove("edited_serial");
     }
