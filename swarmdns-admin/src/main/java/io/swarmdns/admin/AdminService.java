@@ -15,12 +15,12 @@ import io.swarmdns.admin.dnssec.ImportedKeyDsCheck;
 import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.dnssec.ExternalKeyHandler;
 import io.swarmdns.admin.dnssec.DnssecHandler;
-import io.swarmdns.admin.node.GroupRecoveryCall;
-import io.swarmdns.admin.node.IssuerCalls;
-import io.swarmdns.admin.node.NodeCalls;
-import io.swarmdns.admin.node.NodeNeeds;
-import io.swarmdns.admin.node.PlacementCalls;
-import io.swarmdns.admin.node.StatusCalls;
+import io.swarmdns.admin.node.GroupRecoveryHandler;
+import io.swarmdns.admin.node.IssuerHandler;
+import io.swarmdns.admin.node.NodeHandler;
+import io.swarmdns.admin.node.NodeRemovalCheck;
+import io.swarmdns.admin.node.PlacementHandler;
+import io.swarmdns.admin.node.StatusHandler;
 import io.swarmdns.admin.node.StatusReport;
 import io.swarmdns.admin.rpc.Access;
 import io.swarmdns.admin.rpc.Actor;
@@ -196,7 +196,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   private final Access access;
   private final RoleGate roleInterceptor;
-  private final StatusCalls status;
+  private final StatusHandler status;
   private final ZonePlaces places;
   private final GroupHolders remoteGroups;
   private final GroupDesks groupHandlers;
@@ -210,12 +210,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final BatchCalls batches;
   private final GroupCare maintenance;
   private final ImportCalls imports;
-  private final NodeCalls nodes;
-  private final PlacementCalls placement;
-  private final GroupRecoveryCall recovery;
+  private final NodeHandler nodes;
+  private final PlacementHandler placement;
+  private final GroupRecoveryHandler recovery;
   private final JoinTokenHandler tokens;
   private final AdministratorHandler administrators;
-  private final IssuerCalls issuer;
+  private final IssuerHandler issuer;
   private final ClusterPolicyHandler policy;
   private final SecondaryCalls secondaries;
   private final SecondaryListing secondaryList;
@@ -262,7 +262,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     maintenance = new GroupCare(context, groupHandlers, moves.moves());
     maintenance.start();
     status =
-        new StatusCalls(
+        new StatusHandler(
             new StatusReport(context, table, groupHandlers, context.clock().millis()),
             context.workers(),
             context.timer());
@@ -276,17 +276,17 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
                 context.dataDirectory().resolve(IMPORT_DIRECTORY), context.facts().diskReserveBytes()),
             context.timer());
     nodes =
-        new NodeCalls(
+        new NodeHandler(
             settings,
             table,
-            new NodeNeeds(() -> groupHandlers.all().stream().map(GroupDesk::group).toList(), table),
+            new NodeRemovalCheck(() -> groupHandlers.all().stream().map(GroupDesk::group).toList(), table),
             context.state()::settings,
             context.clock());
-    placement = new PlacementCalls(context.store(), context.state(), settings, table);
-    recovery = new GroupRecoveryCall(context.state()::settings, settings, table);
+    placement = new PlacementHandler(context.store(), context.state(), settings, table);
+    recovery = new GroupRecoveryHandler(context.state()::settings, settings, table);
     tokens = new JoinTokenHandler(context, settings, table);
     administrators = new AdministratorHandler(context, settings, table);
-    issuer = new IssuerCalls(context, table);
+    issuer = new IssuerHandler(context, table);
     policy = new ClusterPolicyHandler(context.state()::settings, settings);
     secondaries = new SecondaryCalls(context, settings);
     secondaryList = new SecondaryListing(context, remoteGroups);

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.admin.node.NodeCalls;
+import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminParts;
 import io.swarmdns.admin.rpc.Arguments;
@@ -164,7 +164,7 @@ public record AdministratorHandler(AdminParts context, SettingsDoor settings, No
                   .addExpected(seen)
                   .addRemove(seen.getKey())
                   .addSet(
-                      NodeCalls.revocation(
+                      NodeHandler.revocation(
                           enrolment, name, "the administrator was revoked", context.clock())));
         });
     return Done.getDefaultInstance();

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.admin.node.NodeCalls;
-import io.swarmdns.admin.node.NodeNeeds;
+import io.swarmdns.admin.node.NodeHandler;
+import io.swarmdns.admin.node.NodeRemovalCheck;
 import io.swarmdns.admin.rpc.AdminParts;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
@@ -99,7 +99,7 @@ public record BootstrapEnrolment(AdminParts context, BootstrapPlan plan, Enrolme
     }
     // The old disk may only be unmounted, and its revocation cannot be undone.
     var needs =
-        new NodeNeeds(
+        new NodeRemovalCheck(
             () ->
                 IntStream.rangeClosed(0, GroupPlacement.GROUPS_MAX)
                     .mapToObj(context.groups())
@@ -107,7 +107,7 @@ public record BootstrapEnrolment(AdminParts context, BootstrapPlan plan, Enrolme
                     .toList(),
             nodes());
     return needs
-        .of(node, now)
+        .blocker(node, now)
         .map(reason ->
             new Deferred(
                 "cannot replace the member %s, because %s. Start the other members; if they are lost, see docs/recovery.md"
@@ -125,7 +125,7 @@ public record BootstrapEnrolment(AdminParts context, BootstrapPlan plan, Enrolme
     var change =
         member
             .map(old ->
-                NodeCalls.removed(now, old, "the node was replaced", context.clock()).clearRemove())
+                NodeHandler.removalChange(now, old, "the node was replaced", context.clock()).clearRemove())
             .orElseGet(() -> SettingsChange.newBuilder().addAbsent(key));
     var enrolled =
         EnrolledNode.newBuilder()

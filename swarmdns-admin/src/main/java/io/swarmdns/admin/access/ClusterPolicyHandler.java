@@ -1,6 +1,6 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.admin.node.PlacementCalls;
+import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.SettingsDoor;
@@ -26,7 +26,7 @@ public record ClusterPolicyHandler(Supplier<Settings> state, SettingsDoor settin
     settings.change(
         actor.author(),
         now ->
-            PlacementCalls.changed(
+            PlacementHandler.policyChange(
                 now, policy -> policy.toBuilder().setGuarded(wanted.getGuarded())));
     return Done.getDefaultInstance();
   }
@@ -49,7 +49,7 @@ public record ClusterPolicyHandler(Supplier<Settings> state, SettingsDoor settin
     }
     settings.change(
         actor.author(),
-        now -> PlacementCalls.changed(now, policy -> policy.toBuilder().setZoneDefaults(checked)));
+        now -> PlacementHandler.policyChange(now, policy -> policy.toBuilder().setZoneDefaults(checked)));
     return Done.getDefaultInstance();
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.backup;
 
-import io.swarmdns.admin.node.PlacementCalls;
+import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminParts;
 import io.swarmdns.admin.rpc.Arguments;
@@ -142,7 +142,7 @@ public record BackupHandler(AdminParts context, SettingsDoor settings) {
                 "nobody could open the backup: swarmctl backup keygen, then swarmctl backup"
                     + " recipients add");
           }
-          return PlacementCalls.changed(
+          return PlacementHandler.policyChange(
               now, policy -> policy.toBuilder().setBackupsAsked(now.backupsAsked() + 1));
         });
     return Done.getDefaultInstance();

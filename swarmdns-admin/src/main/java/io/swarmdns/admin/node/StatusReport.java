@@ -29,21 +29,21 @@ import java.util.stream.Stream;
 /// is, and what needs attention. Thread-safe.
 ///
 /// @param startedMillis since when this node listens to the others
-public record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, long startedMillis) {
+public record StatusReport(AdminParts context, NodeTable nodes, GroupDesks groupHandlers, long startedMillis) {
 
-  SwarmStatus now() {
-    var log = parts.log().status();
-    var settings = parts.state().settings();
-    var held = desks.all();
+  SwarmStatus build() {
+    var log = context.log().status();
+    var settings = context.state().settings();
+    var held = groupHandlers.all();
     var quorums = GroupQuorum.all(settings, nodes::holder);
     var status =
         SwarmStatus.newBuilder()
-            .setSwarm(SwarmId.of(parts.root()))
-            .setAskedNode(parts.node())
-            .setQueries(parts.facts().queries().getAsLong())
+            .setSwarm(SwarmId.of(context.root()))
+            .setAskedNode(context.node())
+            .setQueries(context.facts().queries().getAsLong())
             .setLeader(log.leader().map(PeerIds::node).orElse(""))
             .setTerm(log.term())
-            .setTimeMillis(parts.clock().millis())
+            .setTimeMillis(context.clock().millis())
             .addAllGroupsWithoutLeader(
                 Stream.concat(
                         held.stream()
@@ -54,71 +54,71 @@ public record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, 
                     .distinct()
                     .sorted()
                     .toList())
-            .setCommittedIndex(lastEdit(log))
-            .setZones(zones(settings))
-            .setRecords(held.stream().mapToLong(desk -> desk.index().records()).sum())
+            .setCommittedIndex(lastEditIndex(log))
+            .setZones(zoneCount(settings))
+            .setRecords(held.stream().mapToLong(handlers -> handlers.index().records()).sum())
             .setWantedVoters(settings.wantedVoters())
-            .setLeaderSilentSeconds(parts.store().silentSeconds())
+            .setLeaderSilentSeconds(context.store().silentSeconds())
             .setExpiredZones(
-                held.stream().mapToLong(desk -> desk.group().store().expired().size()).sum());
+                held.stream().mapToLong(handlers -> handlers.group().store().expired().size()).sum());
     settings.nodes().forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log)));
-    parts.trails().get().forEach(trail -> status.addTrails(trail(trail)));
+    context.trails().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
     return status
         .addAllWarnings(
-            Warnings.of(
-                new Warnings.Facts(
+            StatusWarnings.of(
+                new StatusWarnings.Inputs(
                     status.build(),
                     log.health(),
-                    parts.state().upgradeNeeded(),
-                    IssuerCalls.end(parts),
-                    parts.clocks().get(),
+                    context.state().upgradeNeeded(),
+                    IssuerHandler.expiry(context),
+                    context.clocks().get(),
                     settings,
-                    nodes.isAlone(parts.node()),
+                    nodes.isAlone(context.node()),
                     Stream.of(
                             quorums.stream().flatMap(quorum -> quorum.warning().stream()).toList(),
-                            HsmReport.of(parts).warnings(),
+                            HsmReport.of(context).warnings(),
                             problems(settings))
                         .flatMap(List::stream)
                         .toList(),
-                    parts.clock().instant())))
+                    context.clock().instant())))
         .build();
   }
 
   private List<String> problems(Settings settings) {
-    var signing = new SigningReport(settings).problems(parts.clock().instant());
+    var signing = new SigningReport(settings).problems(context.clock().instant());
     return Stream.concat(CatalogTexts.problems(settings).stream(), signing.stream()).toList();
   }
 
   /// Of all groups. One that is being moved from group 0 or to it may count twice.
-  private long zones(Settings settings) {
-    return parts.store().current().size()
+  private long zoneCount(Settings settings) {
+    return context.store().current().size()
         + settings.placedZones().values().stream().filter(zone -> zone.getGroup() != 0).count();
   }
 
   /// The last entry that edits, as far as this node and the leader have said. The log's own
   /// committed index counts the engine's entries, too, which no node ever reports: nobody would be
   /// level with it.
-  private long lastEdit(LogStatus log) {
+  private long lastEditIndex(LogStatus log) {
     long atLeader =
-        log.leader().map(PeerIds::node).map(leader -> parts.board().index(leader)).orElse(-1L);
-    return Math.max(0, Math.max(atLeader, parts.state().position().index()));
+        log.leader().map(PeerIds::node).map(leader -> context.board().index(leader)).orElse(-1L);
+    return Math.max(0, Math.max(atLeader, context.state().position().index()));
   }
 
-  private static Trail trail(PeerTrail trail) {
+  private static Trail pheromone(PeerTrail pheromone) {
     return Trail.newBuilder()
-        .setNode(trail.name())
-        .setConnected(trail.connected())
-        .setExpectedMicros(trail.expectedMicros())
-        .setNetworkMicros(trail.networkMicros())
-        .setServiceMicros(trail.serviceMicros())
-        .setQueue(trail.queue())
-        .setOutstanding(trail.outstanding())
-        .setFailureRate(trail.failureRate())
-        .setEjected(trail.ejected())
-        .setDraining(trail.draining())
-        .setAnswers(trail.answers())
-        .setFailures(trail.failures())
-        .addAllGroups(trail.groups())
+        .setNode(pheromone.name())
+        .setConnected(pheromone.connected())
+        .setExpectedMicros(pheromone.expectedMicros())
+        .setNetworkMicros(pheromone.networkMicros())
+        .setServiceMicros(pheromone.serviceMicros())
+        .setQueue(pheromone.queue())
+        .setOutstanding(pheromone.outstanding())
+        .setFailureRate(pheromone.failureRate())
+        .setEjected(pheromone.ejected())
+        .setDraining(pheromone.draining())
+        .setAnswers(pheromone.answers())
+        .setFailures(pheromone.failures())
+        .addAllGroups(pheromone.groups())
         .build();
   }
 
@@ -139,10 +139,10 @@ public record StatusReport(AdminParts parts, NodeTable nodes, GroupDesks desks, 
             heard.map(NodeSighting::alive).orElse(false)
                 ? NodeStatus.Liveness.ALIVE_NODE
                 : NodeStatus.Liveness.SILENT)
-        .setLastHeardMillisAgo(Math.max(0, parts.clock().millis() - lastHeard))
+        .setLastHeardMillisAgo(Math.max(0, context.clock().millis() - lastHeard))
         .setVote(vote(name, heard.map(NodeSighting::metadata), log))
-        .setAppliedIndex(Math.max(0, parts.board().index(name)))
-        .setDigestDiffers(parts.board().hasDiverged(name))
+        .setAppliedIndex(Math.max(0, context.board().index(name)))
+        .setDigestDiffers(context.board().hasDiverged(name))
         .build();
   }
 

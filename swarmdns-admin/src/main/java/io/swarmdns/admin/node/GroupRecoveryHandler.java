@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /// Handles `swarmctl group recover`: replaces the log of a placement group that has lost its
 /// quorum.
 
-public record GroupRecoveryCall(Supplier<Settings> state, SettingsDoor settings, NodeTable nodes) {
+public record GroupRecoveryHandler(Supplier<Settings> state, SettingsDoor settings, NodeTable nodes) {
   /// Keeps each change well below the size limit of a log entry.
   private static final int NAMES_PER_CHANGE_MAX = 1_000;
 

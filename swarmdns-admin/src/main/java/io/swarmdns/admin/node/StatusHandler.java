@@ -16,38 +16,38 @@ import org.slf4j.LoggerFactory;
 
 /// The status, once or again and again: to all who watch the same report, made twice a second at
 /// most.
-public final class StatusCalls {
+public final class StatusHandler {
   /// Calls that watch at once.
   static final int WATCHERS_MAX = 100;
 
-  private static final Logger LOG = LoggerFactory.getLogger(StatusCalls.class);
+  private static final Logger LOG = LoggerFactory.getLogger(StatusHandler.class);
   private static final long TICK_MILLIS = 500;
   private static final int TICKS_UNCHANGED_MAX = 10;
 
   /// How old a report may be that watchers share: less than a tick.
-  private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS / 2);
+  private static final long CACHE_NANOS = TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS / 2);
 
   private final StatusReport report;
   private final Executor workers;
   private final ScheduledExecutorService timer;
-  private final Semaphore places = new Semaphore(WATCHERS_MAX);
+  private final Semaphore permits = new Semaphore(WATCHERS_MAX);
   private @Nullable SwarmStatus last;
   private long lastNanos;
 
-  public StatusCalls(StatusReport report, Executor workers, ScheduledExecutorService timer) {
+  public StatusHandler(StatusReport report, Executor workers, ScheduledExecutorService timer) {
     this.report = report;
     this.workers = workers;
     this.timer = timer;
   }
 
   public SwarmStatus get() {
-    return report.now();
+    return report.build();
   }
 
-  private synchronized SwarmStatus shared() {
+  private synchronized SwarmStatus cachedStatus() {
     var now = last;
-    if (now == null || System.nanoTime() - lastNanos > FRESH_NANOS) {
-      now = report.now();
+    if (now == null || System.nanoTime() - lastNanos > CACHE_NANOS) {
+      now = report.build();
       last = now;
       lastNanos = System.nanoTime();
     }
@@ -55,55 +55,55 @@ public final class StatusCalls {
   }
 
   /// Sends the status until the client goes.
-  public void watch(Outlet<SwarmStatus> outlet) {
-    if (!places.tryAcquire()) {
-      outlet.fail(
+  public void watch(Outlet<SwarmStatus> responses) {
+    if (!permits.tryAcquire()) {
+      responses.fail(
           Status.RESOURCE_EXHAUSTED.withDescription(
               WATCHERS_MAX + " watch this node already: ask another"));
       return;
     }
-    var watch = new Watch(outlet);
+    var watch = new Subscription(responses);
     ScheduledFuture<?> ticking =
-        timer.scheduleWithFixedDelay(watch::soon, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    outlet.whenGone(() -> {
+        timer.scheduleWithFixedDelay(watch::pollAsync, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    responses.whenGone(() -> {
       ticking.cancel(false);
-      places.release();
+      permits.release();
     });
   }
 
   /// One client that watches.
-  private final class Watch {
-    private final Outlet<SwarmStatus> outlet;
-    private SwarmStatus told = SwarmStatus.getDefaultInstance();
-    private int unchanged;
+  private final class Subscription {
+    private final Outlet<SwarmStatus> responses;
+    private SwarmStatus lastSent = SwarmStatus.getDefaultInstance();
+    private int unchangedTicks;
 
-    Watch(Outlet<SwarmStatus> outlet) {
-      this.outlet = outlet;
+    Subscription(Outlet<SwarmStatus> responses) {
+      this.responses = responses;
     }
 
-    void soon() {
+    void pollAsync() {
       try {
-        workers.execute(this::look);
+        workers.execute(this::poll);
       } catch (RejectedExecutionException e) {
         // Too much to do: the next tick comes.
       }
     }
 
-    private synchronized void look() {
-      if (!outlet.isReady()) {
+    private synchronized void poll() {
+      if (!responses.isReady()) {
         return;
       }
       try {
-        var now = shared();
+        var now = cachedStatus();
         var comparable = withoutAges(now);
-        if (!comparable.equals(told) || ++unchanged >= TICKS_UNCHANGED_MAX) {
-          told = comparable;
-          unchanged = 0;
-          outlet.send(now);
+        if (!comparable.equals(lastSent) || ++unchangedTicks >= TICKS_UNCHANGED_MAX) {
+          lastSent = comparable;
+          unchangedTicks = 0;
+          responses.send(now);
         }
       } catch (RuntimeException e) {
         LOG.error("a status report", e);
-        outlet.fail(Calls.status(e));
+        responses.fail(Calls.status(e));
       }
     }
   }

@@ -22,76 +22,76 @@ import java.util.stream.Collectors;
 
 /// What needs somebody's attention, and what to do about it: one sentence or two each, the most
 /// urgent first. Pure.
-final class Warnings {
-  private static final Duration ADMINISTRATOR_LEFT_MIN = Duration.ofDays(30);
+final class StatusWarnings {
+  private static final Duration ADMINISTRATOR_EXPIRY_NOTICE = Duration.ofDays(30);
 
   /// The root key may have to be fetched from where it was put away.
-  static final Duration ISSUER_LEFT_MIN = Duration.ofDays(365);
+  static final Duration ISSUER_EXPIRY_NOTICE = Duration.ofDays(365);
 
   /// A backup takes its time.
-  private static final Duration BACKUP_LATE_MIN = Duration.ofMinutes(10);
+  private static final Duration BACKUP_OVERDUE_MIN = Duration.ofMinutes(10);
 
   private static final int COUNT_MAX = 100;
 
   private final List<String> warnings = new ArrayList<>();
-  private final Facts facts;
+  private final Inputs inputs;
 
   /// What is looked at.
   ///
   /// @param status without warnings
   /// @param health of this node's part in the log
-  /// @param issuerEnd when the swarm's issuing certificate expires
+  /// @param issuerExpiry when the swarm's issuing certificate expires
   /// @param clocks of the nodes that were asked
   /// @param settings the swarm's
-  /// @param isAlone whether this node listens for no others
+  /// @param isStandalone whether this node listens for no others
   /// @param others what is wrong with the device for keys, with catalogs that are followed, and
   ///   with signatures
-  record Facts(
+  record Inputs(
       SwarmStatus status,
       LogHealth health,
       boolean upgradeNeeded,
-      Instant issuerEnd,
+      Instant issuerExpiry,
       NodeClocks clocks,
       Settings settings,
-      boolean isAlone,
+      boolean isStandalone,
       List<String> others,
       Instant now) {}
 
-  private Warnings(Facts facts) {
-    this.facts = facts;
+  private StatusWarnings(Inputs inputs) {
+    this.inputs = inputs;
   }
 
-  static List<String> of(Facts facts) {
-    var found = new Warnings(facts);
+  static List<String> of(Inputs facts) {
+    var found = new StatusWarnings(facts);
     facts.clocks().complaint().ifPresent(found.warnings::add);
-    found.leader();
-    found.here();
-    found.nodes();
-    found.troubles();
-    found.votes();
-    found.issuer();
-    found.administrators();
-    found.backups();
+    found.checkLeader();
+    found.checkLocalNode();
+    found.checkNodes();
+    found.addGossipedWarnings();
+    found.checkVoters();
+    found.checkIssuer();
+    found.checkAdministrators();
+    found.checkBackups();
     found.warnings.addAll(facts.others());
     return found.warnings.stream().limit(COUNT_MAX).toList();
   }
 
-  private void leader() {
-    if (facts.status().getLeader().isEmpty()) {
+  private void checkLeader() {
+    if (inputs.status().getLeader().isEmpty()) {
       warnings.add(
           "no node leads, as far as "
-              + facts.status().getAskedNode()
+              + inputs.status().getAskedNode()
               + " can tell, so that no edits can be made there; queries are answered. "
               + leaderAdvice());
     }
   }
 
   private String leaderAdvice() {
-    if (!facts.health().follows()) {
+    if (!inputs.health().follows()) {
       return "The log of this node is not running";
     }
     var ports =
-        facts.status().getNodesList().stream()
+        inputs.status().getNodesList().stream()
             .map(node -> node.getMetadata().getLogPort())
             .filter(port -> port > 0)
             .distinct()
@@ -106,54 +106,54 @@ final class Warnings {
   }
 
   private List<NodeStatus> voters() {
-    return facts.status().getNodesList().stream()
+    return inputs.status().getNodesList().stream()
         .filter(node -> node.getVote() == Vote.VOTER || node.getVote() == Vote.LEADER)
         .toList();
   }
 
-  private void here() {
-    var node = facts.status().getAskedNode();
-    if (facts.status().getLeaderSilentSeconds() > 0) {
+  private void checkLocalNode() {
+    var node = inputs.status().getAskedNode();
+    if (inputs.status().getLeaderSilentSeconds() > 0) {
       warnings.add(
           node
               + " has heard no leader for "
-              + facts.status().getLeaderSilentSeconds()
+              + inputs.status().getLeaderSilentSeconds()
               + " s, or is still catching up, and "
-              + facts.status().getExpiredZones()
+              + inputs.status().getExpiredZones()
               + " of its zones have expired: they are answered with SERVFAIL, the others until"
               + " their SOA EXPIRE has passed");
     }
-    if (facts.upgradeNeeded()) {
+    if (inputs.upgradeNeeded()) {
       warnings.add(
           node
               + " met an entry of a newer version of the program and has stopped to follow: upgrade"
               + " it");
     }
-    if (facts.health() instanceof LogHealth.Removed) {
+    if (inputs.health() instanceof LogHealth.Removed) {
       warnings.add(
           node + " was removed from the swarm: stop it, or let it join again with a token");
     }
   }
 
   /// What living nodes say of themselves; once where several say the same.
-  private void troubles() {
+  private void addGossipedWarnings() {
     var nodes = new LinkedHashMap<String, List<String>>();
     var sinceMillis = new HashMap<String, Long>();
-    for (var node : facts.status().getNodesList()) {
+    for (var node : inputs.status().getNodesList()) {
       if (node.getLiveness() != Liveness.SILENT) {
-        for (var trouble : node.getMetadata().getTroublesList()) {
+        for (var warning : node.getMetadata().getTroublesList()) {
           nodes
-              .computeIfAbsent(trouble.getText(), _ -> new ArrayList<>())
+              .computeIfAbsent(warning.getText(), _ -> new ArrayList<>())
               .add(node.getMetadata().getName());
-          sinceMillis.merge(trouble.getText(), trouble.getSinceMillis(), Math::min);
+          sinceMillis.merge(warning.getText(), warning.getSinceMillis(), Math::min);
         }
       }
     }
     nodes.forEach((text, names) ->
-        warnings.add(at(String.join(", ", names), sinceMillis.getOrDefault(text, 0L)) + text));
+        warnings.add(prefix(String.join(", ", names), sinceMillis.getOrDefault(text, 0L)) + text));
   }
 
-  private static String at(String nodes, long sinceMillis) {
+  private static String prefix(String nodes, long sinceMillis) {
     return "at "
         + nodes
         + " since "
@@ -161,16 +161,16 @@ final class Warnings {
         + ": ";
   }
 
-  private void administrators() {
-    facts
+  private void checkAdministrators() {
+    inputs
         .settings()
         .administratorEnds()
         .forEach((name, end) -> {
-          if (!facts.isAlone() && end.isBefore(facts.now().plus(ADMINISTRATOR_LEFT_MIN))) {
+          if (!inputs.isStandalone() && end.isBefore(inputs.now().plus(ADMINISTRATOR_EXPIRY_NOTICE))) {
             warnings.add(
                 "the certificate of administrator "
                     + name
-                    + (end.isBefore(facts.now()) ? " has ended on " : " ends on ")
+                    + (end.isBefore(inputs.now()) ? " has ended on " : " ends on ")
                     + LocalDate.ofInstant(end, ZoneOffset.UTC)
                     + ": make another with swarmctl admin create, then swarmctl admin revoke "
                     + name);
@@ -178,21 +178,21 @@ final class Warnings {
         });
   }
 
-  private void issuer() {
-    if (Duration.between(facts.now(), facts.issuerEnd()).compareTo(ISSUER_LEFT_MIN) < 0) {
+  private void checkIssuer() {
+    if (Duration.between(inputs.now(), inputs.issuerExpiry()).compareTo(ISSUER_EXPIRY_NOTICE) < 0) {
       warnings.add(
           "the swarm's issuing certificate ends on "
-              + LocalDate.ofInstant(facts.issuerEnd(), ZoneOffset.UTC)
+              + LocalDate.ofInstant(inputs.issuerExpiry(), ZoneOffset.UTC)
               + ", and then no node trusts another: make a new one with swarmctl issuer replace,"
               + " which takes the root key");
     }
   }
 
-  private void nodes() {
-    for (var node : facts.status().getNodesList()) {
+  private void checkNodes() {
+    for (var node : inputs.status().getNodesList()) {
       var name = node.getMetadata().getName();
       if (node.getLiveness() == Liveness.SILENT) {
-        warnings.add(name + " is silent: " + silentAdvice(name));
+        warnings.add(name + " is silent: " + unreachableAdvice(name));
       }
       if (node.getMetadata().getDiskFull()
           && node.getLiveness() != Liveness.SILENT
@@ -205,7 +205,7 @@ final class Warnings {
                 + " has no room for more backups: free space on its disk, or raise its"
                 + " backup.quota");
       }
-      long lag = facts.status().getCommittedIndex() - node.getAppliedIndex();
+      long lag = inputs.status().getCommittedIndex() - node.getAppliedIndex();
       if (node.getLiveness() != Liveness.SILENT
           && node.getMetadata().getPhase() == Phase.INITIALIZE
           && lag > 0) {
@@ -218,7 +218,7 @@ final class Warnings {
         warnings.add(
             name
                 + " answers with other zones than "
-                + facts.status().getAskedNode()
+                + inputs.status().getAskedNode()
                 + ": the one that differs from the leader gets its zones again by itself");
       }
     }
@@ -226,34 +226,34 @@ final class Warnings {
 
   /// A node that misses the leader, or half of the others, is perhaps itself the one that is cut
   /// off, and the others are well.
-  private String silentAdvice(String name) {
-    if (facts.clocks().wrong().containsKey(name)) {
+  private String unreachableAdvice(String name) {
+    if (inputs.clocks().wrong().containsKey(name)) {
       return "set its clock";
     }
     long silent =
-        facts.status().getNodesList().stream()
+        inputs.status().getNodesList().stream()
             .filter(node -> node.getLiveness() == Liveness.SILENT)
             .count();
-    var leader = facts.status().getLeader();
+    var leader = inputs.status().getLeader();
     boolean mayBeCutOff =
         leader.isEmpty()
             || leader.equals(name)
-            || !leader.equals(facts.status().getAskedNode())
-                && 2 * silent >= facts.status().getNodesCount();
+            || !leader.equals(inputs.status().getAskedNode())
+                && 2 * silent >= inputs.status().getNodesCount();
     return mayBeCutOff
-        ? "start it, or mend what is between it and " + facts.status().getAskedNode()
+        ? "start it, or mend what is between it and " + inputs.status().getAskedNode()
         : "start it, or mend the network; if it is gone for good, swarmctl node remove " + name;
   }
 
-  private void votes() {
+  private void checkVoters() {
     var voters = voters();
     // Without a running log this node does not know who votes, and without space it can add nobody.
     if (voters.isEmpty()
-        || !facts.health().follows()
-        || facts.health() instanceof LogHealth.NoRoom) {
+        || !inputs.health().follows()
+        || inputs.health() instanceof LogHealth.NoRoom) {
       return;
     }
-    int wanted = facts.status().getWantedVoters();
+    int wanted = inputs.status().getWantedVoters();
     if (voters.size() < wanted) {
       warnings.add(
           voters.size()
@@ -268,26 +268,26 @@ final class Warnings {
               + (voters.size() - 1)
               + ": add a primary or a witness");
     }
-    region(voters);
+    checkRegions(voters);
   }
 
-  private void backups() {
-    if (!facts.isAlone() && facts.settings().all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+  private void checkBackups() {
+    if (!inputs.isStandalone() && inputs.settings().all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       warnings.add(
           "no backups are made: swarmctl backup keygen, then swarmctl backup recipients add");
     }
-    for (var unsaved : facts.settings().unsaved()) {
+    for (var unsaved : inputs.settings().unsaved()) {
       warnings.add(
-          at(unsaved.getNode(), unsaved.getSinceMillis())
+          prefix(unsaved.getNode(), unsaved.getSinceMillis())
               + unsaved.getWhat()
               + " is not backed up ("
               + unsaved.getWhy()
               + "). Mend that, then swarmctl backup now");
     }
-    facts
+    inputs
         .settings()
-        .backupLate(facts.now())
-        .filter(late -> late.compareTo(BACKUP_LATE_MIN) > 0)
+        .backupLate(inputs.now())
+        .filter(late -> late.compareTo(BACKUP_OVERDUE_MIN) > 0)
         .ifPresent(late ->
             warnings.add(
                 "a backup should have been made "
@@ -295,7 +295,7 @@ final class Warnings {
                     + " minutes ago: swarmctl backup list shows of which group, and why it was not"));
   }
 
-  private void region(List<NodeStatus> voters) {
+  private void checkRegions(List<NodeStatus> voters) {
     var regions =
         voters.stream().map(node -> node.getMetadata().getRegion()).collect(Collectors.toSet());
     if (voters.size() > 1 && regions.size() == 1) {

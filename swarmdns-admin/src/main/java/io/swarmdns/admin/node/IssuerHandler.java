@@ -28,37 +28,37 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The swarm's issuing certificate: shown, and replaced by one that the root key has signed.
-public record IssuerCalls(AdminParts parts, NodeTable nodes) {
+public record IssuerHandler(AdminParts context, NodeTable nodes) {
 
   /// When the certificate expires that issues now, and with it all that it has issued.
-  static Instant end(AdminParts parts) {
-    return current(parts).getNotAfter().toInstant();
+  static Instant expiry(AdminParts context) {
+    return current(context).getNotAfter().toInstant();
   }
 
-  private static X509Certificate current(AdminParts parts) {
-    return parts
+  private static X509Certificate current(AdminParts context) {
+    return context
         .state()
         .settings()
         .issuer()
-        .map(IssuerCalls::certificate)
-        .orElseGet(parts.issuing()::above);
+        .map(IssuerHandler::certificate)
+        .orElseGet(context.issuing()::above);
   }
 
   public IssuerStatus show() {
-    var settings = parts.state().settings();
-    var certificate = current(parts);
+    var settings = context.state().settings();
+    var certificate = current(context);
     return IssuerStatus.newBuilder()
-        .setRoot(Certificates.encoded(parts.root()))
+        .setRoot(Certificates.encoded(context.root()))
         .setName(name(certificate))
         .setBeginMillis(certificate.getNotBefore().toInstant().toEpochMilli())
         .setEndMillis(certificate.getNotAfter().toInstant().toEpochMilli())
-        .addAllFormerAt(formerAt(settings))
-        .addAllUnknown(unknown(settings).toList())
+        .addAllFormerAt(nodesWithOldIssuer(settings))
+        .addAllUnknown(subjectsWithUnknownKey(settings).toList())
         .build();
   }
 
   /// The nodes whose certificate is not of the issuer of now, as far as they have said.
-  private List<String> formerAt(Settings settings) {
+  private List<String> nodesWithOldIssuer(Settings settings) {
     return settings.issuer().isEmpty()
         ? List.of()
         : settings.nodes().keySet().stream()
@@ -72,7 +72,7 @@ public record IssuerCalls(AdminParts parts, NodeTable nodes) {
   }
 
   /// Whom a new issuer would shut out: their keys are not known.
-  private static Stream<String> unknown(Settings settings) {
+  private static Stream<String> subjectsWithUnknownKey(Settings settings) {
     return Stream.concat(
         settings.all(Kind.NODE).stream()
             .filter(setting -> setting.getNode().getKey().isEmpty())
@@ -83,41 +83,41 @@ public record IssuerCalls(AdminParts parts, NodeTable nodes) {
   }
 
   public IssuerStatus replace(Actor actor, ReplaceIssuerRequest request) throws InterruptedException {
-    var settings = parts.state().settings();
-    var authority = parts.authority().get();
+    var settings = context.state().settings();
+    var authority = context.authority().get();
     SettingsDoor.requireLevel(settings, FeatureLevel.ISSUER_REPLACED);
     if (authority.isEmpty()) {
       throw Arguments.refused(
-          "this node, " + parts.node() + ", does not issue certificates: ask a primary");
+          "this node, " + context.node() + ", does not issue certificates: ask a primary");
     }
-    var shutOut = unknown(settings).toList();
-    if (!shutOut.isEmpty() && !request.getForce()) {
+    var lockedOut = subjectsWithUnknownKey(settings).toList();
+    if (!lockedOut.isEmpty() && !request.getForce()) {
       throw Arguments.refused(
           "not known are the keys of "
-              + String.join(", ", shutOut)
+              + String.join(", ", lockedOut)
               + ": they would be refused from then on. Nodes tell theirs once they run, and of"
               + " administrators they are learned with any command that they give; with --force they"
               + " have to be made anew");
     }
     var issuing = issuing(request, authority.get().issuing());
     var name = name(issuing.certificate());
-    if (name.equals(name(current(parts)))) {
+    if (name.equals(name(current(context)))) {
       throw Arguments.invalid("the new issuing certificate must have another name");
     }
     try {
-      parts.issuing().take(issuing);
+      context.issuing().take(issuing);
     } catch (GeneralSecurityException e) {
       throw Arguments.invalid("the root key of this swarm has not signed that: " + e.getMessage());
     } catch (IOException e) {
       throw CallFailure.of(Status.INTERNAL, "the key cannot be kept here: " + e.getMessage());
     }
-    parts
+    context
         .settings()
-        .change(actor.author(), now -> Optional.of(replaced(now, issuing.certificate(), name)));
+        .change(actor.author(), now -> Optional.of(replaceChange(now, issuing.certificate(), name)));
     return show();
   }
 
-  private SettingsChange.Builder replaced(Settings now, X509Certificate certificate, String name) {
+  private SettingsChange.Builder replaceChange(Settings now, X509Certificate certificate, String name) {
     var key = Settings.key(Kind.ISSUER, Settings.ONLY);
     var change =
         SettingsChange.newBuilder()
@@ -128,7 +128,7 @@ public record IssuerCalls(AdminParts parts, NodeTable nodes) {
                         Issuer.newBuilder()
                             .setCertificate(Certificates.encoded(certificate))
                             .setName(name)
-                            .setSinceMillis(parts.clock().millis())));
+                            .setSinceMillis(context.clock().millis())));
     now.get(Kind.ISSUER, Settings.ONLY)
         .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
     return change;

@@ -17,19 +17,19 @@ import java.util.stream.Stream;
 /// For what the swarm needs a node: its vote, without which nothing can be changed, or zones that
 /// no other node has.
 ///
-/// @param held the placement groups that this node holds, group 0 among them
-public record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTable nodes) {
+/// @param localGroups the placement groups that this node holds, group 0 among them
+public record NodeRemovalCheck(Supplier<? extends Collection<GroupParts>> localGroups, NodeTable nodes) {
 
   /// Why the living nodes cannot do without this one; empty: they can.
-  public Optional<String> of(String node, Settings now) {
-    return of(node, now, nodes::isAlive);
+  public Optional<String> blocker(String node, Settings now) {
+    return blocker(node, now, nodes::isAlive);
   }
 
   /// Why the nodes that stay cannot do without this one, which is draining; empty: they can. Others
   /// that are draining, too, may be stopped together with it.
-  Optional<String> ofDraining(String node, Settings now) {
+  Optional<String> drainBlocker(String node, Settings now) {
     var enrolled = now.nodes();
-    return of(
+    return blocker(
         node,
         now,
         other ->
@@ -38,9 +38,9 @@ public record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTab
                 && !enrolled.get(other).getDraining());
   }
 
-  private Optional<String> of(String node, Settings now, Predicate<String> counts) {
-    return held.get().stream()
-        .flatMap(group -> vote(node, group, counts).stream())
+  private Optional<String> blocker(String node, Settings now, Predicate<String> counts) {
+    return localGroups.get().stream()
+        .flatMap(group -> voteBlocker(node, group, counts).stream())
         .findFirst()
         .or(() ->
             groupsLosingQuorum(node, now).stream()
@@ -48,7 +48,7 @@ public record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTab
                 .map(quorum -> "its vote is needed in placement group " + quorum.group()))
         .or(() ->
             now.groups().entrySet().stream()
-                .filter(group -> isAlone(node, group.getKey(), group.getValue()))
+                .filter(group -> isOnlyHolder(node, group.getKey(), group.getValue()))
                 .findFirst()
                 .map(group -> "no other node has the zones of placement group " + group.getKey()));
   }
@@ -62,11 +62,11 @@ public record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTab
 
   /// Whether the node is the only voter of group 0.
   boolean isOnlyVoter(String node) {
-    return held.get().stream()
+    return localGroups.get().stream()
         .anyMatch(group -> group.number() == 0 && voters(group).equals(Set.of(node)));
   }
 
-  private static Optional<String> vote(String node, GroupParts group, Predicate<String> counts) {
+  private static Optional<String> voteBlocker(String node, GroupParts group, Predicate<String> counts) {
     var voters = voters(group);
     long others = voters.stream().filter(voter -> !voter.equals(node)).filter(counts).count();
     int majority = voters.size() / 2 + 1;
@@ -87,7 +87,7 @@ public record NodeNeeds(Supplier<? extends Collection<GroupParts>> held, NodeTab
     return PeerIds.voters(group.log().status());
   }
 
-  private boolean isAlone(String node, int number, PlacedGroup group) {
+  private boolean isOnlyHolder(String node, int number, PlacedGroup group) {
     var holders =
         Stream.concat(group.getNodesList().stream(), group.getLeavingList().stream()).toList();
     return group.getFounded()

@@ -27,10 +27,10 @@ import java.util.function.Supplier;
 /// the leader decides from the settings.
 ///
 /// @param state the settings as they are
-public record NodeCalls(
+public record NodeHandler(
     SettingsDoor settings,
     NodeTable nodes,
-    NodeNeeds needs,
+    NodeRemovalCheck removalCheck,
     Supplier<Settings> state,
     InstantSource clock) {
 
@@ -54,7 +54,7 @@ public record NodeCalls(
                   .addSet(seen.toBuilder().setNode(seen.getNode().toBuilder().setDraining(true))));
         });
     return Done.newBuilder()
-        .setNeeded(needs.ofDraining(request.getNode(), state.get()).orElse(""))
+        .setNeeded(removalCheck.drainBlocker(request.getNode(), state.get()).orElse(""))
         .build();
   }
 
@@ -80,21 +80,21 @@ public record NodeCalls(
         actor.author(),
         now -> {
           var seen = node(now, request.getNode());
-          checkVotes(request.getNode());
+          requireOtherVoter(request.getNode());
           if (!request.getForce()) {
-            checkUnneeded(now, request.getNode());
+            requireRemovable(now, request.getNode());
           }
-          return Optional.of(removed(now, seen, "the node was removed", clock));
+          return Optional.of(removalChange(now, seen, "the node was removed", clock));
         });
     boolean signs = !state.get().all(Kind.SIGNED_ZONE).isEmpty();
     if (node != null && node.getRole() == Role.PRIMARY) {
-      advice.add(afterPrimary(request.getNode(), signs));
+      advice.add(primaryRemovalAdvice(request.getNode(), signs));
     }
     return Done.newBuilder().setAdvice(String.join(". ", advice)).build();
   }
 
   private List<String> quorumAdvice(String name, Settings now) {
-    return needs.groupsLosingQuorum(name, now).stream()
+    return removalCheck.groupsLosingQuorum(name, now).stream()
         .map(quorum ->
             "Placement group "
                 + quorum.group()
@@ -106,7 +106,7 @@ public record NodeCalls(
   }
 
   /// A node that learns of its removal deletes the key itself.
-  private static String afterPrimary(String name, boolean signs) {
+  private static String primaryRemovalAdvice(String name, boolean signs) {
     return name
         + " had the key that issues the swarm's certificates. If somebody may have it from there,"
         + " make a new one: swarmctl issuer replace"
@@ -135,18 +135,18 @@ public record NodeCalls(
   }
 
   /// Without any vote there would be no swarm, not even one that this can be taken back in.
-  private void checkVotes(String name) {
-    if (needs.isOnlyVoter(name)) {
+  private void requireOtherVoter(String name) {
+    if (removalCheck.isOnlyVoter(name)) {
       throw Arguments.refused(
           name
               + " is the only node that votes: without it no edit can be made any more, this included. Let another node join and get a vote first: see swarmctl node list");
     }
   }
 
-  private void checkUnneeded(Settings now, String name) {
-    var needed = needs.of(name, now);
+  private void requireRemovable(Settings now, String name) {
+    var needed = removalCheck.blocker(name, now);
     if (nodes.isAlive(name)) {
-      throw Arguments.refused(name + " is alive. " + wayOut(now, name, needed));
+      throw Arguments.refused(name + " is alive. " + removalAdvice(now, name, needed));
     }
     if (isLastPrimary(now, name)) {
       throw Arguments.refused(name + " is the last primary in service. Add one, or use --force");
@@ -166,7 +166,7 @@ public record NodeCalls(
     });
   }
 
-  private static String wayOut(Settings now, String name, Optional<String> needed) {
+  private static String removalAdvice(Settings now, String name, Optional<String> needed) {
     var node = now.nodes().get(name);
     if (node == null || !node.getDraining()) {
       return "Drain it (swarmctl node drain " + name + ") and stop it first, or use --force";
@@ -177,17 +177,17 @@ public record NodeCalls(
   }
 
   /// Removes a node and revokes its certificates.
-  public static SettingsChange.Builder removed(
+  public static SettingsChange.Builder removalChange(
       Settings now, Setting seen, String reason, InstantSource clock) {
     var enrolment = HexFormat.of().formatHex(seen.getNode().getEnrolment().toByteArray());
     var change = SettingsChange.newBuilder().addExpected(seen).addRemove(seen.getKey());
     return enrolment.isEmpty()
         ? change
         : change.addSet(
-            withKeys(now, seen, revocation(enrolment, seen.getKey().getName(), reason, clock)));
+            markZoneKeysExposed(now, seen, revocation(enrolment, seen.getKey().getName(), reason, clock)));
   }
 
-  private static Setting withKeys(Settings now, Setting node, Setting revocation) {
+  private static Setting markZoneKeysExposed(Settings now, Setting node, Setting revocation) {
     boolean had =
         node.getNode().getRole() == Role.PRIMARY
             && now.featureLevel() >= FeatureLevel.SIGNING_TOGETHER

@@ -27,9 +27,9 @@ import java.util.function.Function;
 /// Placement groups: how many there are, and who holds them. Which nodes those are the leader
 /// decides from the settings.
 ///
-/// @param everywhere the zones of group 0
-public record PlacementCalls(
-    ZoneStore everywhere, GroupState state, SettingsDoor settings, NodeTable nodes) {
+/// @param rootStore the zones of group 0
+public record PlacementHandler(
+    ZoneStore rootStore, GroupState state, SettingsDoor settings, NodeTable nodes) {
   private static final int COPIES_MAX = 9;
 
   public Done spread(Actor actor, SpreadZonesRequest request) throws InterruptedException {
@@ -38,7 +38,7 @@ public record PlacementCalls(
     settings.change(
         actor.author(),
         now ->
-            changed(now, policy -> policy.toBuilder().setPlacedGroups(groups).setCopies(copies)));
+            policyChange(now, policy -> policy.toBuilder().setPlacedGroups(groups).setCopies(copies)));
     return Done.getDefaultInstance();
   }
 
@@ -51,7 +51,7 @@ public record PlacementCalls(
   }
 
   /// Changes the swarm's policy; empty where it is as it should be.
-  public static Optional<SettingsChange.Builder> changed(
+  public static Optional<SettingsChange.Builder> policyChange(
       Settings now, Function<SwarmPolicy, SwarmPolicy.Builder> wanted) {
     var seen = now.get(Kind.SWARM, Settings.ONLY);
     var policy = seen.map(Setting::getSwarm).orElse(SwarmPolicy.getDefaultInstance());
@@ -74,7 +74,7 @@ public record PlacementCalls(
         ListGroupsReply.newBuilder()
             .setGroupsForNewZones(now.placedGroups())
             .setCopies(now.copies());
-    reply.addGroups(info(0, now.group(0), everywhere.current().size()));
+    reply.addGroups(info(0, now.group(0), rootStore.current().size()));
     now.groups()
         .forEach((number, group) ->
             reply.addGroups(info(number, group, zones.getOrDefault(number, 0L))));
