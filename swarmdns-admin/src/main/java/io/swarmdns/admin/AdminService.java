@@ -22,15 +22,15 @@ import io.swarmdns.admin.node.NodeRemovalCheck;
 import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.node.StatusHandler;
 import io.swarmdns.admin.node.StatusReport;
-import io.swarmdns.admin.rpc.Access;
+import io.swarmdns.admin.rpc.AccessControl;
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.FeatureLevelWait;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.swarmdns.admin.rpc.RoleGate;
+import io.swarmdns.admin.rpc.NodeRoleInterceptor;
 import io.swarmdns.admin.xfr.CatalogCalls;
 import io.swarmdns.admin.xfr.FollowCalls;
 import io.swarmdns.admin.xfr.PrimaryCalls;
@@ -176,29 +176,29 @@ import io.swarmdns.proto.ZonePiece;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.proto.ZoneSigning;
 import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.admin.rpc.ZoneRouting;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// What people and programs ask of a node: who may ask what, and where it is answered. Any primary
-/// takes any request, and other nodes those that [RoleGate] lets through; edits and settings go to
+/// takes any request, and other nodes those that [NodeRoleInterceptor] lets through; edits and settings go to
 /// whoever leads. Thread-safe.
 public final class AdminService extends AdminGrpc.AdminImplBase {
   private static final String IMPORT_DIRECTORY = "imports";
 
-  private final AdminParts context;
-  private final Calls calls;
+  private final AdminContext context;
+  private final CallExecutor calls;
 
   /// Calls whose work does not end before their client has read it all.
-  private final Calls streamingCalls;
+  private final CallExecutor streamingCalls;
 
-  private final Access access;
-  private final RoleGate roleInterceptor;
+  private final AccessControl access;
+  private final NodeRoleInterceptor roleInterceptor;
   private final StatusHandler status;
   private final ZonePlaces places;
-  private final GroupHolders remoteGroups;
+  private final RemoteGroupClient remoteGroups;
   private final GroupDesks groupHandlers;
   private final AwaitedZones pendingZones;
   private final ZoneListing zoneList;
@@ -232,23 +232,23 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final MetadataCalls metadata;
 
   /// @param context of the node, which has joined its swarm
-  public AdminService(AdminParts context) {
+  public AdminService(AdminContext context) {
     this.context = context;
     var settings = context.settings();
-    var table = new NodeTable(context.sightings());
-    calls = new Calls(context.workers(), Calls.CONCURRENT_MAX, Calls.WAITING_MAX);
-    streamingCalls = new Calls(context.workers(), Calls.CONCURRENT_MAX, 0);
-    access = new Access(context.state()::settings);
-    roleInterceptor = new RoleGate(context.node(), context.state()::settings, context.log()::status, table);
+    var table = new NodeTable(context.gossip());
+    calls = new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, CallExecutor.WAITING_MAX);
+    streamingCalls = new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, 0);
+    access = new AccessControl(context.state()::settings);
+    roleInterceptor = new NodeRoleInterceptor(context.node(), context.state()::settings, context.log()::status, table);
     places = new ZonePlaces(context.state()::settings, context.store());
-    remoteGroups = new GroupHolders(context.holders());
+    remoteGroups = new RemoteGroupClient(context.holderChannels());
     groupHandlers = new GroupDesks(context, table, places, calls);
     pendingZones = new AwaitedZones(context.state()::settings, places);
     zoneList = new ZoneListing(groupHandlers, remoteGroups, pendingZones, context.state()::settings, context.workers());
     deletedZoneList = new DeletedListing(groupHandlers, remoteGroups, places, context.state()::settings, context.workers());
     followFiles =
         new FollowCalls(
-            places, settings, table, new ZoneAdoption(context.everywhere(), context.random()));
+            places, settings, table, new ZoneAdoption(context.rootGroup(), context.random()));
     primaries = new PrimaryCalls(places, settings);
     catalogs = new CatalogCalls(places, settings, primaries);
     moves = new MoveCalls(context, groupHandlers, remoteGroups);
@@ -273,7 +273,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             groupHandlers,
             context.loader(),
             new ImportText.Spool(
-                context.dataDirectory().resolve(IMPORT_DIRECTORY), context.facts().diskReserveBytes()),
+                context.dataDirectory().resolve(IMPORT_DIRECTORY), context.nodeInfo().diskReserveBytes()),
             context.timer());
     nodes =
         new NodeHandler(
@@ -294,7 +294,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     backups = new BackupHandler(context, settings);
     restore = new BackupRestoreHandler(context, settings);
     audit = new AuditHandler(AuditReader.of(context.dataDirectory()), remoteGroups);
-    enrolment = new TokenEnrolment(context.state(), settings, table::gossip, context.clock());
+    enrolment = new TokenEnrolment(context.state(), settings, table::gossipAddresses, context.clock());
     var signed = new SignedZones(settings, context.zoneKeys());
     signing =
         new DnssecHandler(
@@ -307,7 +307,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             context.groups());
     externalKeys = new ExternalKeyHandler(settings, signing, new SharedZones(signed));
     tsigKeys = new TsigKeyHandler(context.state()::settings, settings, context.random(), context.clock());
-    apiKeys = new ApiKeyHandler(new ApiKeys(settings, context.random(), context.clock()), context.facts());
+    apiKeys = new ApiKeyHandler(new ApiKeys(settings, context.random(), context.clock()), context.nodeInfo());
     metadata = new MetadataCalls(settings, places);
     grants = new GrantHandler(context.state()::settings, settings, places, context.clock());
   }
@@ -335,7 +335,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void getStatus(StatusRequest request, StreamObserver<SwarmStatus> observer) {
-    calls.answer(
+    calls.respond(
         new Outlet<>(observer),
         () -> {
           access.requireStatus();
@@ -354,12 +354,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         });
   }
 
-  /// Does what does not block: it needs no place among the [Calls].
+  /// Does what does not block: it needs no place among the [CallExecutor].
   private static void runInline(Outlet<?> responses, Runnable work) {
     try {
       work.run();
     } catch (RuntimeException e) {
-      responses.fail(Calls.status(e));
+      responses.fail(CallExecutor.status(e));
     }
   }
 
@@ -409,7 +409,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         handlers.edits().edit(actor, request, responses);
       }
     } catch (RuntimeException e) {
-      Replies.fail(responses, Calls.status(e));
+      Replies.fail(responses, CallExecutor.status(e));
     }
   }
 
@@ -420,7 +420,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
       access.require(Level.READER);
       batches.take(request, responses);
     } catch (RuntimeException e) {
-      responses.fail(Calls.status(e));
+      responses.fail(CallExecutor.status(e));
     }
   }
 
@@ -486,7 +486,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         observer,
         Level.OWNER,
         actor -> {
-          roleInterceptor.requireFor(request.getNode());
+          roleInterceptor.requireMayChange(request.getNode());
           return nodes.drain(actor, request);
         });
   }
@@ -497,7 +497,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         observer,
         Level.OWNER,
         actor -> {
-          roleInterceptor.requireFor(request.getNode());
+          roleInterceptor.requireMayChange(request.getNode());
           return nodes.undrain(actor, request);
         });
   }
@@ -947,7 +947,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   /// Answers callers who have this level at least.
   private <T> void respond(StreamObserver<T> observer, Level least, UnaryAction<T> answer) {
-    var levels = new FeatureLevelWait(context.state()::settings, new NodeTable(context.sightings()));
-    calls.answer(new Outlet<>(observer), levels, () -> answer.run(access.require(least)));
+    var levels = new FeatureLevelWait(context.state()::settings, new NodeTable(context.gossip()));
+    calls.respond(new Outlet<>(observer), levels, () -> answer.run(access.require(least)));
   }
 }

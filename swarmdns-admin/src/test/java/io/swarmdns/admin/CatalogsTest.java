@@ -52,7 +52,7 @@ class CatalogsTest {
     var context = node.context;
     new CatalogWatch(
             new Surroundings(
-                context.everywhere(),
+                context.rootGroup(),
                 context.groups(),
                 context.settings(),
                 node.workers,

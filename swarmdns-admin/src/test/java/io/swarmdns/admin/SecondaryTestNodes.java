@@ -51,7 +51,7 @@ final class SecondaryTestNodes {
     return new PrimaryWatch(
         new PrimaryWatch.Surroundings(
             context.node(),
-            context.everywhere(),
+            context.rootGroup(),
             context.groups(),
             _ -> Optional.empty(),
             node.workers,

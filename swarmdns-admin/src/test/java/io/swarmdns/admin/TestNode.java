@@ -1,9 +1,9 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.rpc.AdminParts;
-import io.swarmdns.admin.rpc.IssuingDoor;
-import io.swarmdns.admin.rpc.NodeFacts;
-import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.IssuerStore;
+import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.admin.rpc.GossipNodeState;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -115,7 +115,7 @@ public final class TestNode implements AutoCloseable {
   public final LeaderClient leader;
   public final AdminService service;
   final KeyMaker zoneKeys;
-  public final AdminParts context;
+  public final AdminContext context;
   final SwarmAuthority authority;
 
   /// The issuing certificate that this node was given last.
@@ -125,7 +125,7 @@ public final class TestNode implements AutoCloseable {
   final int nameServerPort;
 
   final ProgressBoard board;
-  public final Map<String, NodeSighting> gossip;
+  public final Map<String, GossipNodeState> gossip;
   final Map<String, String> liveNodes;
   public volatile Caller caller = OWNER;
   volatile boolean hasIssuerKey = true;
@@ -171,7 +171,7 @@ public final class TestNode implements AutoCloseable {
       Path directory,
       Optional<TestGroup> shared,
       SwarmAuthority authority,
-      Map<String, NodeSighting> gossip)
+      Map<String, GossipNodeState> gossip)
       throws Exception {
     this.name = name;
     this.authority = authority;
@@ -204,7 +204,7 @@ public final class TestNode implements AutoCloseable {
             clock,
             random);
     context =
-        new AdminParts(
+        new AdminContext(
             name,
             authority.root(),
             rootGroup.context,
@@ -214,7 +214,7 @@ public final class TestNode implements AutoCloseable {
             node -> Optional.ofNullable(gossip.get(node)),
             List::of,
             () -> hasIssuerKey ? Optional.of(authority) : Optional.empty(),
-            new IssuingDoor() {
+            new IssuerStore() {
               @Override
               public X509Certificate ownIssuer() {
                 return authority.issuer();
@@ -234,7 +234,7 @@ public final class TestNode implements AutoCloseable {
                     new PrimaryLine(
                         TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
             () -> clocks,
-            new NodeFacts(
+            new LocalNodeInfo(
                 Optional.empty(),
                 () -> 0,
                 () -> hasIssuerKey ? Optional.of(BackupSigners.of(authority).keys()) : Optional.empty(),
@@ -388,7 +388,7 @@ public final class TestNode implements AutoCloseable {
   public void setGossipState(String name, Role role, boolean alive) {
     gossip.put(
         name,
-        new NodeSighting(
+        new GossipNodeState(
             NodeMetadata.newBuilder()
                 .setName(name)
                 .setRole(role)
@@ -415,7 +415,7 @@ public final class TestNode implements AutoCloseable {
     gossip.computeIfPresent(
         name,
         (_, seen) ->
-            new NodeSighting(
+            new GossipNodeState(
                 change.apply(seen.metadata().toBuilder()).build(),
                 seen.alive(),
                 seen.lastHeardMillis()));

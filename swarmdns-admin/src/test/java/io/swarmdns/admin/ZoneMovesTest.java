@@ -180,7 +180,7 @@ class ZoneMovesTest {
     var steps = new AtomicInteger(step);
     return new ZoneMove(
         new ZoneMove.Doors(
-            n1.context.everywhere(),
+            n1.context.rootGroup(),
             n1.context.groups(),
             group -> {
               if (steps.getAndDecrement() == 0) {

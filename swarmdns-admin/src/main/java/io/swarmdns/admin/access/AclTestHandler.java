@@ -74,7 +74,7 @@ record AclTestHandler(Settings settings, ZonePlaces places) {
     try {
       return Prefix.address(text);
     } catch (IllegalArgumentException e) {
-      throw Arguments.invalid("'" + Arguments.shown(text) + "' is no address such as 192.0.2.53");
+      throw Arguments.invalid("'" + Arguments.printable(text) + "' is no address such as 192.0.2.53");
     }
   }
 }

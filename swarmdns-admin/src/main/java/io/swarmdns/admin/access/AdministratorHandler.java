@@ -2,7 +2,7 @@ package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
@@ -33,7 +33,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /// Administrators: people and programs with a certificate of their own and what it lets them do.
-public record AdministratorHandler(AdminParts context, SettingsDoor settings, NodeTable nodes) {
+public record AdministratorHandler(AdminContext context, SettingsDoor settings, NodeTable nodes) {
   private static final int COUNT_MAX = 1_000;
   private static final int ZONES_MAX = 1_000;
 
@@ -97,15 +97,15 @@ public record AdministratorHandler(AdminParts context, SettingsDoor settings, No
   }
 
   private StatusRuntimeException noIssuer() {
-    if (nodes.isAlone(context.node())) {
-      return NodeTable.alone();
+    if (nodes.isStandalone(context.node())) {
+      return NodeTable.standaloneFailure();
     }
     return CallFailure.of(
         Status.FAILED_PRECONDITION,
         "this node, "
             + context.node()
             + ", does not issue certificates: ask a primary"
-            + nodes.primaryBeside(context.node(), context.state().settings()));
+            + nodes.otherPrimaryHint(context.node(), context.state().settings()));
   }
 
   private static SettingsChange.Builder createChange(Settings now, Setting setting) {
@@ -149,7 +149,7 @@ public record AdministratorHandler(AdminParts context, SettingsDoor settings, No
                       CallFailure.of(
                           Status.NOT_FOUND,
                           "no administrator "
-                              + Arguments.shown(name)
+                              + Arguments.printable(name)
                               + "; see swarmctl admin list"));
           if (!request.getForce() && isLastOwner(now, seen)) {
             throw CallFailure.of(

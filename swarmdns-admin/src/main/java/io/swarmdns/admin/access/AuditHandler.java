@@ -8,15 +8,15 @@ import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditReply;
 import io.swarmdns.proto.AuditRequest;
 import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.admin.rpc.ForwardedCalls;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.io.IOException;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Tells who has changed what. Every node has kept what it took part in: this one's record and the
 /// others' are put together, so that one that is new, or whose files were changed, hides nothing.
-public record AuditHandler(AuditReader reader, GroupHolders remoteGroups) {
+public record AuditHandler(AuditReader reader, RemoteGroupClient remoteGroups) {
   private static final int LIMIT_DEFAULT = 100;
   private static final int LIMIT_MAX = 10_000;
 
@@ -26,8 +26,8 @@ public record AuditHandler(AuditReader reader, GroupHolders remoteGroups) {
     var newest = new TreeSet<>(AuditReader.ORDER.reversed());
     newest.addAll(reader.newest(limit + 1, filter(request)));
     boolean more = false;
-    if (ForwardedCalls.group().isEmpty()) {
-      for (var reply : remoteGroups.askAll(0, admin -> queryPeer(admin, request))) {
+    if (ForwardedCallInterceptor.group().isEmpty()) {
+      for (var reply : remoteGroups.callAll(0, admin -> queryPeer(admin, request))) {
         newest.addAll(reply.getEntriesList());
         more |= reply.getMore();
       }

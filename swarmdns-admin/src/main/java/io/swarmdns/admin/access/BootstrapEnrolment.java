@@ -2,7 +2,7 @@ package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.node.NodeHandler;
 import io.swarmdns.admin.node.NodeRemovalCheck;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.submit.SettingsDoor;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 ///
 /// @param tokens enrols nodes with a token
-public record BootstrapEnrolment(AdminParts context, BootstrapPlan plan, EnrolmentDesk tokens)
+public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, EnrolmentDesk tokens)
     implements EnrolmentDesk, EnrolmentDesk.Bootstrap {
   private static final Logger LOG = LoggerFactory.getLogger(BootstrapEnrolment.class);
 
@@ -46,7 +46,7 @@ public record BootstrapEnrolment(AdminParts context, BootstrapPlan plan, Enrolme
 
   @Override
   public byte[] rootFingerprint() {
-    return SwarmId.fingerprint(context.root());
+    return SwarmId.fingerprint(context.rootCertificate());
   }
 
   @Override
@@ -140,11 +140,11 @@ public record BootstrapEnrolment(AdminParts context, BootstrapPlan plan, Enrolme
     boolean replaces = change.isPresent() && now.nodes().containsKey(node);
     int predecessors = now.revokedOf(node) + (replaces ? 1 : 0);
     return new Granted(
-        role, nodes().gossip(now), Math.min(predecessors, Admission.PREDECESSORS_MAX));
+        role, nodes().gossipAddresses(now), Math.min(predecessors, Admission.PREDECESSORS_MAX));
   }
 
   private NodeTable nodes() {
-    return new NodeTable(context.sightings());
+    return new NodeTable(context.gossip());
   }
 
   private static ByteString bytes(String enrolment) {

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 public record ClusterPolicyHandler(Supplier<Settings> state, SettingsDoor settings) {
   private static final int NAME_SERVERS_MAX = 20;
 
-  /// What the sockets of witnesses and backup nodes are good for: see [RoleGate].
+  /// What the sockets of witnesses and backup nodes are good for: see [NodeRoleInterceptor].
   public Sockets sockets() {
     return Sockets.newBuilder().setGuarded(state.get().isGuarded()).build();
   }

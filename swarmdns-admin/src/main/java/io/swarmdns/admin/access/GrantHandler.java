@@ -2,8 +2,8 @@ package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.GrantCheck;
-import io.swarmdns.admin.rpc.RecordConditions;
+import io.swarmdns.admin.rpc.GrantValidator;
+import io.swarmdns.admin.rpc.UpdateGrantValidator;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
@@ -43,7 +43,7 @@ public record GrantHandler(
     boolean isForUpdates = request.getVerbsList().contains(Verb.UPDATE);
     SettingsDoor.requireLevel(
         state.get(), isForUpdates ? FeatureLevel.UPDATES : FeatureLevel.TRANSFERS);
-    var grant = GrantCheck.of(request).toBuilder().setCreatedMillis(clock.millis()).build();
+    var grant = GrantValidator.validate(request).toBuilder().setCreatedMillis(clock.millis()).build();
     settings.change(
         actor.author(), now -> find(now, grant).isPresent() ? Optional.empty() : addChange(now, grant));
     return find(state.get(), grant)
@@ -89,7 +89,7 @@ public record GrantHandler(
   private String advice(Grant grant) {
     if (grant.getVerbsList().contains(Verb.UPDATE)
         && grant.getKeysCount() == 0
-        && !RecordConditions.needKey(grant)
+        && !UpdateGrantValidator.requiresTsig(grant)
         && !grant.getException()) {
       return "addresses can be forged: let updates be signed, with --key";
     }

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tokens to join with. The swarm keeps hashes of their secrets; a secret is in one answer, once.
-public record JoinTokenHandler(AdminParts context, SettingsDoor settings, NodeTable nodes) {
+public record JoinTokenHandler(AdminContext context, SettingsDoor settings, NodeTable nodes) {
   private static final Duration VALIDITY_DEFAULT = Duration.ofHours(1);
   private static final Duration VALIDITY_MAX = Duration.ofDays(7);
 
@@ -48,8 +48,8 @@ public record JoinTokenHandler(AdminParts context, SettingsDoor settings, NodeTa
     if (!request.getNode().isEmpty()) {
       Arguments.name(request.getNode());
     }
-    if (nodes.isAlone(context.node())) {
-      throw NodeTable.alone();
+    if (nodes.isStandalone(context.node())) {
+      throw NodeTable.standaloneFailure();
     }
     var addresses = addresses();
     if (addresses.isEmpty()) {
@@ -58,7 +58,7 @@ public record JoinTokenHandler(AdminParts context, SettingsDoor settings, NodeTa
           "no primary is known to be alive that the new node could join at: see swarmctl"
               + " status");
     }
-    var token = JoinToken.make(SwarmId.fingerprint(context.root()), addresses, context.random());
+    var token = JoinToken.make(SwarmId.fingerprint(context.rootCertificate()), addresses, context.random());
     var id = TokenEnrolment.id(token.secretHash());
     var kept =
         Setting.newBuilder()
@@ -169,7 +169,7 @@ public record JoinTokenHandler(AdminParts context, SettingsDoor settings, NodeTa
                   .orElseThrow(() ->
                       CallFailure.of(
                           Status.NOT_FOUND,
-                          "no token " + Arguments.shown(id) + "; see swarmctl token list"));
+                          "no token " + Arguments.printable(id) + "; see swarmctl token list"));
           return Optional.of(
               SettingsChange.newBuilder().addExpected(token).addRemove(token.getKey()));
         });

@@ -62,7 +62,7 @@ record TsigKeyProposal(Setting setting, String rejection) {
     return KeyAlgorithm.named(text)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                Arguments.shown(text)
+                Arguments.printable(text)
                     + " is not supported: make a new key for both sides, with one of "
                     + List.of(KeyAlgorithm.values())));
   }

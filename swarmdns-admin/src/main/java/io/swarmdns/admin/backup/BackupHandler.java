@@ -2,7 +2,7 @@ package io.swarmdns.admin.backup;
 
 import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// Who can open backups, and what has been saved.
-public record BackupHandler(AdminParts context, SettingsDoor settings) {
+public record BackupHandler(AdminContext context, SettingsDoor settings) {
   /// Each costs 1.2 kB with every backup, and some time.
   private static final int RECIPIENTS_MAX = 20;
 
@@ -35,7 +35,7 @@ public record BackupHandler(AdminParts context, SettingsDoor settings) {
   public BackupsReply get() {
     var now = context.state().settings();
     var reply = BackupsReply.newBuilder().setAsked(now.backupsAsked());
-    context.facts().backupSigner().get().ifPresent(reply::setSigner);
+    context.nodeInfo().backupSigner().get().ifPresent(reply::setSigner);
     for (var setting : now.all(Kind.BACKUP_RECIPIENT)) {
       reply.addRecipients(
           RecipientInfo.newBuilder()
@@ -124,7 +124,7 @@ public record BackupHandler(AdminParts context, SettingsDoor settings) {
           var recipient =
               now.get(Kind.BACKUP_RECIPIENT, name)
                   .orElseThrow(() ->
-                      CallFailure.of(Status.NOT_FOUND, "no recipient " + Arguments.shown(name)));
+                      CallFailure.of(Status.NOT_FOUND, "no recipient " + Arguments.printable(name)));
           return Optional.of(
               SettingsChange.newBuilder().addExpected(recipient).addRemove(recipient.getKey()));
         });

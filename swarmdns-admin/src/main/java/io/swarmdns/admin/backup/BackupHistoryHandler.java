@@ -1,6 +1,6 @@
 package io.swarmdns.admin.backup;
 
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.keys.Recipient;
@@ -48,7 +48,7 @@ public final class BackupHistoryHandler {
   /// When the newest backup was made that somebody can open, by name.
   private final Map<String, Long> lastReadableMillis = new TreeMap<>();
 
-  private BackupHistoryHandler(AdminParts context) {
+  private BackupHistoryHandler(AdminContext context) {
     vaults = context.vaults().get();
     settings = context.state().settings();
     for (var setting : settings.all(Kind.BACKUP_RECIPIENT)) {
@@ -57,7 +57,7 @@ public final class BackupHistoryHandler {
     }
   }
 
-  public static BackupHistory history(AdminParts context) {
+  public static BackupHistory history(AdminContext context) {
     return new BackupHistoryHandler(context).history();
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.backup;
 
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.ExportCall;
 import io.swarmdns.admin.zone.ZoneContent;
@@ -50,11 +50,11 @@ public final class BackupRestoreHandler {
   /// About half a mebibyte.
   private static final int NAMES_MAX = 8_000;
 
-  private final AdminParts context;
+  private final AdminContext context;
   private final SettingsDoor settings;
   private final AtomicBoolean drilling = new AtomicBoolean();
 
-  public BackupRestoreHandler(AdminParts context, SettingsDoor settings) {
+  public BackupRestoreHandler(AdminContext context, SettingsDoor settings) {
     this.context = context;
     this.settings = settings;
   }
@@ -96,7 +96,7 @@ public final class BackupRestoreHandler {
 
   private SignerKeys signer() {
     return context
-        .facts()
+        .nodeInfo()
         .backupSigner()
         .get()
         .or(context.state().settings()::backupSigner)

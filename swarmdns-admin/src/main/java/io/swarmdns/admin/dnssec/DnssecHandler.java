@@ -98,7 +98,7 @@ public record DnssecHandler(
   }
 
   private static StatusRuntimeException hsmFailure(DeviceFailure reason) {
-    return Arguments.refused(
+    return Arguments.failedPrecondition(
         "%s; or ask another primary, whose device works".formatted(reason.getMessage()));
   }
 
@@ -118,7 +118,7 @@ public record DnssecHandler(
                 zone.get(), request.getKeysList(), request.getOfflineKsk(), hsm.hsm()));
       }
       if (zone.get().isSigned()) {
-        throw Arguments.refused(
+        throw Arguments.failedPrecondition(
             "the zone is signed already, by keys that are not here: bring them with swarmctl dnssec"
                 + " import "
                 + origin
@@ -145,7 +145,7 @@ public record DnssecHandler(
 
   private void requirePolicy(String name) {
     if (!name.isEmpty() && clusterSettings().get(Kind.SIGNING_POLICY, name).isEmpty()) {
-      throw Arguments.refused("no policy " + name + "; see swarmctl dnssec policy");
+      throw Arguments.failedPrecondition("no policy " + name + "; see swarmctl dnssec policy");
     }
   }
 
@@ -155,7 +155,7 @@ public record DnssecHandler(
     }
     boolean isOfFile = groups.apply(0).filter(group -> group.state().isOfFile(origin)).isPresent();
     if (isOfFile) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "the zone is nowhere but in a file, which has no signatures: first swarmctl zone release "
               + origin);
     }
@@ -191,7 +191,7 @@ public record DnssecHandler(
   private void requireOnlineKsk(DomainName origin, RollKeysRequest request) {
     if (request.getWhich() != RollKeysRequest.Which.ZONE
         && clusterSettings().signedZone(origin).filter(SignedZone::hasOffline).isPresent()) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "the KSK is kept outside the swarm: another comes with the next request (swarmctl dnssec"
               + " sign-request --new-key, or request --online); --zsk replaces the other key");
     }
@@ -201,7 +201,7 @@ public record DnssecHandler(
     actor.requireZone(origin);
     var signing = show(origin);
     if (signing.getDelegationCount() == 0 && !signing.getEnding()) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "the parent is to have no DS record yet: some resolvers still have the zone without"
               + " signatures; see swarmctl dnssec status "
               + origin);
@@ -217,7 +217,7 @@ public record DnssecHandler(
             .map(key -> "key %d (%s)".formatted(key.getTag(), key.getDeviceKey()))
             .toList();
     if (!inDevice.isEmpty()) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "the device gives no keys away: "
               + String.join(", ", inDevice)
               + "; others can use them there");

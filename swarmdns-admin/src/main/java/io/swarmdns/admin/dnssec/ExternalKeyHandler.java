@@ -49,7 +49,7 @@ public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, S
           .setUntilMillis(1_000 * written.untilSeconds())
           .build();
     } catch (IllegalArgumentException e) {
-      throw Arguments.refused(String.valueOf(e.getMessage()));
+      throw Arguments.failedPrecondition(String.valueOf(e.getMessage()));
     }
   }
 
@@ -72,7 +72,7 @@ public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, S
     try {
       return signing.showIfSigned(origin, change.apply());
     } catch (IllegalArgumentException e) {
-      throw Arguments.refused(subject + e.getMessage());
+      throw Arguments.failedPrecondition(subject + e.getMessage());
     }
   }
 }

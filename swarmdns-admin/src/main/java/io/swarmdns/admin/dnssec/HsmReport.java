@@ -1,8 +1,8 @@
 package io.swarmdns.admin.dnssec;
 
-import io.swarmdns.admin.rpc.AdminParts;
-import io.swarmdns.admin.rpc.NodeSighting;
-import io.swarmdns.admin.rpc.NodeSightings;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.GossipNodeState;
+import io.swarmdns.admin.rpc.GossipView;
 import io.swarmdns.authority.dnssec.hsm.SigningDevice;
 import io.swarmdns.authority.dnssec.DeviceKeys;
 import io.swarmdns.authority.state.Settings;
@@ -21,12 +21,12 @@ import java.util.function.Supplier;
 /// @param settings the swarm's
 /// @param hsm as this node reaches it
 public record HsmReport(
-    String self, Supplier<Settings> settings, NodeSightings nodes, SigningDevice hsm) {
-  public static HsmReport of(AdminParts context) {
+    String self, Supplier<Settings> settings, GossipView nodes, SigningDevice hsm) {
+  public static HsmReport of(AdminContext context) {
     return new HsmReport(
         context.node(),
         context.state()::settings,
-        context.sightings(),
+        context.gossip(),
         context.zoneKeys().vault().device());
   }
 
@@ -35,8 +35,8 @@ public record HsmReport(
     return settings.get().nodes().entrySet().stream()
         .filter(node -> node.getValue().getRole() == Role.PRIMARY)
         .flatMap(node -> nodes.of(node.getKey()).stream())
-        .filter(NodeSighting::alive)
-        .map(NodeSighting::metadata)
+        .filter(GossipNodeState::alive)
+        .map(GossipNodeState::metadata)
         .toList();
   }
 

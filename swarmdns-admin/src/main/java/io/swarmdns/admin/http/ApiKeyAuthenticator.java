@@ -69,7 +69,7 @@ public final class ApiKeyAuthenticator {
   /// The key of any purpose.
   public ApiKey validate(String secret, InetAddress client) {
     var key = keys.find(secret).or(() -> findAfterCatchUp(secret, client));
-    if (key.isPresent() && !keys.hasEnded(key.get())) {
+    if (key.isPresent() && !keys.isExpiredOrRevoked(key.get())) {
       return key.get();
     }
     var reason =
@@ -124,7 +124,7 @@ public final class ApiKeyAuthenticator {
       usedKeys.clear();
     }
     try {
-      keys.used(names);
+      keys.recordUse(names);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -2,7 +2,7 @@ package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
@@ -51,7 +51,7 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsDoor settin
     }
     var quorum = awaitReports(group);
     if (quorum.hasLeader()) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "placement group " + group + " has a leader, so it needs no recovery");
     }
     boolean hasCopy = !request.getNode().isEmpty();
@@ -63,7 +63,7 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsDoor settin
           actor.author(),
           now -> {
             if (now.group(group).getFounding() != founding) {
-              throw Arguments.refused(
+              throw Arguments.failedPrecondition(
                   "placement group " + group + " was recovered in the meantime");
             }
             return Optional.of(GroupPlacement.recover(now, group, node, hasCopy ? founding : 0));
@@ -92,8 +92,8 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsDoor settin
             .filter(holder -> holder.name().equals(node))
             .findFirst()
             .orElseThrow(() ->
-                Arguments.refused(
-                    Arguments.shown(node)
+                Arguments.failedPrecondition(
+                    Arguments.printable(node)
                         + " is not a running primary node of this version with a usable copy of placement group "
                         + quorum.group()
                         + "; use: "
@@ -133,7 +133,7 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsDoor settin
 
   private RecoverGroupReply.Builder withoutCopy(GroupQuorum quorum) {
     if (!quorum.sources().isEmpty()) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "a running node still has a copy of placement group "
               + quorum.group()
               + "; use: "
@@ -156,12 +156,12 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsDoor settin
   private String anyPrimary() {
     var now = state.get();
     return nodes.alive(now, Role.PRIMARY).stream()
-        .map(NodeSighting::metadata)
+        .map(GossipNodeState::metadata)
         .filter(node -> node.getFeatureLevel() >= FeatureLevel.RECOVERY)
         .map(NodeMetadata::getName)
         .findFirst()
         .orElseThrow(
-            () -> Arguments.refused("no running primary node is of this version; upgrade one"));
+            () -> Arguments.failedPrecondition("no running primary node is of this version; upgrade one"));
   }
 
   /// The zones no longer exist, and can be created again only if their names are free.

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
@@ -28,27 +28,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The swarm's issuing certificate: shown, and replaced by one that the root key has signed.
-public record IssuerHandler(AdminParts context, NodeTable nodes) {
+public record IssuerHandler(AdminContext context, NodeTable nodes) {
 
   /// When the certificate expires that issues now, and with it all that it has issued.
-  static Instant expiry(AdminParts context) {
+  static Instant expiry(AdminContext context) {
     return current(context).getNotAfter().toInstant();
   }
 
-  private static X509Certificate current(AdminParts context) {
+  private static X509Certificate current(AdminContext context) {
     return context
         .state()
         .settings()
         .issuer()
         .map(IssuerHandler::certificate)
-        .orElseGet(context.issuing()::above);
+        .orElseGet(context.issuerStore()::ownIssuer);
   }
 
   public IssuerStatus show() {
     var settings = context.state().settings();
     var certificate = current(context);
     return IssuerStatus.newBuilder()
-        .setRoot(Certificates.encoded(context.root()))
+        .setRoot(Certificates.encoded(context.rootCertificate()))
         .setName(name(certificate))
         .setBeginMillis(certificate.getNotBefore().toInstant().toEpochMilli())
         .setEndMillis(certificate.getNotAfter().toInstant().toEpochMilli())
@@ -87,12 +87,12 @@ public record IssuerHandler(AdminParts context, NodeTable nodes) {
     var authority = context.authority().get();
     SettingsDoor.requireLevel(settings, FeatureLevel.ISSUER_REPLACED);
     if (authority.isEmpty()) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "this node, " + context.node() + ", does not issue certificates: ask a primary");
     }
     var lockedOut = subjectsWithUnknownKey(settings).toList();
     if (!lockedOut.isEmpty() && !request.getForce()) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "not known are the keys of "
               + String.join(", ", lockedOut)
               + ": they would be refused from then on. Nodes tell theirs once they run, and of"
@@ -105,7 +105,7 @@ public record IssuerHandler(AdminParts context, NodeTable nodes) {
       throw Arguments.invalid("the new issuing certificate must have another name");
     }
     try {
-      context.issuing().take(issuing);
+      context.issuerStore().install(issuing);
     } catch (GeneralSecurityException e) {
       throw Arguments.invalid("the root key of this swarm has not signed that: " + e.getMessage());
     } catch (IOException e) {

@@ -43,7 +43,7 @@ public record NodeHandler(
             return Optional.empty();
           }
           if (!request.getForce() && isLastPrimary(now, request.getNode())) {
-            throw Arguments.refused(
+            throw Arguments.failedPrecondition(
                 request.getNode()
                     + " is the last primary in service: without it nobody takes edits. Add one, or"
                     + " use --force");
@@ -120,7 +120,7 @@ public record NodeHandler(
     return now.get(Kind.NODE, name)
         .orElseThrow(() ->
             CallFailure.of(
-                Status.NOT_FOUND, "no node " + Arguments.shown(name) + "; see swarmctl node list"));
+                Status.NOT_FOUND, "no node " + Arguments.printable(name) + "; see swarmctl node list"));
   }
 
   private static boolean isLastPrimary(Settings now, String name) {
@@ -137,7 +137,7 @@ public record NodeHandler(
   /// Without any vote there would be no swarm, not even one that this can be taken back in.
   private void requireOtherVoter(String name) {
     if (removalCheck.isOnlyVoter(name)) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           name
               + " is the only node that votes: without it no edit can be made any more, this included. Let another node join and get a vote first: see swarmctl node list");
     }
@@ -146,14 +146,14 @@ public record NodeHandler(
   private void requireRemovable(Settings now, String name) {
     var needed = removalCheck.blocker(name, now);
     if (nodes.isAlive(name)) {
-      throw Arguments.refused(name + " is alive. " + removalAdvice(now, name, needed));
+      throw Arguments.failedPrecondition(name + " is alive. " + removalAdvice(now, name, needed));
     }
     if (isLastPrimary(now, name)) {
-      throw Arguments.refused(name + " is the last primary in service. Add one, or use --force");
+      throw Arguments.failedPrecondition(name + " is the last primary in service. Add one, or use --force");
     }
     needed.ifPresent(why -> {
       var groups = quorumAdvice(name, now);
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           name
               + " does not run, and "
               + why

@@ -94,6 +94,6 @@ public record NodeRemovalCheck(Supplier<? extends Collection<GroupParts>> localG
         && holders.contains(node)
         && holders.stream()
             .filter(other -> !other.equals(node))
-            .noneMatch(other -> nodes.answersFor(other, number));
+            .noneMatch(other -> nodes.servesGroup(other, number));
   }
 }

@@ -97,7 +97,7 @@ public record PlacementHandler(
       info.addNodes(
           GroupNode.newBuilder()
               .setNode(name)
-              .setReady(nodes.answersFor(name, number))
+              .setReady(nodes.servesGroup(name, number))
               .setLeaving(leaving));
     }
   }

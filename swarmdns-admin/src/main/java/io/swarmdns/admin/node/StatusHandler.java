@@ -1,6 +1,6 @@
 package io.swarmdns.admin.node;
 
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.Status;
 import io.swarmdns.proto.SwarmStatus;
@@ -103,7 +103,7 @@ public final class StatusHandler {
         }
       } catch (RuntimeException e) {
         LOG.error("a status report", e);
-        responses.fail(Calls.status(e));
+        responses.fail(CallExecutor.status(e));
       }
     }
   }

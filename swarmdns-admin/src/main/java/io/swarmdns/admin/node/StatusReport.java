@@ -1,8 +1,8 @@
 package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.dnssec.HsmReport;
-import io.swarmdns.admin.rpc.AdminParts;
-import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.zone.GroupDesk;
 import io.swarmdns.admin.zone.GroupDesks;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// is, and what needs attention. Thread-safe.
 ///
 /// @param startedMillis since when this node listens to the others
-public record StatusReport(AdminParts context, NodeTable nodes, GroupDesks groupHandlers, long startedMillis) {
+public record StatusReport(AdminContext context, NodeTable nodes, GroupDesks groupHandlers, long startedMillis) {
 
   SwarmStatus build() {
     var log = context.log().status();
@@ -38,9 +38,9 @@ public record StatusReport(AdminParts context, NodeTable nodes, GroupDesks group
     var quorums = GroupQuorum.all(settings, nodes::holder);
     var status =
         SwarmStatus.newBuilder()
-            .setSwarm(SwarmId.of(context.root()))
+            .setSwarm(SwarmId.of(context.rootCertificate()))
             .setAskedNode(context.node())
-            .setQueries(context.facts().queries().getAsLong())
+            .setQueries(context.nodeInfo().queries().getAsLong())
             .setLeader(log.leader().map(PeerIds::node).orElse(""))
             .setTerm(log.term())
             .setTimeMillis(context.clock().millis())
@@ -62,7 +62,7 @@ public record StatusReport(AdminParts context, NodeTable nodes, GroupDesks group
             .setExpiredZones(
                 held.stream().mapToLong(handlers -> handlers.group().store().expired().size()).sum());
     settings.nodes().forEach((name, enrolled) -> status.addNodes(node(name, enrolled, log)));
-    context.trails().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
+    context.pheromones().get().forEach(pheromone -> status.addTrails(pheromone(pheromone)));
     return status
         .addAllWarnings(
             StatusWarnings.of(
@@ -73,7 +73,7 @@ public record StatusReport(AdminParts context, NodeTable nodes, GroupDesks group
                     IssuerHandler.expiry(context),
                     context.clocks().get(),
                     settings,
-                    nodes.isAlone(context.node()),
+                    nodes.isStandalone(context.node()),
                     Stream.of(
                             quorums.stream().flatMap(quorum -> quorum.warning().stream()).toList(),
                             HsmReport.of(context).warnings(),
@@ -126,21 +126,21 @@ public record StatusReport(AdminParts context, NodeTable nodes, GroupDesks group
     var heard = nodes.of(name);
     long lastHeard =
         heard
-            .map(NodeSighting::lastHeardMillis)
+            .map(GossipNodeState::lastHeardMillis)
             .orElse(Math.max(startedMillis, enrolled.getEnrolledMillis()));
     return NodeStatus.newBuilder()
         .setMetadata(
-            heard.map(NodeSighting::metadata).orElse(NodeMetadata.getDefaultInstance()).toBuilder()
+            heard.map(GossipNodeState::metadata).orElse(NodeMetadata.getDefaultInstance()).toBuilder()
                 .setName(name))
         .setNeverHeard(heard.isEmpty())
         .setRole(enrolled.getRole())
         .setDraining(enrolled.getDraining())
         .setLiveness(
-            heard.map(NodeSighting::alive).orElse(false)
+            heard.map(GossipNodeState::alive).orElse(false)
                 ? NodeStatus.Liveness.ALIVE_NODE
                 : NodeStatus.Liveness.SILENT)
         .setLastHeardMillisAgo(Math.max(0, context.clock().millis() - lastHeard))
-        .setVote(vote(name, heard.map(NodeSighting::metadata), log))
+        .setVote(vote(name, heard.map(GossipNodeState::metadata), log))
         .setAppliedIndex(Math.max(0, context.board().index(name)))
         .setDigestDiffers(context.board().hasDiverged(name))
         .build();

@@ -15,8 +15,8 @@ import java.util.Locale;
 /// @param author as it stands in histories
 /// @param level READER, EDITOR or OWNER
 /// @param scope the zones that an editor may edit
-/// @param through the node that was asked, and has handed this on; empty: this one was asked
-public record Actor(String author, Level level, Scope scope, String through) {
+/// @param forwardedBy the node that was asked, and has handed this on; empty: this one was asked
+public record Actor(String author, Level level, Scope scope, String forwardedBy) {
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED when the level is below
   public Actor require(Level least) {
     if (level.getNumber() < least.getNumber()) {
@@ -24,15 +24,15 @@ public record Actor(String author, Level level, Scope scope, String through) {
           Status.PERMISSION_DENIED,
           author
               + " is "
-              + word(level)
+              + levelName(level)
               + " here; this is for "
-              + word(least)
+              + levelName(least)
               + (least == Level.EDITOR ? "s and owners" : "s"));
     }
     return this;
   }
 
-  private static String word(Level level) {
+  private static String levelName(Level level) {
     return level.name().toLowerCase(Locale.ROOT);
   }
 
@@ -49,7 +49,7 @@ public record Actor(String author, Level level, Scope scope, String through) {
         SubmitRequest.newBuilder()
             .setChangeset(changeset)
             .setAuthor(author)
-            .setNode(through)
+            .setNode(forwardedBy)
             .setAllZonesAllowed(scope.all())
             .setLive(wait == Wait.LIVE);
     scope.zones().forEach(zone -> request.addZonesAllowed(zone.toString()));

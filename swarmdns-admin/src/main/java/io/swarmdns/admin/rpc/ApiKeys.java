@@ -42,12 +42,12 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
   /// Routers take passwords of 32 characters, some of them only letters and digits.
   public static final Pattern SECRET = Pattern.compile("swk[A-Za-z0-9]{28}");
 
-  private static final String LETTERS =
+  private static final String SECRET_ALPHABET =
       "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
   private static final int KEYS_MAX = 100_000;
-  private static final int SESSIONS_OF_ONE_MAX = 20;
-  private static final Duration LINK_LIFE = Duration.ofMinutes(10);
-  private static final Duration SESSION_LIFE = Duration.ofHours(12);
+  private static final int SESSIONS_PER_USER_MAX = 20;
+  private static final Duration LINK_LIFETIME = Duration.ofMinutes(10);
+  private static final Duration SESSION_LIFETIME = Duration.ofHours(12);
 
   private static final SettingsView<Map<ByteString, ApiKey>> BY_HASH =
       new SettingsView<>(
@@ -64,18 +64,18 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
         : key.getCreatedBy();
   }
 
-  /// The key of a secret, also one that [#hasEnded].
+  /// The key of a secret, also one that [#isExpiredOrRevoked].
   public Optional<ApiKey> find(String secret) {
     return Optional.ofNullable(settings.state().settings().view(BY_HASH).get(hash(secret)));
   }
 
-  public boolean hasEnded(ApiKey key) {
+  public boolean isExpiredOrRevoked(ApiKey key) {
     return key.getExpiresMillis() != 0 && key.getExpiresMillis() <= clock.millis()
         || settings.state().settings().isRevoked(key.getEnrolment());
   }
 
   public NewApiKey create(Actor actor, ApiKey wanted) throws InterruptedException {
-    var scope = GrantCheck.of(KeyScope.asGrant(wanted));
+    var scope = GrantValidator.validate(KeyScope.asGrant(wanted));
     var key =
         ApiKey.newBuilder()
             .setName(Arguments.name(wanted.getName()))
@@ -95,41 +95,41 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
       throw Arguments.invalid(
           "an owner may do everything: zones, names and types are for editors and readers");
     }
-    if (hasEnded(key.build())) {
+    if (isExpiredOrRevoked(key.build())) {
       throw Arguments.invalid("the key would have ended already");
     }
     return add(key, Optional.empty());
   }
 
   /// Makes the secret of a link, for the caller of the current call.
-  public NewApiKey link(Actor actor) throws InterruptedException {
-    return add(forBrowser(personal(actor), ApiKey.Purpose.LINK, LINK_LIFE), Optional.empty());
+  public NewApiKey createLink(Actor actor) throws InterruptedException {
+    return add(forBrowser(keyOf(actor), ApiKey.Purpose.LINK, LINK_LIFETIME), Optional.empty());
   }
 
   /// Uses a link up.
   public NewApiKey signIn(ApiKey link) throws InterruptedException {
     return add(
-        forBrowser(link.toBuilder(), ApiKey.Purpose.SESSION, SESSION_LIFE), Optional.of(link));
+        forBrowser(link.toBuilder(), ApiKey.Purpose.SESSION, SESSION_LIFETIME), Optional.of(link));
   }
 
   /// @param administrator who has shown their certificate
   public NewApiKey signIn(CertifiedSubject administrator) throws InterruptedException {
-    var actor = new Access(settings.state()::settings).admin(administrator);
+    var actor = new AccessControl(settings.state()::settings).adminActor(administrator);
     return add(
         forBrowser(
-            personal(actor).setEnrolment(administrator.enrolment()),
+            keyOf(actor).setEnrolment(administrator.enrolment()),
             ApiKey.Purpose.SESSION,
-            SESSION_LIFE),
+            SESSION_LIFETIME),
         Optional.empty());
   }
 
   /// @param person for whom somebody else vouches
   public NewApiKey signIn(String person, Level level) throws InterruptedException {
     var key = ApiKey.newBuilder().setCreatedBy(person).setLevel(level);
-    return add(forBrowser(key, ApiKey.Purpose.SESSION, SESSION_LIFE), Optional.empty());
+    return add(forBrowser(key, ApiKey.Purpose.SESSION, SESSION_LIFETIME), Optional.empty());
   }
 
-  private static ApiKey.Builder personal(Actor actor) {
+  private static ApiKey.Builder keyOf(Actor actor) {
     return ApiKey.newBuilder()
         .setCreatedBy(actor.author())
         .setLevel(actor.level())
@@ -139,14 +139,14 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
   }
 
   private ApiKey.Builder forBrowser(ApiKey.Builder key, ApiKey.Purpose purpose, Duration life) {
-    return key.setName((purpose + "-" + letters(10)).toLowerCase(Locale.ROOT))
+    return key.setName((purpose + "-" + randomText(10)).toLowerCase(Locale.ROOT))
         .setPurpose(purpose)
         .setExpiresMillis(clock.millis() + life.toMillis());
   }
 
   /// @param link that goes at the same moment
   private NewApiKey add(ApiKey.Builder wanted, Optional<ApiKey> link) throws InterruptedException {
-    var secret = "swk" + letters(28);
+    var secret = "swk" + randomText(28);
     var key = wanted.setSecretHash(hash(secret)).setCreatedMillis(clock.millis()).build();
     settings.change(
         key.getCreatedBy(),
@@ -159,13 +159,13 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
           }
           var there = now.view(BY_HASH).values();
           if (there.size() >= KEYS_MAX) {
-            throw Arguments.refused("there are " + KEYS_MAX + " keys: revoke some");
+            throw Arguments.failedPrecondition("there are " + KEYS_MAX + " keys: revoke some");
           }
           var change =
               SettingsChange.newBuilder().addSet(setting(key)).addAbsent(setting(key).getKey());
           link.map(ApiKeys::setting)
               .ifPresent(used -> change.addExpected(used).addRemove(used.getKey()));
-          oldSessions(there, key.getCreatedBy())
+          staleSessions(there, key.getCreatedBy())
               .forEach(old -> change.addRemove(setting(old).getKey()));
           return Optional.of(change);
         });
@@ -176,21 +176,21 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
   }
 
   /// Those that have ended, and the oldest of somebody who has too many.
-  private Stream<ApiKey> oldSessions(Collection<ApiKey> all, String person) {
+  private Stream<ApiKey> staleSessions(Collection<ApiKey> all, String person) {
     var sessions = all.stream().filter(key -> key.getPurpose() != ApiKey.Purpose.PROGRAM).toList();
     return Stream.concat(
-        sessions.stream().filter(this::hasEnded),
+        sessions.stream().filter(this::isExpiredOrRevoked),
         sessions.stream()
             .filter(key -> key.getCreatedBy().equals(person))
             .sorted(Comparator.comparingLong(ApiKey::getCreatedMillis).reversed())
-            .skip(SESSIONS_OF_ONE_MAX));
+            .skip(SESSIONS_PER_USER_MAX));
   }
 
   public ListApiKeysReply list() {
     var reply = ListApiKeysReply.newBuilder();
     settings.state().settings().all(Kind.API_KEY).stream()
         .map(Setting::getApiKey)
-        .filter(key -> key.getPurpose() == ApiKey.Purpose.PROGRAM || !hasEnded(key))
+        .filter(key -> key.getPurpose() == ApiKey.Purpose.PROGRAM || !isExpiredOrRevoked(key))
         .forEach(key -> reply.addKeys(key.toBuilder().clearSecretHash()));
     return reply.build();
   }
@@ -204,14 +204,14 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
                   .orElseThrow(() ->
                       CallFailure.of(
                           Status.NOT_FOUND,
-                          "no key " + Arguments.shown(name) + "; see swarmctl api-key list"));
+                          "no key " + Arguments.printable(name) + "; see swarmctl api-key list"));
           return Optional.of(SettingsChange.newBuilder().addRemove(key.getKey()));
         });
     return Done.getDefaultInstance();
   }
 
   /// Writes down that keys are in use, where this node can.
-  public void used(Collection<String> names) throws InterruptedException {
+  public void recordUse(Collection<String> names) throws InterruptedException {
     settings.attempt(
         NodeRights.LOCAL,
         now -> {
@@ -235,9 +235,9 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
         .build();
   }
 
-  private String letters(int count) {
+  private String randomText(int count) {
     var text = new StringBuilder();
-    random.ints(count, 0, LETTERS.length()).forEach(i -> text.append(LETTERS.charAt(i)));
+    random.ints(count, 0, SECRET_ALPHABET.length()).forEach(i -> text.append(SECRET_ALPHABET.charAt(i)));
     return text.toString();
   }
 

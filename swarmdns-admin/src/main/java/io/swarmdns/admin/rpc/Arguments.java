@@ -17,17 +17,17 @@ import io.swarmdns.zone.text.TextRefused;
 
 /// What clients hand in, as values; what cannot be one ends the call with INVALID_ARGUMENT.
 public final class Arguments {
-  private static final int SHOWN_MAX = 80;
+  private static final int PRINTABLE_LENGTH_MAX = 80;
 
   private Arguments() {}
 
   /// What ends a call that is sound, and cannot be done as things are.
-  public static StatusRuntimeException refused(String why) {
-    return CallFailure.of(Status.FAILED_PRECONDITION, why);
+  public static StatusRuntimeException failedPrecondition(String reason) {
+    return CallFailure.of(Status.FAILED_PRECONDITION, reason);
   }
 
-  public static StatusRuntimeException invalid(String why) {
-    return CallFailure.of(Status.INVALID_ARGUMENT, why);
+  public static StatusRuntimeException invalid(String reason) {
+    return CallFailure.of(Status.INVALID_ARGUMENT, reason);
   }
 
   /// A zone's name; a final dot is not needed.
@@ -38,7 +38,7 @@ public final class Arguments {
     try {
       return OwnerText.parse(text, DomainName.ROOT);
     } catch (TextRefused e) {
-      throw invalid("'" + shown(text) + "' is no zone's name: " + e.getMessage());
+      throw invalid("'" + printable(text) + "' is no zone's name: " + e.getMessage());
     }
   }
 
@@ -47,14 +47,14 @@ public final class Arguments {
     try {
       return OwnerText.parse(text, origin);
     } catch (TextRefused e) {
-      throw invalid("'" + shown(text) + "' is no name: " + e.getMessage());
+      throw invalid("'" + printable(text) + "' is no name: " + e.getMessage());
     }
   }
 
   /// A type of records.
   public static int type(String text) {
     return RecordTypes.parse(text)
-        .orElseThrow(() -> invalid("'" + shown(text) + "' is no type of records"));
+        .orElseThrow(() -> invalid("'" + printable(text) + "' is no type of records"));
   }
 
   /// A node's or administrator's name.
@@ -69,16 +69,16 @@ public final class Arguments {
   /// The size of a page.
   ///
   /// @param asked as it came, unsigned; 0: the usual
-  public static int pageSize(int asked, int usual, int max) {
+  public static int pageSize(int asked, int defaultValue, int max) {
     if (asked < 0 || asked > max) {
       throw invalid("a page of " + Integer.toUnsignedString(asked) + " entries; at most " + max);
     }
-    return asked == 0 ? usual : asked;
+    return asked == 0 ? defaultValue : asked;
   }
 
   /// Text of a client for a message: short, printable.
-  public static String shown(String text) {
-    var start = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "..." : text;
+  public static String printable(String text) {
+    var start = text.length() > PRINTABLE_LENGTH_MAX ? text.substring(0, PRINTABLE_LENGTH_MAX) + "..." : text;
     return start.replaceAll("[^\\x20-\\x7e]", "?");
   }
 

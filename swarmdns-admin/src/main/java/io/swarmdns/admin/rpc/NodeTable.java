@@ -13,46 +13,46 @@ import java.util.List;
 import java.util.Optional;
 
 /// The enrolled nodes together with what gossip has of them. Thread-safe.
-public record NodeTable(NodeSightings sightings) {
+public record NodeTable(GossipView gossipView) {
 
-  public Optional<NodeSighting> of(String node) {
-    return sightings.of(node);
+  public Optional<GossipNodeState> of(String node) {
+    return gossipView.of(node);
   }
 
   public boolean isAlive(String node) {
-    return sightings.of(node).map(NodeSighting::alive).orElse(false);
+    return gossipView.of(node).map(GossipNodeState::alive).orElse(false);
   }
 
   /// Whether a node is alive and has caught up with a placement group.
-  public boolean answersFor(String node, int group) {
-    return sightings
+  public boolean servesGroup(String node, int group) {
+    return gossipView
         .of(node)
-        .filter(NodeSighting::alive)
-        .map(NodeSighting::metadata)
+        .filter(GossipNodeState::alive)
+        .map(GossipNodeState::metadata)
         .filter(metadata -> NodeGroups.answersFor(metadata, group))
         .isPresent();
   }
 
   /// The living nodes that are enrolled in this role, by name.
-  public List<NodeSighting> alive(Settings settings, Role role) {
-    var alive = new ArrayList<NodeSighting>();
+  public List<GossipNodeState> alive(Settings settings, Role role) {
+    var alive = new ArrayList<GossipNodeState>();
     settings
         .nodes()
         .forEach((name, node) -> {
           if (node.getRole() == role) {
-            sightings.of(name).filter(NodeSighting::alive).ifPresent(alive::add);
+            gossipView.of(name).filter(GossipNodeState::alive).ifPresent(alive::add);
           }
         });
     return alive;
   }
 
   /// Whether a node listens for no others.
-  public boolean isAlone(String node) {
-    return sightings.of(node).filter(seen -> seen.metadata().getControlPort() == 0).isPresent();
+  public boolean isStandalone(String node) {
+    return gossipView.of(node).filter(seen -> seen.metadata().getControlPort() == 0).isPresent();
   }
 
   /// What a node says that is alone, and asked to let somebody in.
-  public static StatusRuntimeException alone() {
+  public static StatusRuntimeException standaloneFailure() {
     return CallFailure.of(
         Status.FAILED_PRECONDITION,
         "this node is alone, and listens for no others: stop it, run swarmdnsd init, and start it"
@@ -61,9 +61,9 @@ public record NodeTable(NodeSightings sightings) {
 
   /// Names another living primary and its control port, behind "ask a primary"; nothing where none
   /// is known.
-  public String primaryBeside(String node, Settings settings) {
+  public String otherPrimaryHint(String node, Settings settings) {
     return alive(settings, Role.PRIMARY).stream()
-        .map(NodeSighting::metadata)
+        .map(GossipNodeState::metadata)
         .filter(other -> !other.getName().equals(node))
         .flatMap(other ->
             address(other.getSwarmHost(), other.getControlPort())
@@ -74,12 +74,12 @@ public record NodeTable(NodeSightings sightings) {
   }
 
   /// Where gossip of the living nodes listens.
-  public List<HostPort> gossip(Settings settings) {
+  public List<HostPort> gossipAddresses(Settings settings) {
     return settings.nodes().keySet().stream()
-        .map(sightings::of)
+        .map(gossipView::of)
         .flatMap(Optional::stream)
-        .filter(NodeSighting::alive)
-        .map(NodeSighting::metadata)
+        .filter(GossipNodeState::alive)
+        .map(GossipNodeState::metadata)
         .map(node -> address(node.getSwarmHost(), node.getPeerPort()))
         .flatMap(Optional::stream)
         .toList();
@@ -96,6 +96,6 @@ public record NodeTable(NodeSightings sightings) {
 
   /// A holder of a placement group, for [GroupQuorum].
   public GroupQuorum.Holder holder(String node, Role role) {
-    return new GroupQuorum.Holder(node, role, isAlive(node), of(node).map(NodeSighting::metadata));
+    return new GroupQuorum.Holder(node, role, isAlive(node), of(node).map(GossipNodeState::metadata));
   }
 }

@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Brings each call about a zone to a node that holds the zone's placement group: this one, or
 /// another, which sees the same caller and hands nothing on any more. The service hears by
-/// [ForwardedCalls#group] which group it is.
+/// [ForwardedCallInterceptor#group] which group it is.
 public final class ZoneRouting implements ServerInterceptor {
   /// Calls about one zone, which their first message names.
-  private static final Set<String> ABOUT_ONE =
+  private static final Set<String> SINGLE_ZONE_METHODS =
       names(
           AdminGrpc.getGetZoneMethod(),
           AdminGrpc.getExportZoneMethod(),
@@ -58,9 +58,9 @@ public final class ZoneRouting implements ServerInterceptor {
           AdminGrpc.getGetSigningMethod());
 
   /// Calls about zones: those that nodes may make for others.
-  private static final Set<String> ABOUT_ZONES =
+  private static final Set<String> FORWARDABLE_METHODS =
       Stream.concat(
-              ABOUT_ONE.stream(),
+              SINGLE_ZONE_METHODS.stream(),
               names(
                   AdminGrpc.getListZonesMethod(),
                   AdminGrpc.getSearchMethod(),
@@ -72,13 +72,13 @@ public final class ZoneRouting implements ServerInterceptor {
           .collect(Collectors.toUnmodifiableSet());
 
   private final ZonePlaces places;
-  private final IntPredicate isHere;
-  private final GroupHolders holders;
+  private final IntPredicate isLocal;
+  private final RemoteGroupClient remoteGroups;
 
-  private ZoneRouting(ZonePlaces places, IntPredicate isHere, GroupHolders holders) {
+  private ZoneRouting(ZonePlaces places, IntPredicate isLocal, RemoteGroupClient remoteGroups) {
     this.places = places;
-    this.isHere = isHere;
-    this.holders = holders;
+    this.isLocal = isLocal;
+    this.remoteGroups = remoteGroups;
   }
 
   private static Set<String> names(MethodDescriptor<?, ?>... methods) {
@@ -96,21 +96,21 @@ public final class ZoneRouting implements ServerInterceptor {
       ServerInterceptor gate,
       ZonePlaces places,
       IntPredicate isHere,
-      GroupHolders holders) {
+      RemoteGroupClient remoteGroups) {
     return () ->
         ServerInterceptors.interceptForward(
-            admin, new ForwardedCalls(ABOUT_ZONES), gate, new ZoneRouting(places, isHere, holders));
+            admin, new ForwardedCallInterceptor(FORWARDABLE_METHODS), gate, new ZoneRouting(places, isHere, remoteGroups));
   }
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (ForwardedCalls.group().isPresent()
-        || !ABOUT_ONE.contains(call.getMethodDescriptor().getFullMethodName())) {
+    if (ForwardedCallInterceptor.group().isPresent()
+        || !SINGLE_ZONE_METHODS.contains(call.getMethodDescriptor().getFullMethodName())) {
       return next.startCall(call, headers);
     }
     call.request(1);
-    return new Undecided<>(call, headers, next);
+    return new RoutingListener<>(call, headers, next);
   }
 
   /// The group that the first message of a call is about; 0 where it says nothing that could be
@@ -149,14 +149,14 @@ public final class ZoneRouting implements ServerInterceptor {
   }
 
   /// A call of which nothing has come yet.
-  private final class Undecided<Q, R> extends ServerCall.Listener<Q> {
+  private final class RoutingListener<Q, R> extends ServerCall.Listener<Q> {
     private final ServerCall<Q, R> call;
     private final Metadata headers;
     private final ServerCallHandler<Q, R> next;
-    private ServerCall.@Nullable Listener<Q> decided;
+    private ServerCall.@Nullable Listener<Q> delegate;
     private boolean ready;
 
-    Undecided(ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    RoutingListener(ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
       this.call = call;
       this.headers = headers;
       this.next = next;
@@ -164,28 +164,28 @@ public final class ZoneRouting implements ServerInterceptor {
 
     @Override
     public void onMessage(Q message) {
-      var known = decided;
+      var known = delegate;
       if (known != null) {
         known.onMessage(message);
         return;
       }
       int group = group(places, message);
-      var nodes = isHere.test(group) ? List.<Channel>of() : holders.of(group);
+      var nodes = isLocal.test(group) ? List.<Channel>of() : remoteGroups.channels(group);
       if (nodes.isEmpty()) {
-        here(group).onMessage(message);
+        startLocally(group).onMessage(message);
       } else {
-        var pipe = new CallPipe<>(call, message, nodes, GroupHolders.unreachable(group));
-        decided = pipe;
+        var pipe = new CallProxy<>(call, message, nodes, RemoteGroupClient.unreachable(group));
+        delegate = pipe;
         pipe.start();
       }
     }
 
     /// Lets this node's service answer, be it that nobody can.
-    private ServerCall.Listener<Q> here(int group) {
+    private ServerCall.Listener<Q> startLocally(int group) {
       var listener =
           Contexts.interceptCall(
-              ForwardedCalls.about(group), new FirstTaken<>(call), headers, next);
-      decided = listener;
+              ForwardedCallInterceptor.withGroup(group), new PrefetchedCall<>(call), headers, next);
+      delegate = listener;
       if (ready) {
         listener.onReady();
       }
@@ -194,13 +194,13 @@ public final class ZoneRouting implements ServerInterceptor {
 
     @Override
     public void onHalfClose() {
-      var known = decided;
-      (known == null ? here(0) : known).onHalfClose();
+      var known = delegate;
+      (known == null ? startLocally(0) : known).onHalfClose();
     }
 
     @Override
     public void onCancel() {
-      var known = decided;
+      var known = delegate;
       if (known != null) {
         known.onCancel();
       }
@@ -208,7 +208,7 @@ public final class ZoneRouting implements ServerInterceptor {
 
     @Override
     public void onComplete() {
-      var known = decided;
+      var known = delegate;
       if (known != null) {
         known.onComplete();
       }
@@ -217,7 +217,7 @@ public final class ZoneRouting implements ServerInterceptor {
     @Override
     public void onReady() {
       ready = true;
-      var known = decided;
+      var known = delegate;
       if (known != null) {
         known.onReady();
       }
@@ -225,17 +225,17 @@ public final class ZoneRouting implements ServerInterceptor {
   }
 
   /// A call whose first message was asked for already.
-  private static final class FirstTaken<Q, R> extends SimpleForwardingServerCall<Q, R> {
-    private boolean taken = true;
+  private static final class PrefetchedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    private boolean prefetched = true;
 
-    FirstTaken(ServerCall<Q, R> call) {
+    PrefetchedCall(ServerCall<Q, R> call) {
       super(call);
     }
 
     @Override
     public void request(int count) {
-      int more = taken ? count - 1 : count;
-      taken = false;
+      int more = prefetched ? count - 1 : count;
+      prefetched = false;
       if (more > 0) {
         super.request(more);
       }

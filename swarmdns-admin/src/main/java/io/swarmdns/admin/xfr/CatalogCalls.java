@@ -42,7 +42,7 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
     if (source.getAddressesCount() > 0) {
       var _ = primaries.follow(actor, source.toBuilder().setMustBeNew(!hasPrimaries).build());
     } else if (!hasPrimaries) {
-      throw Arguments.refused("say where the catalog comes from: --from ADDRESS");
+      throw Arguments.failedPrecondition("say where the catalog comes from: --from ADDRESS");
     }
     var key = Settings.key(Kind.FOLLOWED_CATALOG, origin.toString());
     var followed =
@@ -58,7 +58,7 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
 
   private void requireNone(Kind kind, DomainName origin, String why) {
     if (settings.state().settings().get(kind, origin.toString()).isPresent()) {
-      throw Arguments.refused(why + "; first swarmctl catalog release " + origin);
+      throw Arguments.failedPrecondition(why + "; first swarmctl catalog release " + origin);
     }
   }
 
@@ -76,7 +76,7 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
         now -> {
           if (now.get(Kind.OFFERED_CATALOG, origin.toString()).isEmpty()
               && (places.groupOf(origin).isPresent() || now.primarySource(origin).isPresent())) {
-            throw Arguments.refused(
+            throw Arguments.failedPrecondition(
                 "the zone exists: give the catalog a name of its own, or delete the zone");
           }
           return Optional.of(
@@ -117,13 +117,13 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
         now -> {
           var followed =
               now.get(Kind.FOLLOWED_CATALOG, origin.toString())
-                  .orElseThrow(() -> Arguments.refused("this swarm follows no catalog " + origin));
+                  .orElseThrow(() -> Arguments.failedPrecondition("this swarm follows no catalog " + origin));
           int waiting =
               now.get(Kind.CATALOG_STANDING, origin.toString())
                   .map(setting -> setting.getCatalogStanding().getRemovalsWaiting())
                   .orElse(0);
           if (waiting == 0) {
-            throw Arguments.refused("the catalog has nothing to delete that waits for anybody");
+            throw Arguments.failedPrecondition("the catalog has nothing to delete that waits for anybody");
           }
           var next = followed.toBuilder();
           next.getFollowedCatalogBuilder().setRemovalsAllowed(waiting);
@@ -148,7 +148,7 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
             return Optional.of(change);
           }
           if (now.get(Kind.CATALOG_TEMPLATE, name).isEmpty()) {
-            throw CallFailure.of(Status.NOT_FOUND, "no template " + Arguments.shown(name));
+            throw CallFailure.of(Status.NOT_FOUND, "no template " + Arguments.printable(name));
           }
           return Optional.of(SettingsChange.newBuilder().addRemove(key));
         });

@@ -2,7 +2,7 @@ package io.swarmdns.admin.xfr;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.zone.MissingZone;
 import io.grpc.Status;
@@ -77,7 +77,7 @@ public record FollowCalls(
     boolean follows =
         nodes
             .of(node)
-            .map(NodeSighting::metadata)
+            .map(GossipNodeState::metadata)
             .map(metadata -> !metadata.hasFollowsFiles() || metadata.getFollowsFiles())
             .orElse(true); // not known: it may
     if (!follows) {
@@ -92,7 +92,7 @@ public record FollowCalls(
   private Optional<SettingsChange.Builder> followed(Settings now, DomainName origin, String node) {
     if (!now.nodes().containsKey(node)) {
       throw CallFailure.of(
-          Status.NOT_FOUND, "no node " + Arguments.shown(node) + "; see swarmctl node list");
+          Status.NOT_FOUND, "no node " + Arguments.printable(node) + "; see swarmctl node list");
     }
     if (now.followedAt(origin.toString()).equals(Optional.of(node))) {
       return Optional.empty();

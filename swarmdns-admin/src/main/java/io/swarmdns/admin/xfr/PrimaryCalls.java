@@ -97,7 +97,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
       try {
         addresses.add(ServerAddress.parse(text, port).toString());
       } catch (IllegalArgumentException e) {
-        throw Arguments.invalid("'" + Arguments.shown(text) + "': " + e.getMessage());
+        throw Arguments.invalid("'" + Arguments.printable(text) + "': " + e.getMessage());
       }
     }
     return addresses;
@@ -124,13 +124,13 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
       Settings now, DomainName origin, PrimarySource.Builder source, boolean mustBeNew) {
     SettingsDoor.requireLevel(now, FeatureLevel.TRANSFERS);
     if (settings.state().isOfferedCatalog(origin)) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "this swarm makes the zone itself: first swarmctl catalog release " + origin);
     }
     boolean exists = places.groupOf(origin).isPresent();
     var before = now.primarySource(origin);
     if (mustBeNew && exists) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           "the zone exists; to give it to a primary: swarmctl zone follow " + origin + " --from …");
     }
     if (!mustBeNew && !exists && before.isEmpty()) {
@@ -140,7 +140,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
         .state()
         .followedAt(origin)
         .ifPresent(node -> {
-          throw Arguments.refused(
+          throw Arguments.failedPrecondition(
               origin
                   + " follows a file at node "
                   + node
@@ -184,7 +184,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
   private StatusRuntimeException none(DomainName origin) {
     return places.groupOf(origin).isEmpty()
         ? MissingZone.failure(places, origin)
-        : Arguments.refused(
+        : Arguments.failedPrecondition(
             origin
                 + " comes from no primary; if it should: swarmctl zone follow "
                 + origin

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.xfr;
 
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
@@ -21,7 +21,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;
 
 /// Who is told when zones change.
-public record SecondaryCalls(AdminParts parts, SettingsDoor settings) {
+public record SecondaryCalls(AdminContext parts, SettingsDoor settings) {
   /// Each takes memory for every zone that it lacks.
   private static final int SECONDARIES_MAX = 100;
 
@@ -31,7 +31,7 @@ public record SecondaryCalls(AdminParts parts, SettingsDoor settings) {
     var name = name(request.getAddress());
     if (!name.equals(Audience.NAME_SERVERS)
         && parts.secondaries().isOurs(ServerAddress.parse(name))) {
-      throw Arguments.refused(
+      throw Arguments.failedPrecondition(
           name + " is a node of this cluster: nodes tell each other by themselves");
     }
     var added =
@@ -103,7 +103,7 @@ public record SecondaryCalls(AdminParts parts, SettingsDoor settings) {
     try {
       return ServerAddress.parse(address).toString();
     } catch (IllegalArgumentException e) {
-      throw Arguments.invalid("'" + Arguments.shown(address) + "': " + e.getMessage());
+      throw Arguments.invalid("'" + Arguments.printable(address) + "': " + e.getMessage());
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.xfr;
 
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.notify.SecondaryState;
@@ -13,15 +13,15 @@ import io.swarmdns.proto.SecondaryStatus;
 import io.swarmdns.proto.SecondaryStatus.Contact;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.admin.rpc.ForwardedCalls;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.zone.name.DomainName;
 import java.util.LinkedHashMap;
 import java.util.List;
 
 /// Shows how the secondaries stand. Each node knows that for the placement groups that it leads:
 /// what all of them say is put together.
-public record SecondaryListing(AdminParts parts, GroupHolders holders) {
+public record SecondaryListing(AdminContext parts, RemoteGroupClient holders) {
   private static final int EXAMPLES_MAX = 5;
 
   /// Another node asks for what this one knows, people for all. Blocks.
@@ -31,8 +31,8 @@ public record SecondaryListing(AdminParts parts, GroupHolders holders) {
       all.put(setting.getKey().getName(), status(setting));
     }
     parts.secondaries().states().forEach(state -> add(all, status(state)));
-    if (ForwardedCalls.group().isEmpty()) {
-      holders.askAll(0, SecondaryListing::ask).stream()
+    if (ForwardedCallInterceptor.group().isEmpty()) {
+      holders.callAll(0, SecondaryListing::ask).stream()
           .flatMap(List::stream)
           .forEach(status -> add(all, status));
     }

@@ -1,15 +1,15 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.Context;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
 import io.swarmdns.proto.BatchResult;
-import io.swarmdns.admin.rpc.ForwardedCalls;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.admin.rpc.ZoneRouting;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,11 +46,11 @@ public final class BatchCalls {
   private static final long ELSEWHERE_MAX_SECONDS = 90;
 
   private final GroupDesks desks;
-  private final GroupHolders holders;
+  private final RemoteGroupClient holders;
   private final ZonePlaces places;
   private final BatchItems items;
   private final Executor workers;
-  private final Calls calls;
+  private final CallExecutor calls;
   private final Semaphore bytes = new Semaphore(BYTES_MAX);
   private final Semaphore ofClients = new Semaphore(TOGETHER, true);
 
@@ -59,7 +59,7 @@ public final class BatchCalls {
 
   public BatchCalls(
       GroupDesks desks,
-      GroupHolders holders,
+      RemoteGroupClient holders,
       ZonePlaces places,
       BatchItems items,
       Executor workers) {
@@ -68,7 +68,7 @@ public final class BatchCalls {
     this.places = places;
     this.items = items;
     this.workers = workers;
-    calls = new Calls(workers, WAITING_MAX, 0);
+    calls = new CallExecutor(workers, WAITING_MAX, 0);
   }
 
   public void take(BatchRequest request, Outlet<BatchResult> outlet) {
@@ -90,9 +90,9 @@ public final class BatchCalls {
 
   private List<BatchResult> inTurn(BatchRequest request, Outlet<?> outlet) throws Exception {
     if (!bytes.tryAcquire(request.getSerializedSize())) {
-      throw Calls.tooBusy().asException();
+      throw CallExecutor.tooBusy().asException();
     }
-    var turns = ForwardedCalls.through().isPresent() ? ofNodes : ofClients;
+    var turns = ForwardedCallInterceptor.forwardedBy().isPresent() ? ofNodes : ofClients;
     turns.acquireUninterruptibly();
     try {
       // What is begun is seen through, also when the client goes.
@@ -109,7 +109,7 @@ public final class BatchCalls {
     var groups =
         all.stream()
             .map(item ->
-                ForwardedCalls.group()
+                ForwardedCallInterceptor.group()
                     .orElseGet(() -> ZoneRouting.group(places, BatchItems.request(item))))
             .toList();
     var parts = new HashMap<Integer, List<BatchItem>>();
@@ -128,8 +128,8 @@ public final class BatchCalls {
 
   private List<BatchResult> ofGroup(int group, List<BatchItem> part) {
     try {
-      return desks.find(group).isPresent() || ForwardedCalls.through().isPresent()
-          ? ForwardedCalls.about(group).call(() -> here(desks.current(), part))
+      return desks.find(group).isPresent() || ForwardedCallInterceptor.forwardedBy().isPresent()
+          ? ForwardedCallInterceptor.withGroup(group).call(() -> here(desks.current(), part))
           : elsewhere(group, part);
     } catch (Exception e) {
       return Collections.nCopies(part.size(), BatchItems.alone(e));
@@ -162,7 +162,7 @@ public final class BatchCalls {
   }
 
   private List<BatchResult> elsewhere(int group, List<BatchItem> part) {
-    return holders.ask(
+    return holders.call(
         group,
         admin -> {
           var results = new ArrayList<BatchResult>();

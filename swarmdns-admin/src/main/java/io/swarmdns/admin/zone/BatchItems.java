@@ -1,10 +1,10 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Access;
+import io.swarmdns.admin.rpc.AccessControl;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Calls;
-import io.swarmdns.admin.rpc.RoleGate;
+import io.swarmdns.admin.rpc.CallExecutor;
+import io.swarmdns.admin.rpc.NodeRoleInterceptor;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.ImportStage;
 import io.swarmdns.authority.submit.ZoneImport;
@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Makes the calls that a batch consists of, with the rights that each needs by itself. Blocks.
-public record BatchItems(Access access, RoleGate gate, ZoneTextLoader loader, MoveCalls moves) {
+public record BatchItems(AccessControl access, NodeRoleInterceptor gate, ZoneTextLoader loader, MoveCalls moves) {
   static final Status TOO_LARGE = Status.OUT_OF_RANGE.withDescription("too large for a batch");
 
   /// Of a zone that is exported or moved.
@@ -51,7 +51,7 @@ public record BatchItems(Access access, RoleGate gate, ZoneTextLoader loader, Mo
   }
 
   static BatchResult alone(Exception why) {
-    var status = Calls.status(why);
+    var status = CallExecutor.status(why);
     return BatchResult.newBuilder()
         .setAskAlone(status.getCode() + ": " + status.getDescription())
         .build();

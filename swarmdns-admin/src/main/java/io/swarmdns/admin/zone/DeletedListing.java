@@ -8,8 +8,8 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesReply;
 import io.swarmdns.proto.ListDeletedZonesRequest;
-import io.swarmdns.admin.rpc.ForwardedCalls;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /// @param workers run questions to other nodes, which block
 public record DeletedListing(
     GroupDesks desks,
-    GroupHolders holders,
+    RemoteGroupClient holders,
     ZonePlaces places,
     Supplier<Settings> settings,
     Executor workers) {
@@ -33,7 +33,7 @@ public record DeletedListing(
 
   /// Another node asks about one group, people about all. Blocks.
   public ListDeletedZonesReply list(ListDeletedZonesRequest request) {
-    if (ForwardedCalls.group().isPresent()) {
+    if (ForwardedCallInterceptor.group().isPresent()) {
       return reply(of(desks.current(), request));
     }
     var asking = Context.currentContextExecutor(workers);
@@ -68,7 +68,7 @@ public record DeletedListing(
       return of(desk.get(), request);
     }
     try {
-      return holders.ask(group, admin -> admin.listDeletedZones(request)).getZonesList();
+      return holders.call(group, admin -> admin.listDeletedZones(request)).getZonesList();
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
         return List.of(); // nobody can bring them back now

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.Context;
 import io.swarmdns.authority.submit.GroupParts;
@@ -24,7 +24,7 @@ public record EditCalls(
     ZoneNames names,
     ZonePlaces places,
     MetadataCalls metadata,
-    Calls calls,
+    CallExecutor calls,
     ScheduledExecutorService timer) {
   private static final long LIVE_USUAL_MILLIS = 10_000;
   private static final long LIVE_MAX_MILLIS = 60_000;

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.grpc.Context;
 import io.swarmdns.authority.submit.StrayClearing;
 import io.swarmdns.authority.submit.ZoneMove;
@@ -21,7 +21,7 @@ public final class GroupCare {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final Logger LOG = LoggerFactory.getLogger(GroupCare.class);
 
-  private final AdminParts parts;
+  private final AdminContext parts;
   private final GroupDesks desks;
   private final ZoneMove moves;
   private final AtomicBoolean looking = new AtomicBoolean();
@@ -29,7 +29,7 @@ public final class GroupCare {
   /// By the group's store: a group that was given up and came back has another.
   private Map<ZoneStore, StrayClearing> clearing = new HashMap<>();
 
-  public GroupCare(AdminParts parts, GroupDesks desks, ZoneMove moves) {
+  public GroupCare(AdminContext parts, GroupDesks desks, ZoneMove moves) {
     this.parts = parts;
     this.desks = desks;
     this.moves = moves;
@@ -72,7 +72,7 @@ public final class GroupCare {
                 : new StrayClearing(
                     parts.node(),
                     group,
-                    parts.everywhere(),
+                    parts.rootGroup(),
                     parts.settings(),
                     parts.settings(group),
                     moves));

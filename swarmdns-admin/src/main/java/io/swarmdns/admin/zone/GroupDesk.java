@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.AdminParts;
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneNames;
@@ -20,9 +20,9 @@ public record GroupDesk(
     ZoneImport imports,
     ImportPlan plans) {
   /// @param calls run edits that block
-  static GroupDesk of(GroupParts group, AdminParts parts, ZonePlaces places, Calls calls) {
+  static GroupDesk of(GroupParts group, AdminContext parts, ZonePlaces places, CallExecutor calls) {
     var index = ZoneIndex.of(group.store());
-    var names = new ZoneNames(group, parts.everywhere(), parts.settings());
+    var names = new ZoneNames(group, parts.rootGroup(), parts.settings());
     var edits =
         new EditCalls(
             group,

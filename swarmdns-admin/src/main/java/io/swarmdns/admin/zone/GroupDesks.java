@@ -1,14 +1,14 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.AdminParts;
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.gossip.channel.CallFailure;
-import io.swarmdns.admin.rpc.ForwardedCalls;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,19 +17,19 @@ import java.util.Optional;
 
 /// The desks of the placement groups that this node holds. Thread-safe.
 public final class GroupDesks {
-  private final AdminParts parts;
+  private final AdminContext parts;
   private final NodeTable nodes;
   private final ZonePlaces places;
-  private final Calls calls;
+  private final CallExecutor calls;
   private final GroupDesk everywhere;
   private final Map<Integer, GroupDesk> made = new HashMap<>();
 
-  public GroupDesks(AdminParts parts, NodeTable nodes, ZonePlaces places, Calls calls) {
+  public GroupDesks(AdminContext parts, NodeTable nodes, ZonePlaces places, CallExecutor calls) {
     this.parts = parts;
     this.nodes = nodes;
     this.places = places;
     this.calls = calls;
-    everywhere = GroupDesk.of(parts.everywhere(), parts, places, calls);
+    everywhere = GroupDesk.of(parts.rootGroup(), parts, places, calls);
   }
 
   /// The desk of a group; empty when this node does not hold it, or has not caught up with it.
@@ -37,7 +37,7 @@ public final class GroupDesks {
     if (number == 0) {
       return Optional.of(everywhere);
     }
-    if (!nodes.answersFor(parts.node(), number)) {
+    if (!nodes.servesGroup(parts.node(), number)) {
       return Optional.empty();
     }
     return parts
@@ -70,7 +70,7 @@ public final class GroupDesks {
   ///
   /// @throws StatusRuntimeException when this node has none: UNAVAILABLE, if that may pass
   public GroupDesk current() {
-    int number = ForwardedCalls.group().orElse(0);
+    int number = ForwardedCallInterceptor.group().orElse(0);
     return find(number).orElseThrow(() -> absent(number));
   }
 
@@ -85,7 +85,7 @@ public final class GroupDesks {
               + "; see swarmctl group list");
     }
     return (group.getFounded()
-            ? GroupHolders.unreachable(number)
+            ? RemoteGroupClient.unreachable(number)
             : Status.UNAVAILABLE.withDescription(
                 "placement group " + number + " is being made: try again in a moment"))
         .asRuntimeException();

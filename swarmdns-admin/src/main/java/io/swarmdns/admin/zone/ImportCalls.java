@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.Access;
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.AccessControl;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.submit.ImportStage;
@@ -33,8 +33,8 @@ public final class ImportCalls {
   private static final int SMALL_TOGETHER = 32;
   private static final int LARGE_TOGETHER = 4;
 
-  private final Calls calls;
-  private final Access access;
+  private final CallExecutor calls;
+  private final AccessControl access;
   private final GroupDesks desks;
   private final ZoneTextLoader loader;
   private final ImportText.Spool spool;
@@ -45,8 +45,8 @@ public final class ImportCalls {
 
   /// @param spool for texts on their way in; what a killed process left there is deleted
   public ImportCalls(
-      Calls calls,
-      Access access,
+      CallExecutor calls,
+      AccessControl access,
       GroupDesks desks,
       ZoneTextLoader loader,
       ImportText.Spool spool,

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.Calls;
+import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
@@ -34,7 +34,7 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
   /// With no news a client would take us for dead: swarmctl does after 8 seconds.
   private static final int TICKS_WITHOUT_NEWS_MAX = 4;
 
-  private final Calls calls;
+  private final CallExecutor calls;
   private final Outlet<?> outlet;
   private final ImportText.Spool spool;
   private final Semaphore places;
@@ -70,7 +70,7 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
   /// @param places of texts; one has been taken for this, and is given back
   /// @param turns where a text of so many bytes waits once it is complete
   ImportInlet(
-      Calls calls,
+      CallExecutor calls,
       Outlet<?> outlet,
       ImportText.Spool spool,
       Semaphore places,
@@ -127,7 +127,7 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
     } catch (ImportText.NoRoom e) {
       refuse(Refused.Kind.DISK_FULL, String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException e) {
-      outlet.fail(Calls.status(e));
+      outlet.fail(CallExecutor.status(e));
       release();
     }
   }

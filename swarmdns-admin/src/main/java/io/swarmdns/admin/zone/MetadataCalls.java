@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.rpc.GrantCheck;
+import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.edit.EditOutcome;
@@ -87,7 +87,7 @@ public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
 
   private static String checked(Settings now, String kind, String value) {
     if (kind.equals(MetadataOfZone.TRANSFER_NETWORKS)) {
-      var _ = GrantCheck.network(value);
+      var _ = GrantValidator.network(value);
     }
     return kind.equals(MetadataOfZone.TRANSFER_KEYS)
         ? Arguments.tsigKey(now, value).getKey().getName()

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
@@ -13,7 +13,7 @@ import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
 import io.swarmdns.proto.ZoneRequest;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.zone.name.DomainName;
 import java.util.ArrayList;
 import java.util.function.Supplier;
@@ -21,16 +21,16 @@ import java.util.function.Supplier;
 /// Moves zones between placement groups.
 public final class MoveCalls {
   private final GroupDesks desks;
-  private final GroupHolders holders;
+  private final RemoteGroupClient holders;
   private final ZoneMove moves;
 
-  public MoveCalls(AdminParts parts, GroupDesks desks, GroupHolders holders) {
+  public MoveCalls(AdminContext parts, GroupDesks desks, RemoteGroupClient holders) {
     this.desks = desks;
     this.holders = holders;
     moves =
         new ZoneMove(
             new ZoneMove.Doors(
-                parts.everywhere(), parts.groups(), parts.leaders(), this::reach, parts.random()),
+                parts.rootGroup(), parts.groups(), parts.leaders(), this::reach, parts.random()),
             parts.settings());
   }
 
@@ -55,7 +55,7 @@ public final class MoveCalls {
   private Reach reach(int group, DomainName origin, ByteString digest) {
     var request = ZoneRequest.newBuilder().setOrigin(origin.toString()).build();
     var digests =
-        new ArrayList<>(holders.askAll(group, admin -> digest(() -> admin.getZone(request))));
+        new ArrayList<>(holders.callAll(group, admin -> digest(() -> admin.getZone(request))));
     desks.find(group).ifPresent(desk -> digests.add(digest(() -> desk.zones().get(origin))));
     long same = digests.stream().filter(digest::equals).count();
     return same == 0 ? Reach.NONE : same == digests.size() ? Reach.ALL : Reach.SOME;

@@ -8,8 +8,8 @@ import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchReply;
 import io.swarmdns.proto.SearchRequest;
 import io.swarmdns.proto.SearchRequest.Place;
-import io.swarmdns.admin.rpc.ForwardedCalls;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.util.Locale;
 import java.util.Set;
 
@@ -42,16 +42,16 @@ public final class SearchCall {
   }
 
   /// Another node asks about one group, people about all.
-  public SearchReply run(GroupDesks desks, GroupHolders holders, Settings swarm)
+  public SearchReply run(GroupDesks desks, RemoteGroupClient holders, Settings swarm)
       throws InterruptedException {
     search(desks.current());
     for (int group :
-        ForwardedCalls.group().isPresent() ? Set.<Integer>of() : swarm.groups().keySet()) {
+        ForwardedCallInterceptor.group().isPresent() ? Set.<Integer>of() : swarm.groups().keySet()) {
       var desk = desks.find(group);
       if (desk.isPresent()) {
         search(desk.get());
       } else if (wantsMore()) {
-        holders.ask(group, admin -> admin.search(request)).getHitsList().forEach(this::add);
+        holders.call(group, admin -> admin.search(request)).getHitsList().forEach(this::add);
       }
     }
     return reply.build();

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.submit.GroupParts;
@@ -32,7 +32,7 @@ public final class ZoneCalls {
   private final Supplier<Settings> swarm;
 
   /// @param places tells zones of the group from copies that are on their way
-  ZoneCalls(GroupParts group, ZoneIndex index, ZonePlaces places, AdminParts parts) {
+  ZoneCalls(GroupParts group, ZoneIndex index, ZonePlaces places, AdminContext parts) {
     held = group;
     this.group = group.number();
     this.store = group.store();

@@ -8,8 +8,8 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
-import io.swarmdns.admin.rpc.ForwardedCalls;
-import io.swarmdns.admin.rpc.GroupHolders;
+import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
+import io.swarmdns.admin.rpc.RemoteGroupClient;
 import io.swarmdns.zone.name.DomainName;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /// @param workers run questions to other nodes, which block
 public record ZoneListing(
     GroupDesks desks,
-    GroupHolders holders,
+    RemoteGroupClient holders,
     AwaitedZones awaited,
     Supplier<Settings> settings,
     Executor workers) {
@@ -35,7 +35,7 @@ public record ZoneListing(
   /// Another node asks about one group, people about all. Blocks.
   public ListZonesReply list(ListZonesRequest request) {
     var groups = settings.get().groups().keySet();
-    if (ForwardedCalls.group().isPresent()) {
+    if (ForwardedCallInterceptor.group().isPresent()) {
       return desks.current().zones().list(request);
     }
     int size = ZoneCalls.pageSize(request);
@@ -69,7 +69,7 @@ public record ZoneListing(
       return desk.get().zones().list(request);
     }
     try {
-      return holders.ask(group, admin -> admin.listZones(request));
+      return holders.call(group, admin -> admin.listZones(request));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.UNAVAILABLE && !request.getCurrent()) {
         return names(group, request);

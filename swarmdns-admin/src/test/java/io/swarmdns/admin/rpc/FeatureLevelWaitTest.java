@@ -34,7 +34,7 @@ class FeatureLevelWaitTest {
   void start() throws Exception {
     node = new TestNode(directory);
     var current = NodeMetadata.newBuilder().setName("n1").setFeatureLevel(FeatureLevel.OURS);
-    node.gossip.put("n1", new NodeSighting(current.build(), true, 0));
+    node.gossip.put("n1", new GossipNodeState(current.build(), true, 0));
   }
 
   @AfterEach
@@ -47,7 +47,7 @@ class FeatureLevelWaitTest {
   void callsWaitForTheLevelAndDoNotBlockOthers() throws Exception {
     var admin = AdminGrpc.newFutureStub(node.channel());
     var waiting =
-        IntStream.range(0, Calls.CONCURRENT_MAX).mapToObj(_ -> admin.addGrant(TRANSFER)).toList();
+        IntStream.range(0, CallExecutor.CONCURRENT_MAX).mapToObj(_ -> admin.addGrant(TRANSFER)).toList();
     var _ = node.admin().getStatus(StatusRequest.getDefaultInstance());
     node.set(
         Setting.newBuilder()

@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.gossip.log.ratis.RatisLogOptions.DiskReserve;
-import io.swarmdns.admin.rpc.NodeFacts;
+import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.status.NodeState;
@@ -46,7 +46,7 @@ record NodeParts(
         loaded::loaded,
         new OtherServers(
             member, zones.served(), queries, configuration.transfers().sourceAddresses()),
-        new NodeFacts(
+        new LocalNodeInfo(
             options().page(),
             queries::count,
             () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),

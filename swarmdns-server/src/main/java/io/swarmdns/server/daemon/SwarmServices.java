@@ -4,12 +4,12 @@ import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.dnssec.NameServerKeys;
 import io.swarmdns.gossip.identity.EnrolmentDesk;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.admin.rpc.AdminParts;
+import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.AdminService;
 import io.swarmdns.admin.access.BootstrapEnrolment;
-import io.swarmdns.admin.rpc.IssuingDoor;
-import io.swarmdns.admin.rpc.NodeFacts;
-import io.swarmdns.admin.rpc.NodeSighting;
+import io.swarmdns.admin.rpc.IssuerStore;
+import io.swarmdns.admin.rpc.LocalNodeInfo;
+import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.cluster.backup.VaultsTogether;
 import io.swarmdns.cluster.node.PeerClocks;
 import io.swarmdns.cluster.node.SwarmNode;
@@ -30,9 +30,9 @@ record SwarmServices(
     Secondaries secondaries,
     NameServerKeys nameServers,
     PeerClocks clocks,
-    NodeFacts facts)
+    LocalNodeInfo facts)
     implements SwarmNode.Services {
-  private record Issuing(SwarmParts parts) implements IssuingDoor {
+  private record Issuing(SwarmParts parts) implements IssuerStore {
     @Override
     public X509Certificate above() {
       return parts.trust().identity().chain().get(1);
@@ -49,7 +49,7 @@ record SwarmServices(
     var trust = parts.trust();
 
     var adminParts =
-        new AdminParts(
+        new AdminContext(
             parts.name(),
             trust.identity().root(),
             parts.groups().apply(0).orElseThrow(),
@@ -61,7 +61,7 @@ record SwarmServices(
                     .peers()
                     .heard(node)
                     .map(heard ->
-                        new NodeSighting(heard.metadata(), heard.alive(), heard.aliveMillis())),
+                        new GossipNodeState(heard.metadata(), heard.alive(), heard.aliveMillis())),
             parts.trails(),
             parts.authority(),
             new Issuing(parts),

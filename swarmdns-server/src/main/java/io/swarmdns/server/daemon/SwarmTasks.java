@@ -7,7 +7,7 @@ import io.swarmdns.authority.leader.NodeRights;
 import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.DirectoryVault;
-import io.swarmdns.admin.rpc.NodeFacts;
+import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.cluster.backup.BackupHolders;
 import io.swarmdns.cluster.backup.BackupReport;
@@ -58,7 +58,7 @@ final class SwarmTasks {
   private final Optional<Path> file;
   private final Consumer<LoadReport> loaded;
   private final OtherServers servers;
-  private final NodeFacts facts;
+  private final LocalNodeInfo facts;
   private volatile Optional<Backups> backups = Optional.empty();
   private volatile Optional<VaultCare> vaultCare = Optional.empty();
   private volatile Optional<SwarmView> view = Optional.empty();
@@ -78,7 +78,7 @@ final class SwarmTasks {
       Optional<Path> file,
       Consumer<LoadReport> loaded,
       OtherServers servers,
-      NodeFacts facts) {
+      LocalNodeInfo facts) {
     this.facts = facts;
     this.member = member;
     this.dataDirectory = dataDirectory;

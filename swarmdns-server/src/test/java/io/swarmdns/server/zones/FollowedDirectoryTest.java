@@ -63,9 +63,9 @@ class FollowedDirectoryTest {
             node.state,
             node.leader,
             new ZoneImport(
-                node.context.everywhere(),
+                node.context.rootGroup(),
                 settings,
-                new ZoneNames(node.context.everywhere(), node.context.everywhere(), settings)),
+                new ZoneNames(node.context.rootGroup(), node.context.rootGroup(), settings)),
             settings,
             random),
         InstantSource.system());

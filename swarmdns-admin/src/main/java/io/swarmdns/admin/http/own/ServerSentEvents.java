@@ -92,7 +92,7 @@ public final class ServerSentEvents {
   }
 
   private boolean isValid(ApiCall call) {
-    return !keys.hasEnded(call.key())
+    return !keys.isExpiredOrRevoked(call.key())
         && call.settings()
             .get(SettingKey.Kind.API_KEY, call.key().getName())
             .filter(now -> now.getApiKey().getSecretHash().equals(call.key().getSecretHash()))

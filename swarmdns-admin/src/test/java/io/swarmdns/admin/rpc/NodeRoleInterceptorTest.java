@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What people may do at a backup node, and through it.
-class RoleGateTest {
+class NodeRoleInterceptorTest {
   private static final String ZONE =
       "@ 300 SOA ns hostmaster 1 7200 3600 1209600 300\n@ 300 NS ns\nns 300 A 192.0.2.1\n";
 
@@ -73,7 +73,7 @@ class RoleGateTest {
     var _ = primary.admin().setSockets(Sockets.newBuilder().setGuarded(guarded).build());
   }
 
-  private static void refused(Runnable call) {
+  private static void assertDenied(Runnable call) {
     var failure = assertThrows(StatusRuntimeException.class, call::run);
     assertEquals(Status.Code.PERMISSION_DENIED, failure.getStatus().getCode());
     assertEquals(
@@ -104,7 +104,7 @@ class RoleGateTest {
   }
 
   @Test
-  void theSocketOfABackupNodeReads() {
+  void theSocketOfABackupNodeAllowsReads() {
     assertTrue(primary.admin().edit(creation("example.org", 0)).next().hasCommitted());
     var there = backup.admin();
     assertEquals("n2", there.getStatus(StatusRequest.getDefaultInstance()).getAskedNode());
@@ -117,14 +117,14 @@ class RoleGateTest {
   }
 
   @Test
-  void itChangesNothingButThatNode() {
+  void theSocketOfABackupNodeChangesOnlyThatNode() {
     var there = backup.admin();
-    refused(() -> there.edit(creation("example.org", 0)).next());
-    refused(() -> there.createToken(token()));
-    refused(() -> there.setSockets(Sockets.getDefaultInstance()));
-    refused(() -> there.exportSavedZone(SavedZoneRequest.getDefaultInstance()).next());
-    refused(() -> there.drainNode(node("n1")));
-    refused(() -> there.removeNode(node("n2")));
+    assertDenied(() -> there.edit(creation("example.org", 0)).next());
+    assertDenied(() -> there.createToken(token()));
+    assertDenied(() -> there.setSockets(Sockets.getDefaultInstance()));
+    assertDenied(() -> there.exportSavedZone(SavedZoneRequest.getDefaultInstance()).next());
+    assertDenied(() -> there.drainNode(node("n1")));
+    assertDenied(() -> there.removeNode(node("n2")));
     var _ = there.drainNode(node("n2"));
     assertTrue(primary.enrolled("n2").getDraining());
     var _ = there.undrainNode(node("n2"));
@@ -132,7 +132,7 @@ class RoleGateTest {
   }
 
   @Test
-  void anAdministratorChangesThingsAtAPrimary() throws Exception {
+  void anAdministratorMakesChangesOnlyAtAPrimaryNode() throws Exception {
     var enrolment = SwarmAuthority.newEnrolment();
     primary.set(
         Setting.newBuilder()
@@ -144,15 +144,15 @@ class RoleGateTest {
             .build());
     backup.caller = backup.admin("olga", enrolment);
     primary.caller = backup.caller;
-    refused(() -> backup.admin().edit(creation("example.org", 0)).next());
-    refused(() -> backup.admin().drainNode(node("n2")));
+    assertDenied(() -> backup.admin().edit(creation("example.org", 0)).next());
+    assertDenied(() -> backup.admin().drainNode(node("n2")));
     backup.admin().listZones(ListZonesRequest.getDefaultInstance());
     assertTrue(primary.admin().edit(creation("example.org", 0)).next().hasCommitted());
   }
 
   /// Whoever has a backup node's certificate can say that anybody has asked it.
   @Test
-  void whatABackupNodeHandsOnIsReadingAlone() throws Exception {
+  void callsForwardedByABackupNodeAreReadOnly() throws Exception {
     var _ = primary.hold(1);
     assertTrue(primary.admin().edit(creation("example.org", 1)).next().hasCommitted());
     var request = ZoneRequest.newBuilder().setOrigin("example.org").build();
@@ -160,13 +160,13 @@ class RoleGateTest {
 
     var asBackup = AdminGrpc.newBlockingStub(backup.forwardingTo(primary, 1));
     assertEquals(1, asBackup.getZone(request).getGroup());
-    refused(() -> asBackup.edit(creation("www.example.org", 1)).next());
+    assertDenied(() -> asBackup.edit(creation("www.example.org", 1)).next());
     guard(false);
     assertTrue(asBackup.edit(creation("www.example.org", 1)).next().hasCommitted());
   }
 
   @Test
-  void inAnOpenSwarmEverySocketIsAnOwners() {
+  void inAnOpenClusterEverySocketHasOwnerAccess() {
     guard(false);
     assertFalse(primary.state.settings().isGuarded());
     assertFalse(backup.admin().createToken(token()).getToken().isEmpty());
@@ -181,7 +181,7 @@ class RoleGateTest {
 
   /// After the loss of all primaries there is nobody else to ask.
   @Test
-  void aNodeThatWasMadeTheOnlyVoterTakesEverything() {
+  void aSoleVoterAcceptsEveryCall() {
     primary.log.members(new LogMember("n2.1", "127.0.0.1", 4, LogMember.Vote.VOTER));
     assertTrue(backup.admin().edit(creation("example.org", 0)).next().hasCommitted());
   }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Nodes alone are believed, and in calls about zones only: a primary can edit zones anyhow, so
 /// that this lets it do nothing more. What others may hand on is for the service to say, which
-/// hears by [#through] who has.
-public final class ForwardedCalls implements ServerInterceptor {
+/// hears by [#forwardedBy] who has.
+public final class ForwardedCallInterceptor implements ServerInterceptor {
   private static final Metadata.Key<String> CALLER = header("swarmdns-caller");
   private static final Metadata.Key<String> GROUP = header("swarmdns-group");
   private static final String LOCAL_OWNER = "local";
@@ -32,15 +32,15 @@ public final class ForwardedCalls implements ServerInterceptor {
   private static final int GROUP_DIGITS_MAX = 3;
 
   /// The placement group that the current call is about; none as long as nobody has said.
-  private static final Context.Key<Integer> ABOUT = Context.key("swarmdns-about-group");
+  private static final Context.Key<Integer> TARGET_GROUP = Context.key("swarmdns-about-group");
 
   /// The node that has handed the current call on; none when its caller is connected here.
-  private static final Context.Key<String> THROUGH = Context.key("swarmdns-through-node");
+  private static final Context.Key<String> FORWARDED_BY = Context.key("swarmdns-through-node");
 
   private final Set<String> methods;
 
   /// @param methods full names of those that are about zones
-  public ForwardedCalls(Set<String> methods) {
+  public ForwardedCallInterceptor(Set<String> methods) {
     this.methods = Set.copyOf(methods);
   }
 
@@ -50,23 +50,23 @@ public final class ForwardedCalls implements ServerInterceptor {
 
   /// The placement group that the current call is about; empty: none in particular.
   public static OptionalInt group() {
-    var group = ABOUT.get();
+    var group = TARGET_GROUP.get();
     return group == null ? OptionalInt.empty() : OptionalInt.of(group);
   }
 
   /// The node that has handed the current call on; empty: nobody has.
-  public static Optional<String> through() {
-    return Optional.ofNullable(THROUGH.get());
+  public static Optional<String> forwardedBy() {
+    return Optional.ofNullable(FORWARDED_BY.get());
   }
 
   /// The current context, with calls in it being about this group.
-  public static Context about(int group) {
-    return Context.current().withValue(ABOUT, group);
+  public static Context withGroup(int group) {
+    return Context.current().withValue(TARGET_GROUP, group);
   }
 
   /// What to say of a call; empty when no other node would answer this caller.
   static Optional<Metadata> headers(Caller caller, int group) {
-    return text(caller)
+    return encode(caller)
         .map(text -> {
           var headers = new Metadata();
           headers.put(CALLER, text);
@@ -75,7 +75,7 @@ public final class ForwardedCalls implements ServerInterceptor {
         });
   }
 
-  private static Optional<String> text(Caller caller) {
+  private static Optional<String> encode(Caller caller) {
     return switch (caller) {
       case Caller.LocalOwner _ -> Optional.of(LOCAL_OWNER);
       case Caller.Certified(var subject) ->
@@ -100,9 +100,9 @@ public final class ForwardedCalls implements ServerInterceptor {
       }
       var node = Caller.currentNode().orElseThrow(() -> denied("only nodes speak for others"));
       var context =
-          about(number(headers.get(GROUP)))
-              .withValue(Caller.KEY, caller(caller, node))
-              .withValue(THROUGH, node.name());
+          withGroup(parseGroup(headers.get(GROUP)))
+              .withValue(Caller.KEY, parseCaller(caller, node))
+              .withValue(FORWARDED_BY, node.name());
       return Contexts.interceptCall(context, call, headers, next);
     } catch (StatusRuntimeException e) {
       call.close(e.getStatus(), new Metadata());
@@ -110,14 +110,14 @@ public final class ForwardedCalls implements ServerInterceptor {
     }
   }
 
-  private static int number(@Nullable String text) {
+  private static int parseGroup(@Nullable String text) {
     if (text == null || !text.matches("[0-9]{1," + GROUP_DIGITS_MAX + "}")) {
       throw denied("a call about no placement group");
     }
     return Integer.parseInt(text);
   }
 
-  private static Caller caller(String text, CertifiedSubject node) {
+  private static Caller parseCaller(String text, CertifiedSubject node) {
     if (text.startsWith(KEY_HOLDER)) {
       return new Caller.KeyHolder(text.substring(KEY_HOLDER.length()));
     }
@@ -135,7 +135,7 @@ public final class ForwardedCalls implements ServerInterceptor {
     throw denied("nodes speak for administrators of their swarm, and nobody else");
   }
 
-  private static StatusRuntimeException denied(String why) {
-    return CallFailure.of(Status.PERMISSION_DENIED, why);
+  private static StatusRuntimeException denied(String reason) {
+    return CallFailure.of(Status.PERMISSION_DENIED, reason);
   }
 }

@@ -15,64 +15,64 @@ import java.util.List;
 /// A node that cannot be reached, or says that it does not hold the zones, is replaced by the next
 /// as long as nothing was answered and the caller's one message can be sent again. An edit has a
 /// request id, which makes that safe.
-final class CallPipe<Q, R> extends ServerCall.Listener<Q> {
-  private final ServerCall<Q, R> from;
+final class CallProxy<Q, R> extends ServerCall.Listener<Q> {
+  private final ServerCall<Q, R> inbound;
   private final Iterator<Channel> nodes;
-  private final Status nobody;
-  private final Q first;
+  private final Status unreachableStatus;
+  private final Q firstMessage;
 
   // Guarded by this.
-  private ClientCall<Q, R> to;
+  private ClientCall<Q, R> outbound;
   private boolean answered;
   private boolean ended;
   private boolean halfClosed;
 
   /// The caller waits until the node has room for its next message, and the other way round.
-  private boolean callerWaits;
+  private boolean requestsPaused;
 
-  private boolean nodeWaits;
+  private boolean responsesPaused;
 
-  /// @param from whose first message has been taken
+  /// @param inbound whose first message has been taken
   /// @param nodes at least one, to be tried in this order
-  /// @param nobody what the caller is told when none of them can be reached
-  CallPipe(ServerCall<Q, R> from, Q first, List<Channel> nodes, Status nobody) {
-    this.from = from;
+  /// @param unreachableStatus what the caller is told when none of them can be reached
+  CallProxy(ServerCall<Q, R> inbound, Q firstMessage, List<Channel> nodes, Status unreachableStatus) {
+    this.inbound = inbound;
     this.nodes = nodes.iterator();
-    this.nobody = nobody;
-    this.first = first;
-    to = next();
+    this.unreachableStatus = unreachableStatus;
+    this.firstMessage = firstMessage;
+    outbound = callNextNode();
   }
 
-  private ClientCall<Q, R> next() {
-    return nodes.next().newCall(from.getMethodDescriptor(), CallOptions.DEFAULT);
+  private ClientCall<Q, R> callNextNode() {
+    return nodes.next().newCall(inbound.getMethodDescriptor(), CallOptions.DEFAULT);
   }
 
   /// Begins; the first message goes out.
   synchronized void start() {
-    var call = to;
-    call.start(new Answers(call), new Metadata());
+    var call = outbound;
+    call.start(new ResponseListener(call), new Metadata());
     call.request(1);
-    call.sendMessage(first);
+    call.sendMessage(firstMessage);
     if (halfClosed) {
       call.halfClose();
     } else {
-      takeNext();
+      requestNext();
     }
   }
 
   /// Asks the caller for its next message once there is room for it.
-  private synchronized void takeNext() {
-    callerWaits = !to.isReady();
-    if (!callerWaits) {
-      from.request(1);
+  private synchronized void requestNext() {
+    requestsPaused = !outbound.isReady();
+    if (!requestsPaused) {
+      inbound.request(1);
     }
   }
 
   @Override
   public synchronized void onMessage(Q message) {
     if (!ended) {
-      to.sendMessage(message);
-      takeNext();
+      outbound.sendMessage(message);
+      requestNext();
     }
   }
 
@@ -80,49 +80,49 @@ final class CallPipe<Q, R> extends ServerCall.Listener<Q> {
   public synchronized void onHalfClose() {
     halfClosed = true;
     if (!ended) {
-      to.halfClose();
+      outbound.halfClose();
     }
   }
 
   @Override
   public synchronized void onCancel() {
     ended = true;
-    to.cancel("the caller has gone", null);
+    outbound.cancel("the caller has gone", null);
   }
 
   @Override
   public synchronized void onReady() {
-    if (nodeWaits && from.isReady()) {
-      nodeWaits = false;
-      to.request(1);
+    if (responsesPaused && inbound.isReady()) {
+      responsesPaused = false;
+      outbound.request(1);
     }
   }
 
-  private boolean isRepeatable() {
-    return !answered && from.getMethodDescriptor().getType().clientSendsOneMessage();
+  private boolean isRetryable() {
+    return !answered && inbound.getMethodDescriptor().getType().clientSendsOneMessage();
   }
 
   /// What a node answers.
-  private final class Answers extends ClientCall.Listener<R> {
+  private final class ResponseListener extends ClientCall.Listener<R> {
     private final ClientCall<Q, R> call;
 
-    Answers(ClientCall<Q, R> call) {
+    ResponseListener(ClientCall<Q, R> call) {
       this.call = call;
     }
 
     @Override
     public void onMessage(R message) {
-      synchronized (CallPipe.this) {
+      synchronized (CallProxy.this) {
         if (ended) {
           return;
         }
         if (!answered) {
           answered = true;
-          from.sendHeaders(new Metadata());
+          inbound.sendHeaders(new Metadata());
         }
-        from.sendMessage(message);
-        nodeWaits = !from.isReady();
-        if (!nodeWaits) {
+        inbound.sendMessage(message);
+        responsesPaused = !inbound.isReady();
+        if (!responsesPaused) {
           call.request(1);
         }
       }
@@ -130,34 +130,34 @@ final class CallPipe<Q, R> extends ServerCall.Listener<Q> {
 
     @Override
     public void onReady() {
-      synchronized (CallPipe.this) {
-        if (callerWaits && !ended) {
-          takeNext();
+      synchronized (CallProxy.this) {
+        if (requestsPaused && !ended) {
+          requestNext();
         }
       }
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      synchronized (CallPipe.this) {
+      synchronized (CallProxy.this) {
         if (ended) {
           return;
         }
-        if (status.getCode() == Status.Code.UNAVAILABLE && isRepeatable() && nodes.hasNext()) {
-          to = next();
+        if (status.getCode() == Status.Code.UNAVAILABLE && isRetryable() && nodes.hasNext()) {
+          outbound = callNextNode();
           start();
           return;
         }
         ended = true;
-        from.close(said(status), new Metadata());
+        inbound.close(statusForCaller(status), new Metadata());
       }
     }
 
     /// What has no answer has the last node's reason in it.
-    private Status said(Status status) {
+    private Status statusForCaller(Status status) {
       return answered || status.getCode() != Status.Code.UNAVAILABLE
           ? status
-          : nobody.augmentDescription(String.valueOf(status.getDescription()));
+          : unreachableStatus.augmentDescription(String.valueOf(status.getDescription()));
     }
   }
 }

@@ -30,14 +30,14 @@ import java.util.function.Supplier;
 /// What the admin service needs of its node.
 ///
 /// @param node this node's name
-/// @param root of the swarm's certificates
-/// @param everywhere placement group 0, which every node holds
+/// @param rootCertificate of the swarm's certificates
+/// @param rootGroup placement group 0, which every node holds
 /// @param groups the placement groups that this node holds, by number, 0 among them
 /// @param leaders bring edits to the leader of any placement group
-/// @param holders the control ports of other living nodes that hold a group, the best first
-/// @param trails what is known of the way to each peer that queries can be relayed to
+/// @param holderChannels the control ports of other living nodes that hold a group, the best first
+/// @param pheromones what is known of the way to each peer that queries can be relayed to
 /// @param authority issues certificates; empty where this node has no issuer's key
-/// @param issuing with what that is done
+/// @param issuerStore with what that is done
 /// @param zoneKeys makes the keys of zones that are signed
 /// @param nameServers tell which keys zones have there
 /// @param clocks what the nodes' clocks showed last
@@ -47,21 +47,21 @@ import java.util.function.Supplier;
 /// @param secondaries who are told when zones change
 /// @param workers run what blocks; calls are bounded before they get there
 /// @param timer for delays; nothing that blocks runs there
-public record AdminParts(
+public record AdminContext(
     String node,
-    X509Certificate root,
-    GroupParts everywhere,
+    X509Certificate rootCertificate,
+    GroupParts rootGroup,
     IntFunction<Optional<GroupParts>> groups,
     IntFunction<LeaderClient> leaders,
-    IntFunction<List<Channel>> holders,
-    NodeSightings sightings,
-    Supplier<List<PeerTrail>> trails,
+    IntFunction<List<Channel>> holderChannels,
+    GossipView gossip,
+    Supplier<List<PeerTrail>> pheromones,
     Supplier<Optional<SwarmAuthority>> authority,
-    IssuingDoor issuing,
+    IssuerStore issuerStore,
     KeyMaker zoneKeys,
     NameServerKeys nameServers,
     Supplier<NodeClocks> clocks,
-    NodeFacts facts,
+    LocalNodeInfo nodeInfo,
     ZoneTextLoader loader,
     Path dataDirectory,
     Supplier<AnsweringVaults> vaults,
@@ -72,25 +72,25 @@ public record AdminParts(
     SecureRandom random) {
   /// The zones of group 0; changed by the state alone.
   public ZoneStore store() {
-    return everywhere.store();
+    return rootGroup.store();
   }
 
   /// The state of group 0, which has the swarm's settings.
   public GroupState state() {
-    return everywhere.state();
+    return rootGroup.state();
   }
 
   public ReplicatedLog log() {
-    return everywhere.log();
+    return rootGroup.log();
   }
 
   public ProgressBoard board() {
-    return everywhere.board();
+    return rootGroup.board();
   }
 
   /// Changes the swarm's settings.
   public SettingsDoor settings() {
-    return settings(everywhere);
+    return settings(rootGroup);
   }
 
   /// Changes settings of a group's own.

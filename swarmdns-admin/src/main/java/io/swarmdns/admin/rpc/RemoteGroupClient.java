@@ -19,14 +19,14 @@ import java.util.function.IntFunction;
 ///
 /// @param nodes the control ports of the living nodes that hold a group, the best first; not this
 ///   node's
-public record GroupHolders(IntFunction<List<Channel>> nodes) {
+public record RemoteGroupClient(IntFunction<List<Channel>> nodes) {
   /// How long one node is waited for.
-  private static final long ANSWER_MAX_MILLIS = 5_000;
+  private static final long TIMEOUT_MILLIS = 5_000;
 
   /// Connections on which calls are the current caller's, about this group; none when no node that
   /// holds it is alive, or none would answer this caller.
-  List<Channel> of(int group) {
-    return ForwardedCalls.headers(Caller.current(), group)
+  List<Channel> channels(int group) {
+    return ForwardedCallInterceptor.headers(Caller.current(), group)
         .map(MetadataUtils::newAttachHeadersInterceptor)
         .map(headers ->
             nodes.apply(group).stream()
@@ -38,25 +38,25 @@ public record GroupHolders(IntFunction<List<Channel>> nodes) {
   /// Asks one node after the other until one answers. Blocks.
   ///
   /// @throws StatusRuntimeException UNAVAILABLE when none does
-  public <T> T ask(int group, Function<AdminBlockingStub, T> question) {
-    return of(group).stream()
-        .flatMap(node -> ask(node, question).stream())
+  public <T> T call(int group, Function<AdminBlockingStub, T> question) {
+    return channels(group).stream()
+        .flatMap(node -> call(node, question).stream())
         .findFirst()
         .orElseThrow(() -> unreachable(group).asRuntimeException());
   }
 
   /// What all nodes answer that do. Blocks.
-  public <T> List<T> askAll(int group, Function<AdminBlockingStub, T> question) {
-    return of(group).stream().flatMap(node -> ask(node, question).stream()).toList();
+  public <T> List<T> callAll(int group, Function<AdminBlockingStub, T> question) {
+    return channels(group).stream().flatMap(node -> call(node, question).stream()).toList();
   }
 
   /// Empty when the node does not answer.
-  private static <T> Optional<T> ask(Channel node, Function<AdminBlockingStub, T> question) {
+  private static <T> Optional<T> call(Channel node, Function<AdminBlockingStub, T> question) {
     try {
       return Optional.of(
           question.apply(
               AdminGrpc.newBlockingStub(node)
-                  .withDeadlineAfter(ANSWER_MAX_MILLIS, TimeUnit.MILLISECONDS)));
+                  .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)));
     } catch (StatusRuntimeException e) {
       return switch (e.getStatus().getCode()) {
         case UNAVAILABLE, DEADLINE_EXCEEDED -> Optional.empty();

@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 ///
 /// @param node this one's name
 /// @param log of placement group 0
-public record RoleGate(String node, Supplier<Settings> settings, Supplier<LogStatus> log, NodeTable nodes)
+public record NodeRoleInterceptor(String node, Supplier<Settings> settings, Supplier<LogStatus> log, NodeTable nodes)
     implements ServerInterceptor {
   /// What is answered by every node. A call that is in neither set is for primaries.
-  private static final Set<String> READING =
+  private static final Set<String> READ_ONLY_METHODS =
       names(
           AdminGrpc.getGetStatusMethod(),
           AdminGrpc.getWatchStatusMethod(),
@@ -65,11 +65,11 @@ public record RoleGate(String node, Supplier<Settings> settings, Supplier<LogSta
           AdminGrpc.getDecideRightMethod());
 
   /// What a node's own socket may ask about that node.
-  private static final Set<String> ABOUT_A_NODE =
+  private static final Set<String> NODE_METHODS =
       names(AdminGrpc.getDrainNodeMethod(), AdminGrpc.getUndrainNodeMethod());
 
   /// Tells a client that knows several nodes to go on to the next.
-  private static final Metadata.Key<String> ASK_ANOTHER =
+  private static final Metadata.Key<String> TRY_OTHER_NODE =
       Metadata.Key.of("swarmdns-ask-another", Metadata.ASCII_STRING_MARSHALLER);
 
   private static Set<String> names(MethodDescriptor<?, ?>... methods) {
@@ -83,46 +83,46 @@ public record RoleGate(String node, Supplier<Settings> settings, Supplier<LogSta
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     var method = call.getMethodDescriptor().getFullMethodName();
     boolean isOpen =
-        READING.contains(method)
-            || (ABOUT_A_NODE.contains(method) && Caller.current() instanceof Caller.LocalOwner);
-    var bound = isOpen ? Optional.<String>empty() : bound();
+        READ_ONLY_METHODS.contains(method)
+            || (NODE_METHODS.contains(method) && Caller.current() instanceof Caller.LocalOwner);
+    var bound = isOpen ? Optional.<String>empty() : restrictedNode();
     if (bound.isEmpty()) {
       return next.startCall(call, headers);
     }
     var trailers = new Metadata();
-    trailers.put(ASK_ANOTHER, bound.get());
-    call.close(refusal(bound.get()), trailers);
+    trailers.put(TRY_OTHER_NODE, bound.get());
+    call.close(denial(bound.get()), trailers);
     return new ServerCall.Listener<>() {};
   }
 
   /// Lets a part of a batch go on that is for primaries.
   public void requirePrimary() {
-    bound()
+    restrictedNode()
         .ifPresent(other -> {
-          throw refusal(other).asRuntimeException();
+          throw denial(other).asRuntimeException();
         });
   }
 
   /// Lets a call about a node go on where this node may change that one.
   ///
   /// @throws StatusRuntimeException PERMISSION_DENIED, with the name of a primary
-  public void requireFor(String other) {
-    if (!other.equals(node) && bound().isPresent()) {
-      throw refusal(node).asRuntimeException();
+  public void requireMayChange(String other) {
+    if (!other.equals(node) && restrictedNode().isPresent()) {
+      throw denial(node).asRuntimeException();
     }
   }
 
   /// The node that the current call has come through and that changes nothing beyond itself.
-  private Optional<String> bound() {
+  private Optional<String> restrictedNode() {
     var now = settings.get();
-    return ForwardedCalls.through()
+    return ForwardedCallInterceptor.forwardedBy()
         .filter(other -> NodeRights.isBound(now, other))
-        .or(() -> Optional.of(node).filter(_ -> isBound(now)));
+        .or(() -> Optional.of(node).filter(_ -> isRestricted(now)));
   }
 
   /// Whether this node is bound. The settings may not have reached it yet: then the leader decides.
   /// A node that was made the only voter, after all others were lost, is all that there is.
-  private boolean isBound(Settings now) {
+  private boolean isRestricted(Settings now) {
     return now.get(Kind.NODE, node).isPresent()
         && NodeRights.isBound(now, node)
         && !isOnlyVoter(log.get());
@@ -133,9 +133,9 @@ public record RoleGate(String node, Supplier<Settings> settings, Supplier<LogSta
         && status.members().stream().filter(member -> member.vote().counts()).count() == 1;
   }
 
-  private Status refusal(String bound) {
+  private Status denial(String bound) {
     var now = settings.get();
     return Status.PERMISSION_DENIED.withDescription(
-        NodeRights.refusal(now, bound, nodes.primaryBeside(bound, now)));
+        NodeRights.refusal(now, bound, nodes.otherPrimaryHint(bound, now)));
   }
 }

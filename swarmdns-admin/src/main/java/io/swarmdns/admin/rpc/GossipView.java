@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// What gossip knows of nodes, this one among them. Thread-safe.
 @FunctionalInterface
-public interface NodeSightings {
+public interface GossipView {
   /// The node of this name; empty when it was not heard of since this node started.
-  Optional<NodeSighting> of(String node);
+  Optional<GossipNodeState> of(String node);
 }

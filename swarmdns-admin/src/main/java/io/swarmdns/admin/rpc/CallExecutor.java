@@ -15,23 +15,23 @@ import org.slf4j.LoggerFactory;
 
 /// Runs the work of calls away from event loops, so many at once at most, and turns what it throws
 /// into statuses: what a client did wrong is told, what this node did wrong goes to the log.
-public final class Calls {
+public final class CallExecutor {
   /// Calls that are worked on at once.
   public static final int CONCURRENT_MAX = 64;
 
   /// Calls that may wait for their turn, where each ends by itself.
   public static final int WAITING_MAX = 1_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Calls.class);
+  private static final Logger LOG = LoggerFactory.getLogger(CallExecutor.class);
 
   private final Executor workers;
-  private final Semaphore places;
-  private final Semaphore turns;
+  private final Semaphore admissionPermits;
+  private final Semaphore runPermits;
 
-  public Calls(Executor workers, int concurrentMax, int waitingMax) {
+  public CallExecutor(Executor workers, int concurrentMax, int waitingMax) {
     this.workers = workers;
-    places = new Semaphore(concurrentMax + waitingMax);
-    turns = new Semaphore(concurrentMax, true);
+    admissionPermits = new Semaphore(concurrentMax + waitingMax);
+    runPermits = new Semaphore(concurrentMax, true);
   }
 
   /// Work that sends its answers itself.
@@ -41,21 +41,21 @@ public final class Calls {
   }
 
   /// Answers with what the work returns.
-  public <T> void answer(Outlet<T> outlet, Callable<T> work) {
-    var _ = run(outlet, () -> outlet.end(work.call()));
+  public <T> void respond(Outlet<T> responses, Callable<T> work) {
+    var _ = run(responses, () -> responses.end(work.call()));
   }
 
-  /// Like [#answer(Outlet, Callable)], but repeats work that needs a higher feature level once the
+  /// Like [#respond(Outlet, Callable)], but repeats work that needs a higher feature level once the
   /// cluster has that level.
-  public <T> void answer(Outlet<T> outlet, FeatureLevelWait levels, Callable<T> work) {
-    answer(
-        outlet,
+  public <T> void respond(Outlet<T> responses, FeatureLevelWait levels, Callable<T> work) {
+    respond(
+        responses,
         () -> {
           while (true) {
             try {
               return work.call();
             } catch (FeatureLevelTooLow e) {
-              if (!awaitWithoutTurn(levels, e.required())) {
+              if (!awaitWithoutPermit(levels, e.required())) {
                 throw e;
               }
             }
@@ -64,41 +64,41 @@ public final class Calls {
   }
 
   /// Waiting calls must not delay others, such as `status`.
-  private boolean awaitWithoutTurn(FeatureLevelWait levels, int level) throws InterruptedException {
-    turns.release();
+  private boolean awaitWithoutPermit(FeatureLevelWait levels, int level) throws InterruptedException {
+    runPermits.release();
     try {
       return levels.await(level);
     } finally {
-      turns.acquireUninterruptibly();
+      runPermits.acquireUninterruptibly();
     }
   }
 
   /// Does work in the context of the current call; failures end the outlet.
   ///
   /// @return false when there is too much to do already: the outlet is ended then
-  public boolean run(Outlet<?> outlet, Work work) {
-    if (!places.tryAcquire()) {
-      outlet.fail(tooBusy());
+  public boolean run(Outlet<?> responses, Work work) {
+    if (!admissionPermits.tryAcquire()) {
+      responses.fail(tooBusy());
       return false;
     }
     try {
       workers.execute(
           Context.current()
               .wrap(() -> {
-                turns.acquireUninterruptibly();
+                runPermits.acquireUninterruptibly();
                 try {
                   work.run();
                 } catch (Exception e) {
-                  outlet.fail(status(e));
+                  responses.fail(status(e));
                 } finally {
-                  turns.release();
-                  places.release();
+                  runPermits.release();
+                  admissionPermits.release();
                 }
               }));
       return true;
     } catch (RejectedExecutionException e) {
-      places.release();
-      outlet.fail(tooBusy());
+      admissionPermits.release();
+      responses.fail(tooBusy());
       return false;
     }
   }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /// Who may do what: from the caller of the current call to what the replicated settings let them
 /// do. Whoever opened the node's Unix socket may do everything. Thread-safe.
-public record Access(Supplier<Settings> settings) {
+public record AccessControl(Supplier<Settings> settings) {
 
   /// The caller of the current call, who has this level at least.
   ///
@@ -38,16 +38,16 @@ public record Access(Supplier<Settings> settings) {
 
   private Actor actor() {
     return switch (Caller.current()) {
-      case Caller.LocalOwner _ -> new Actor(NodeRights.LOCAL, Level.OWNER, Scope.ALL, through());
+      case Caller.LocalOwner _ -> new Actor(NodeRights.LOCAL, Level.OWNER, Scope.ALL, forwardedBy());
       case Caller.Certified(CertifiedSubject subject) ->
           switch (subject.kind()) {
-            case ADMIN -> admin(subject);
+            case ADMIN -> adminActor(subject);
             case NODE ->
                 throw denied(
                     "a node's certificate is for what nodes do; use an administrator's, or the"
                         + " socket on the node itself");
           };
-      case Caller.KeyHolder(var name) -> holder(name);
+      case Caller.KeyHolder(var name) -> apiKeyActor(name);
       case Caller.Anonymous _ ->
           throw CallFailure.of(Status.UNAUTHENTICATED, "an administrator's certificate is needed");
     };
@@ -55,17 +55,17 @@ public record Access(Supplier<Settings> settings) {
 
   /// Which zones and records a key sees is checked where its secret is, see
   /// [io.swarmdns.authority.acl.KeyScope].
-  private Actor holder(String name) {
+  private Actor apiKeyActor(String name) {
     var key =
         settings
             .get()
             .get(Kind.API_KEY, name)
             .orElseThrow(() -> denied("the key " + name + " is not known (any more)"))
             .getApiKey();
-    return new Actor(ApiKeys.author(key), key.getLevel(), scope(key.getZonesList()), through());
+    return new Actor(ApiKeys.author(key), key.getLevel(), scope(key.getZonesList()), forwardedBy());
   }
 
-  Actor admin(CertifiedSubject subject) {
+  Actor adminActor(CertifiedSubject subject) {
     var policy =
         settings
             .get()
@@ -86,14 +86,14 @@ public record Access(Supplier<Settings> settings) {
               author(subject.name(), policy),
               policy.getLevel(),
               scope(policy.getZonesList()),
-              through());
+              forwardedBy());
       case LEVEL_UNSPECIFIED, UNRECOGNIZED ->
           throw denied("this node does not know the level of " + subject.name() + ": upgrade it");
     };
   }
 
-  private static String through() {
-    return ForwardedCalls.through().orElse("");
+  private static String forwardedBy() {
+    return ForwardedCallInterceptor.forwardedBy().orElse("");
   }
 
   /// An administrator who is made under the name of one that was revoked is somebody else, also in
@@ -108,7 +108,7 @@ public record Access(Supplier<Settings> settings) {
     return new Scope(zones.isEmpty(), zones.stream().map(DomainName::parse).toList());
   }
 
-  private static StatusRuntimeException denied(String why) {
-    return CallFailure.of(Status.PERMISSION_DENIED, why);
+  private static StatusRuntimeException denied(String reason) {
+    return CallFailure.of(Status.PERMISSION_DENIED, reason);
   }
 }

@@ -6,12 +6,12 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 
 /// With what this node issues certificates, and by whom its own was issued.
-public interface IssuingDoor {
+public interface IssuerStore {
   /// The issuing certificate above this node's own.
-  X509Certificate above();
+  X509Certificate ownIssuer();
 
   /// Keeps another issuing certificate with its key, and issues with it from now on.
   ///
   /// @throws GeneralSecurityException when it is not this swarm's
-  void take(Identity.Issuing issuing) throws IOException, GeneralSecurityException;
+  void install(Identity.Issuing issuing) throws IOException, GeneralSecurityException;
 }

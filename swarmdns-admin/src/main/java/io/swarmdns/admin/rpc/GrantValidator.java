@@ -9,33 +9,33 @@ import java.util.List;
 import java.util.function.Function;
 
 /// Grants as clients write them, in the form that they are kept in.
-public final class GrantCheck {
+public final class GrantValidator {
   /// Of each kind of condition.
   private static final int CONDITIONS_MAX = 1_000;
 
-  private GrantCheck() {}
+  private GrantValidator() {}
 
   /// @throws StatusRuntimeException with what is wrong
-  public static Grant of(Grant wanted) {
+  public static Grant validate(Grant wanted) {
     var verbs = wanted.getVerbsList().stream().distinct().sorted().toList();
     if (verbs.isEmpty() || verbs.contains(Verb.VERB_UNSPECIFIED)) {
       throw Arguments.invalid("to do what? transfer, notify or update");
     }
     if (verbs.contains(Verb.UNRECOGNIZED) || !wanted.getUnknownFields().asMap().isEmpty()) {
-      throw tooNew();
+      throw unsupported();
     }
     var grant =
         Grant.newBuilder()
             .addAllVerbs(verbs)
-            .addAllKeys(all(wanted.getKeysList(), GrantCheck::name))
-            .addAllNetworks(all(wanted.getNetworksList(), GrantCheck::network))
-            .addAllZones(all(wanted.getZonesList(), zone -> Arguments.origin(zone).toString()))
+            .addAllKeys(normalizeAll(wanted.getKeysList(), GrantValidator::name))
+            .addAllNetworks(normalizeAll(wanted.getNetworksList(), GrantValidator::network))
+            .addAllZones(normalizeAll(wanted.getZonesList(), zone -> Arguments.origin(zone).toString()))
             .setException(wanted.getException());
-    RecordConditions.copy(wanted, grant);
+    UpdateGrantValidator.validateInto(wanted, grant);
     return grant.build();
   }
 
-  private static StatusRuntimeException tooNew() {
+  private static StatusRuntimeException unsupported() {
     return Arguments.invalid("this node does not know all that is to be granted: upgrade it");
   }
 
@@ -43,7 +43,7 @@ public final class GrantCheck {
     return Arguments.owner(text, DomainName.ROOT).toString();
   }
 
-  static List<String> all(List<String> texts, Function<String, String> check) {
+  static List<String> normalizeAll(List<String> texts, Function<String, String> check) {
     if (texts.size() > CONDITIONS_MAX) {
       throw Arguments.invalid(
           texts.size()
@@ -58,7 +58,7 @@ public final class GrantCheck {
     try {
       return Prefix.parse(text).toString();
     } catch (IllegalArgumentException e) {
-      throw Arguments.invalid("'" + Arguments.shown(text) + "' " + e.getMessage());
+      throw Arguments.invalid("'" + Arguments.printable(text) + "' " + e.getMessage());
     }
   }
 }
