@@ -31,12 +31,12 @@ import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.FeatureLevelWait;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.rpc.NodeRoleInterceptor;
-import io.swarmdns.admin.xfr.CatalogCalls;
-import io.swarmdns.admin.xfr.FollowCalls;
-import io.swarmdns.admin.xfr.PrimaryCalls;
-import io.swarmdns.admin.xfr.SecondaryCalls;
-import io.swarmdns.admin.xfr.SecondaryListing;
-import io.swarmdns.admin.xfr.ZoneAtSecondariesCall;
+import io.swarmdns.admin.xfr.CatalogHandler;
+import io.swarmdns.admin.xfr.FollowFileHandler;
+import io.swarmdns.admin.xfr.PrimaryServerHandler;
+import io.swarmdns.admin.xfr.SecondaryServerHandler;
+import io.swarmdns.admin.xfr.SecondaryListHandler;
+import io.swarmdns.admin.xfr.SendNotifyHandler;
 import io.swarmdns.admin.zone.AwaitedZones;
 import io.swarmdns.admin.zone.BatchCalls;
 import io.swarmdns.admin.zone.BatchItems;
@@ -203,9 +203,9 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final AwaitedZones pendingZones;
   private final ZoneListing zoneList;
   private final DeletedListing deletedZoneList;
-  private final FollowCalls followFiles;
-  private final PrimaryCalls primaries;
-  private final CatalogCalls catalogs;
+  private final FollowFileHandler followFiles;
+  private final PrimaryServerHandler primaries;
+  private final CatalogHandler catalogs;
   private final MoveCalls moves;
   private final BatchCalls batches;
   private final GroupCare maintenance;
@@ -217,9 +217,9 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final AdministratorHandler administrators;
   private final IssuerHandler issuer;
   private final ClusterPolicyHandler policy;
-  private final SecondaryCalls secondaries;
-  private final SecondaryListing secondaryList;
-  private final ZoneAtSecondariesCall sendNotify;
+  private final SecondaryServerHandler secondaries;
+  private final SecondaryListHandler secondaryList;
+  private final SendNotifyHandler sendNotify;
   private final BackupHandler backups;
   private final BackupRestoreHandler restore;
   private final AuditHandler audit;
@@ -247,10 +247,10 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     zoneList = new ZoneListing(groupHandlers, remoteGroups, pendingZones, context.state()::settings, context.workers());
     deletedZoneList = new DeletedListing(groupHandlers, remoteGroups, places, context.state()::settings, context.workers());
     followFiles =
-        new FollowCalls(
+        new FollowFileHandler(
             places, settings, table, new ZoneAdoption(context.rootGroup(), context.random()));
-    primaries = new PrimaryCalls(places, settings);
-    catalogs = new CatalogCalls(places, settings, primaries);
+    primaries = new PrimaryServerHandler(places, settings);
+    catalogs = new CatalogHandler(places, settings, primaries);
     moves = new MoveCalls(context, groupHandlers, remoteGroups);
     batches =
         new BatchCalls(
@@ -288,9 +288,9 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     administrators = new AdministratorHandler(context, settings, table);
     issuer = new IssuerHandler(context, table);
     policy = new ClusterPolicyHandler(context.state()::settings, settings);
-    secondaries = new SecondaryCalls(context, settings);
-    secondaryList = new SecondaryListing(context, remoteGroups);
-    sendNotify = new ZoneAtSecondariesCall(context.secondaries(), places);
+    secondaries = new SecondaryServerHandler(context, settings);
+    secondaryList = new SecondaryListHandler(context, remoteGroups);
+    sendNotify = new SendNotifyHandler(context.secondaries(), places);
     backups = new BackupHandler(context, settings);
     restore = new BackupRestoreHandler(context, settings);
     audit = new AuditHandler(AuditReader.of(context.dataDirectory()), remoteGroups);
@@ -752,7 +752,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void setCatalogTemplate(CatalogTemplateSetting request, StreamObserver<Done> observer) {
-    respond(observer, Level.OWNER, actor -> catalogs.template(actor, request));
+    respond(observer, Level.OWNER, actor -> catalogs.setTemplate(actor, request));
   }
 
   // Signing zones.

@@ -32,7 +32,7 @@ import java.util.OptionalInt;
 
 /// Zones that come from primaries. Any node can say so, because that is a setting of the swarm;
 /// whoever leads the zone's placement group does it, and writes down what came of it.
-public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
+public record PrimaryServerHandler(ZonePlaces places, SettingsDoor settings) {
   /// Servers that a zone may come from.
   private static final int ADDRESSES_MAX = 8;
 
@@ -51,7 +51,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
     if (request.hasTrust()) {
       source.setTrust(trust(request.getTrust()));
     }
-    settings.change(actor.author(), now -> given(now, origin, source, request.getMustBeNew()));
+    settings.change(actor.author(), now -> followChange(now, origin, source, request.getMustBeNew()));
     return status(origin);
   }
 
@@ -120,7 +120,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
         request.hasGroup() ? OptionalInt.of(request.getGroup()) : OptionalInt.empty());
   }
 
-  private Optional<SettingsChange.Builder> given(
+  private Optional<SettingsChange.Builder> followChange(
       Settings now, DomainName origin, PrimarySource.Builder source, boolean mustBeNew) {
     SettingsDoor.requireLevel(now, FeatureLevel.TRANSFERS);
     if (settings.state().isOfferedCatalog(origin)) {
@@ -171,7 +171,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
     settings.change(
         actor.author(),
         now -> {
-          var source = now.primarySource(origin).orElseThrow(() -> none(origin));
+          var source = now.primarySource(origin).orElseThrow(() -> noPrimaryFailure(origin));
           long asked = source.getAsked() + 1;
           var next = source.toBuilder().setAsked(asked);
           return Optional.of(
@@ -181,7 +181,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
     return status(origin);
   }
 
-  private StatusRuntimeException none(DomainName origin) {
+  private StatusRuntimeException noPrimaryFailure(DomainName origin) {
     return places.groupOf(origin).isEmpty()
         ? MissingZone.failure(places, origin)
         : Arguments.failedPrecondition(
@@ -196,7 +196,7 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
     var status =
         PrimaryStatus.newBuilder()
             .setOrigin(origin.toString())
-            .setSource(now.primarySource(origin).orElseThrow(() -> none(origin)));
+            .setSource(now.primarySource(origin).orElseThrow(() -> noPrimaryFailure(origin)));
     now.primaryContact(origin).ifPresent(status::setContact);
     return status.build();
   }
@@ -206,11 +206,11 @@ public record PrimaryCalls(ZonePlaces places, SettingsDoor settings) {
   /// @param store of the placement group that the zone is in
   public PrimaryStatus status(DomainName origin, ZoneStore store) {
     var status = status(origin).toBuilder();
-    store.lease(origin).ifPresent(held -> tell(held, status));
+    store.lease(origin).ifPresent(held -> addZoneInfo(held, status));
     return status.build();
   }
 
-  private static void tell(Lease<ZoneVersion> held, PrimaryStatus.Builder status) {
+  private static void addZoneInfo(Lease<ZoneVersion> held, PrimaryStatus.Builder status) {
     try (held) {
       status.setSerial(held.get().serial()).setRecords(held.get().recordCount());
     }

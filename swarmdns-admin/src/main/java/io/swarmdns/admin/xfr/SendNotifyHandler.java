@@ -11,7 +11,7 @@ import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.zone.name.DomainName;
 
 /// Sends something to the secondaries of one zone at once, and shows what they answer.
-public record ZoneAtSecondariesCall(Secondaries secondaries, ZonePlaces places) {
+public record SendNotifyHandler(Secondaries secondaries, ZonePlaces places) {
 
   /// Blocks for some seconds where one does not answer.
   ///
@@ -26,17 +26,17 @@ public record ZoneAtSecondariesCall(Secondaries secondaries, ZonePlaces places) 
     secondaries
         .send(step, origin, group.number(), serial)
         .forEach((server, reply) ->
-            shown.addSecondaries(show(reply).setAddress(server.address().toString())));
+            shown.addSecondaries(toProto(reply).setAddress(server.address().toString())));
     return shown.build();
   }
 
-  private static ZoneAtSecondary.Builder show(Reply reply) {
+  private static ZoneAtSecondary.Builder toProto(Reply reply) {
     var shown = ZoneAtSecondary.newBuilder();
     return switch (reply) {
       case Reply.Heard _ -> shown;
       case Reply.Has(int serial) -> shown.setSerial(serial);
-      case Reply.Refused(String why) -> shown.setProblem(why);
-      case Reply.Silent(String why) -> shown.setProblem(why);
+      case Reply.Refused(String reason) -> shown.setProblem(reason);
+      case Reply.Silent(String reason) -> shown.setProblem(reason);
     };
   }
 }

@@ -21,25 +21,25 @@ import java.util.List;
 
 /// Shows how the secondaries stand. Each node knows that for the placement groups that it leads:
 /// what all of them say is put together.
-public record SecondaryListing(AdminContext parts, RemoteGroupClient holders) {
+public record SecondaryListHandler(AdminContext context, RemoteGroupClient remoteGroups) {
   private static final int EXAMPLES_MAX = 5;
 
   /// Another node asks for what this one knows, people for all. Blocks.
   public ListSecondariesReply list() {
     var all = new LinkedHashMap<String, SecondaryStatus>();
-    for (var setting : parts.state().settings().all(Kind.SECONDARY)) {
+    for (var setting : context.state().settings().all(Kind.SECONDARY)) {
       all.put(setting.getKey().getName(), status(setting));
     }
-    parts.secondaries().states().forEach(state -> add(all, status(state)));
+    context.secondaries().states().forEach(state -> add(all, status(state)));
     if (ForwardedCallInterceptor.group().isEmpty()) {
-      holders.callAll(0, SecondaryListing::ask).stream()
+      remoteGroups.callAll(0, SecondaryListHandler::queryPeer).stream()
           .flatMap(List::stream)
           .forEach(status -> add(all, status));
     }
     return ListSecondariesReply.newBuilder().addAllSecondaries(all.values()).build();
   }
 
-  private static List<SecondaryStatus> ask(AdminBlockingStub admin) {
+  private static List<SecondaryStatus> queryPeer(AdminBlockingStub admin) {
     try {
       return admin
           .listSecondaries(ListSecondariesRequest.getDefaultInstance())
@@ -85,13 +85,13 @@ public record SecondaryListing(AdminContext parts, RemoteGroupClient holders) {
   }
 
   private static void add(LinkedHashMap<String, SecondaryStatus> all, SecondaryStatus said) {
-    all.merge(said.getSetting().getAddress(), said, SecondaryListing::together);
+    all.merge(said.getSetting().getAddress(), said, SecondaryListHandler::merge);
   }
 
-  private static SecondaryStatus together(SecondaryStatus one, SecondaryStatus other) {
+  private static SecondaryStatus merge(SecondaryStatus one, SecondaryStatus other) {
     var both =
         one.toBuilder()
-            .setContact(together(one.getContact(), other.getContact()))
+            .setContact(merge(one.getContact(), other.getContact()))
             .setZonesBehind(one.getZonesBehind() + other.getZonesBehind())
             .setBehindSeconds(Math.max(one.getBehindSeconds(), other.getBehindSeconds()))
             .setProblem(one.getProblem().isEmpty() ? other.getProblem() : one.getProblem());
@@ -102,7 +102,7 @@ public record SecondaryListing(AdminContext parts, RemoteGroupClient holders) {
   }
 
   /// Whoever reaches it knows best: other nodes may have asked it long ago.
-  private static Contact together(Contact one, Contact other) {
+  private static Contact merge(Contact one, Contact other) {
     return one == Contact.REACHED || other == Contact.CONTACT_UNSPECIFIED ? one : other;
   }
 }

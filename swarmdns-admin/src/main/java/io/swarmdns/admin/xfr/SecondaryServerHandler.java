@@ -21,7 +21,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;
 
 /// Who is told when zones change.
-public record SecondaryCalls(AdminContext parts, SettingsDoor settings) {
+public record SecondaryServerHandler(AdminContext context, SettingsDoor settings) {
   /// Each takes memory for every zone that it lacks.
   private static final int SECONDARIES_MAX = 100;
 
@@ -30,7 +30,7 @@ public record SecondaryCalls(AdminContext parts, SettingsDoor settings) {
   public Done add(Actor actor, SecondarySetting request) throws InterruptedException {
     var name = name(request.getAddress());
     if (!name.equals(Audience.NAME_SERVERS)
-        && parts.secondaries().isOurs(ServerAddress.parse(name))) {
+        && context.secondaries().isOurs(ServerAddress.parse(name))) {
       throw Arguments.failedPrecondition(
           name + " is a node of this cluster: nodes tell each other by themselves");
     }
@@ -39,11 +39,11 @@ public record SecondaryCalls(AdminContext parts, SettingsDoor settings) {
             .setKey(Settings.key(Kind.SECONDARY, name))
             .setSecondary(secondary(request))
             .build();
-    settings.change(actor.author(), now -> changed(now, added));
+    settings.change(actor.author(), now -> addChange(now, added));
     return Done.getDefaultInstance();
   }
 
-  private static Optional<SettingsChange.Builder> changed(Settings now, Setting added) {
+  private static Optional<SettingsChange.Builder> addChange(Settings now, Setting added) {
     SettingsDoor.requireLevel(now, FeatureLevel.TRANSFERS);
     var key = added.getSecondary().getKey();
     if (!key.isEmpty() && SharedKey.of(now, DomainName.parse(key)).isEmpty()) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// Catalog zones. Any node can say which there are, because that is a setting of the swarm; whoever
 /// leads the catalog's zone does the work, and writes down how it stands.
-public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCalls primaries) {
+public record CatalogHandler(ZonePlaces places, SettingsDoor settings, PrimaryServerHandler primaries) {
   /// Characters of a template's name: of a string in a TXT record.
   private static final int NAME_MAX = 255;
 
@@ -37,7 +37,7 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
     var origin = Arguments.origin(source.getOrigin());
     actor.requireZone(origin);
     SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
-    requireNone(Kind.OFFERED_CATALOG, origin, "this swarm offers the catalog itself");
+    requireAbsent(Kind.OFFERED_CATALOG, origin, "this swarm offers the catalog itself");
     boolean hasPrimaries = settings.state().settings().primarySource(origin).isPresent();
     if (source.getAddressesCount() > 0) {
       var _ = primaries.follow(actor, source.toBuilder().setMustBeNew(!hasPrimaries).build());
@@ -56,9 +56,9 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
     return Done.getDefaultInstance();
   }
 
-  private void requireNone(Kind kind, DomainName origin, String why) {
+  private void requireAbsent(Kind kind, DomainName origin, String reason) {
     if (settings.state().settings().get(kind, origin.toString()).isPresent()) {
-      throw Arguments.failedPrecondition(why + "; first swarmctl catalog release " + origin);
+      throw Arguments.failedPrecondition(reason + "; first swarmctl catalog release " + origin);
     }
   }
 
@@ -67,7 +67,7 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
-    requireNone(Kind.FOLLOWED_CATALOG, origin, "this swarm follows the catalog");
+    requireAbsent(Kind.FOLLOWED_CATALOG, origin, "this swarm follows the catalog");
     var offered = OfferedCatalog.newBuilder();
     request.getZonesList().forEach(zone -> offered.addZones(Arguments.origin(zone).toString()));
     var key = Settings.key(Kind.OFFERED_CATALOG, origin.toString());
@@ -97,14 +97,14 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
               .flatMap(kind -> now.get(kind, origin.toString()).stream())
               .forEach(setting -> change.addRemove(setting.getKey()));
           if (change.getRemoveCount() == 0) {
-            throw none(origin);
+            throw notFound(origin);
           }
           return Optional.of(change);
         });
     return Done.getDefaultInstance();
   }
 
-  private static StatusRuntimeException none(DomainName origin) {
+  private static StatusRuntimeException notFound(DomainName origin) {
     return CallFailure.of(
         Status.NOT_FOUND, "no catalog " + origin + " here; see swarmctl catalog list");
   }
@@ -133,14 +133,14 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
   }
 
   /// Says where members of a group come from, or forgets it.
-  public Done template(Actor actor, CatalogTemplateSetting request) throws InterruptedException {
+  public Done setTemplate(Actor actor, CatalogTemplateSetting request) throws InterruptedException {
     SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
     var name = request.getName();
     if (name.isEmpty() || name.length() > NAME_MAX) {
       throw Arguments.invalid("a template has the name of a group in the catalog");
     }
     var key = Settings.key(Kind.CATALOG_TEMPLATE, name);
-    var change = request.hasTemplate() ? set(key, request) : null;
+    var change = request.hasTemplate() ? templateChange(key, request) : null;
     settings.change(
         actor.author(),
         now -> {
@@ -155,14 +155,14 @@ public record CatalogCalls(ZonePlaces places, SettingsDoor settings, PrimaryCall
     return Done.getDefaultInstance();
   }
 
-  private SettingsChange.Builder set(SettingKey key, CatalogTemplateSetting request) {
+  private SettingsChange.Builder templateChange(SettingKey key, CatalogTemplateSetting request) {
     var template = request.getTemplate().toBuilder();
     if (template.getAddressesCount() > 0) {
-      var addresses = PrimaryCalls.addresses(template.getAddressesList(), template.hasTrust());
+      var addresses = PrimaryServerHandler.addresses(template.getAddressesList(), template.hasTrust());
       template.clearAddresses().addAllAddresses(addresses);
       template.setKey(primaries.key(template.getKey()));
       if (template.hasTrust()) {
-        template.setTrust(PrimaryCalls.trust(template.getTrust()));
+        template.setTrust(PrimaryServerHandler.trust(template.getTrust()));
       }
     }
     return SettingsChange.newBuilder()

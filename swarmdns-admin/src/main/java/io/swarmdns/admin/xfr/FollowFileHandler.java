@@ -22,7 +22,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;
 
 /// Lets zones follow files, and lets them go. Any node can: that is a setting of the swarm.
-public record FollowCalls(
+public record FollowFileHandler(
     ZonePlaces places, SettingsDoor settings, NodeTable nodes, ZoneAdoption adoption) {
 
   /// Lets a zone be edited that followed a file, or came from a primary; any other is as it should
@@ -34,21 +34,21 @@ public record FollowCalls(
       throw MissingZone.failure(places, origin);
     }
     if (adoption.concerns(origin)) {
-      take(actor, origin);
+      adopt(actor, origin);
     }
-    settings.change(actor.author(), now -> released(now, origin));
+    settings.change(actor.author(), now -> releaseChange(now, origin));
     return Done.getDefaultInstance();
   }
 
-  private void take(Actor actor, DomainName origin) throws InterruptedException {
+  private void adopt(Actor actor, DomainName origin) throws InterruptedException {
     switch (adoption.release(actor.author(), origin)) {
       case EditOutcome.Committed _ -> {}
       case EditOutcome.NotMade(var refused) -> throw SettingsDoor.failure(refused);
       case EditOutcome.NotLeader _ ->
           throw CallFailure.of(Status.UNAVAILABLE, "nobody leads now: try again");
-      case EditOutcome.Unknown(String why) ->
+      case EditOutcome.Unknown(String reason) ->
           throw CallFailure.of(
-              Status.UNAVAILABLE, "it is not known whether this was done (" + why + "): look");
+              Status.UNAVAILABLE, "it is not known whether this was done (" + reason + "): look");
     }
   }
 
@@ -69,7 +69,7 @@ public record FollowCalls(
               + origin
               + " 0");
     }
-    settings.change(actor.author(), now -> followed(now, origin, node));
+    settings.change(actor.author(), now -> followChange(now, origin, node));
     return Done.getDefaultInstance();
   }
 
@@ -89,7 +89,7 @@ public record FollowCalls(
     }
   }
 
-  private Optional<SettingsChange.Builder> followed(Settings now, DomainName origin, String node) {
+  private Optional<SettingsChange.Builder> followChange(Settings now, DomainName origin, String node) {
     if (!now.nodes().containsKey(node)) {
       throw CallFailure.of(
           Status.NOT_FOUND, "no node " + Arguments.printable(node) + "; see swarmctl node list");
@@ -115,11 +115,11 @@ public record FollowCalls(
                     .setFollowedZone(FollowedZone.newBuilder().setNode(node))));
   }
 
-  private static Optional<SettingsChange.Builder> released(Settings now, DomainName origin) {
+  private static Optional<SettingsChange.Builder> releaseChange(Settings now, DomainName origin) {
     var change = SettingsChange.newBuilder();
     now.get(Kind.FOLLOWED_ZONE, origin.toString())
         .ifPresent(setting -> change.addExpected(setting).addRemove(setting.getKey()));
-    PrimaryCalls.release(now, origin, change);
+    PrimaryServerHandler.release(now, origin, change);
     return change.getRemoveCount() == 0 ? Optional.empty() : Optional.of(change);
   }
 }
