@@ -37,22 +37,22 @@ import io.swarmdns.admin.xfr.PrimaryServerHandler;
 import io.swarmdns.admin.xfr.SecondaryServerHandler;
 import io.swarmdns.admin.xfr.SecondaryListHandler;
 import io.swarmdns.admin.xfr.SendNotifyHandler;
-import io.swarmdns.admin.zone.AwaitedZones;
-import io.swarmdns.admin.zone.BatchCalls;
-import io.swarmdns.admin.zone.BatchItems;
-import io.swarmdns.admin.zone.DeletedListing;
-import io.swarmdns.admin.zone.GroupCare;
-import io.swarmdns.admin.zone.GroupDesk;
-import io.swarmdns.admin.zone.GroupDesks;
-import io.swarmdns.admin.zone.ImportCalls;
-import io.swarmdns.admin.zone.ImportText;
-import io.swarmdns.admin.zone.MetadataCalls;
-import io.swarmdns.admin.zone.MoveCalls;
-import io.swarmdns.admin.zone.ReadCall;
-import io.swarmdns.admin.zone.Replies;
-import io.swarmdns.admin.zone.SearchCall;
-import io.swarmdns.admin.zone.Undeletion;
-import io.swarmdns.admin.zone.ZoneListing;
+import io.swarmdns.admin.zone.PendingSecondaryZones;
+import io.swarmdns.admin.zone.BatchHandler;
+import io.swarmdns.admin.zone.BatchItemHandler;
+import io.swarmdns.admin.zone.DeletedZoneListHandler;
+import io.swarmdns.admin.zone.GroupMaintenance;
+import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.admin.zone.GroupHandlerRegistry;
+import io.swarmdns.admin.zone.ImportHandler;
+import io.swarmdns.admin.zone.ImportFile;
+import io.swarmdns.admin.zone.MetadataHandler;
+import io.swarmdns.admin.zone.ZoneMoveHandler;
+import io.swarmdns.admin.zone.ReadZoneHandler;
+import io.swarmdns.admin.zone.EditReplies;
+import io.swarmdns.admin.zone.SearchHandler;
+import io.swarmdns.admin.zone.UndeleteHandler;
+import io.swarmdns.admin.zone.ZoneListHandler;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.BindableService;
 import io.grpc.Status;
@@ -199,17 +199,17 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final StatusHandler status;
   private final ZonePlaces places;
   private final RemoteGroupClient remoteGroups;
-  private final GroupDesks groupHandlers;
-  private final AwaitedZones pendingZones;
-  private final ZoneListing zoneList;
-  private final DeletedListing deletedZoneList;
+  private final GroupHandlerRegistry groupHandlers;
+  private final PendingSecondaryZones pendingZones;
+  private final ZoneListHandler zoneList;
+  private final DeletedZoneListHandler deletedZoneList;
   private final FollowFileHandler followFiles;
   private final PrimaryServerHandler primaries;
   private final CatalogHandler catalogs;
-  private final MoveCalls moves;
-  private final BatchCalls batches;
-  private final GroupCare maintenance;
-  private final ImportCalls imports;
+  private final ZoneMoveHandler moves;
+  private final BatchHandler batches;
+  private final GroupMaintenance maintenance;
+  private final ImportHandler imports;
   private final NodeHandler nodes;
   private final PlacementHandler placement;
   private final GroupRecoveryHandler recovery;
@@ -229,7 +229,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final TsigKeyHandler tsigKeys;
   private final GrantHandler grants;
   private final ApiKeyHandler apiKeys;
-  private final MetadataCalls metadata;
+  private final MetadataHandler metadata;
 
   /// @param context of the node, which has joined its swarm
   public AdminService(AdminContext context) {
@@ -242,24 +242,24 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     roleInterceptor = new NodeRoleInterceptor(context.node(), context.state()::settings, context.log()::status, table);
     places = new ZonePlaces(context.state()::settings, context.store());
     remoteGroups = new RemoteGroupClient(context.holderChannels());
-    groupHandlers = new GroupDesks(context, table, places, calls);
-    pendingZones = new AwaitedZones(context.state()::settings, places);
-    zoneList = new ZoneListing(groupHandlers, remoteGroups, pendingZones, context.state()::settings, context.workers());
-    deletedZoneList = new DeletedListing(groupHandlers, remoteGroups, places, context.state()::settings, context.workers());
+    groupHandlers = new GroupHandlerRegistry(context, table, places, calls);
+    pendingZones = new PendingSecondaryZones(context.state()::settings, places);
+    zoneList = new ZoneListHandler(groupHandlers, remoteGroups, pendingZones, context.state()::settings, context.workers());
+    deletedZoneList = new DeletedZoneListHandler(groupHandlers, remoteGroups, places, context.state()::settings, context.workers());
     followFiles =
         new FollowFileHandler(
             places, settings, table, new ZoneAdoption(context.rootGroup(), context.random()));
     primaries = new PrimaryServerHandler(places, settings);
     catalogs = new CatalogHandler(places, settings, primaries);
-    moves = new MoveCalls(context, groupHandlers, remoteGroups);
+    moves = new ZoneMoveHandler(context, groupHandlers, remoteGroups);
     batches =
-        new BatchCalls(
+        new BatchHandler(
             groupHandlers,
             remoteGroups,
             places,
-            new BatchItems(access, roleInterceptor, context.loader(), moves),
+            new BatchItemHandler(access, roleInterceptor, context.loader(), moves),
             context.workers());
-    maintenance = new GroupCare(context, groupHandlers, moves.moves());
+    maintenance = new GroupMaintenance(context, groupHandlers, moves.moves());
     maintenance.start();
     status =
         new StatusHandler(
@@ -267,19 +267,19 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
             context.workers(),
             context.timer());
     imports =
-        new ImportCalls(
+        new ImportHandler(
             calls,
             access,
             groupHandlers,
             context.loader(),
-            new ImportText.Spool(
+            new ImportFile.Spool(
                 context.dataDirectory().resolve(IMPORT_DIRECTORY), context.nodeInfo().diskReserveBytes()),
             context.timer());
     nodes =
         new NodeHandler(
             settings,
             table,
-            new NodeRemovalCheck(() -> groupHandlers.all().stream().map(GroupDesk::group).toList(), table),
+            new NodeRemovalCheck(() -> groupHandlers.all().stream().map(GroupHandlers::group).toList(), table),
             context.state()::settings,
             context.clock());
     placement = new PlacementHandler(context.store(), context.state(), settings, table);
@@ -308,7 +308,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     externalKeys = new ExternalKeyHandler(settings, signing, new SharedZones(signed));
     tsigKeys = new TsigKeyHandler(context.state()::settings, settings, context.random(), context.clock());
     apiKeys = new ApiKeyHandler(new ApiKeys(settings, context.random(), context.clock()), context.nodeInfo());
-    metadata = new MetadataCalls(settings, places);
+    metadata = new MetadataHandler(settings, places);
     grants = new GrantHandler(context.state()::settings, settings, places, context.clock());
   }
 
@@ -319,7 +319,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   }
 
   /// Looks after the placement groups that this node leads.
-  GroupCare maintenance() {
+  GroupMaintenance maintenance() {
     return maintenance;
   }
 
@@ -403,13 +403,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     try {
       var actor = access.require(Level.EDITOR);
       var handlers = groupHandlers.current();
-      if (Undeletion.isAskedFor(request.getChangeset())) {
-        var _ = calls.run(responses, () -> handlers.undeletion().run(actor, request, responses));
+      if (UndeleteHandler.isUndelete(request.getChangeset())) {
+        var _ = calls.run(responses, () -> handlers.undelete().run(actor, request, responses));
       } else {
         handlers.edits().edit(actor, request, responses);
       }
     } catch (RuntimeException e) {
-      Replies.fail(responses, CallExecutor.status(e));
+      EditReplies.fail(responses, CallExecutor.status(e));
     }
   }
 
@@ -418,7 +418,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     var responses = new Outlet<>(observer);
     try {
       access.require(Level.READER);
-      batches.take(request, responses);
+      batches.handle(request, responses);
     } catch (RuntimeException e) {
       responses.fail(CallExecutor.status(e));
     }
@@ -439,7 +439,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public StreamObserver<ImportRequest> import_(StreamObserver<EditProgress> observer) {
     var responses = new Outlet<>(observer);
-    return openRequestStream(() -> imports.importZone(responses), status -> Replies.fail(responses, status));
+    return openRequestStream(() -> imports.importZone(responses), status -> EditReplies.fail(responses, status));
   }
 
   @Override
@@ -454,7 +454,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
       return open.get();
     } catch (StatusRuntimeException e) {
       fail.accept(e.getStatus());
-      return new ImportCalls.Ignored();
+      return new ImportHandler.DiscardingObserver();
     }
   }
 
@@ -896,7 +896,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     respondStreaming(
         observer,
         Level.READER,
-        responses -> new ReadCall(request, responses).run(groupHandlers.current(), pendingZones));
+        responses -> new ReadZoneHandler(request, responses).run(groupHandlers.current(), pendingZones));
   }
 
   @Override
@@ -905,7 +905,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         observer,
         Level.READER,
         responses ->
-            responses.end(new SearchCall(request).run(groupHandlers, remoteGroups, context.state().settings())));
+            responses.end(new SearchHandler(request).run(groupHandlers, remoteGroups, context.state().settings())));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.admin.zone.RecordLines;
+import io.swarmdns.admin.zone.DiffLines;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -298,6 +298,6 @@ class ImportsTest {
     var plan = node.plan(node.header("example."), zone(6, 30_000, "10.0"));
     assertTrue(plan.getFirst().getSummary().getLinesLeftOut());
     assertEquals(29_999, plan.getFirst().getSummary().getRecordsAdded());
-    assertEquals(RecordLines.LINES_MAX, lines(plan).lines().count());
+    assertEquals(DiffLines.LINES_MAX, lines(plan).lines().count());
   }
 }

@@ -253,12 +253,12 @@ class ZoneMovesTest {
   }
 
   private void runMaintenanceAnHourLater() {
-    n1.service.maintenance().look();
-    n2.service.maintenance().look();
+    n1.service.maintenance().runOnce();
+    n2.service.maintenance().runOnce();
     n1.clockAheadMillis.addAndGet(3_600_000);
     n2.clockAheadMillis.addAndGet(3_600_000);
-    n1.service.maintenance().look();
-    n2.service.maintenance().look();
+    n1.service.maintenance().runOnce();
+    n2.service.maintenance().runOnce();
   }
 
   /// Nobody asks again, and the nodes go on by themselves.

@@ -3,7 +3,7 @@ package io.swarmdns.admin.backup;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.zone.ExportCall;
+import io.swarmdns.admin.zone.ExportHandler;
 import io.swarmdns.admin.zone.ZoneContent;
 import io.swarmdns.gossip.channel.Outlet;
 import com.google.protobuf.ByteString;
@@ -178,7 +178,7 @@ public final class BackupRestoreHandler {
                   origin,
                   untilMillis(request),
                   keys,
-                  (zone, serial) -> ExportCall.write(content(zone, serial, as), responses));
+                  (zone, serial) -> ExportHandler.write(content(zone, serial, as), responses));
       if (!there) {
         throw noSuchZone(origin);
       }
@@ -197,7 +197,7 @@ public final class BackupRestoreHandler {
   /// gone since or not. Where the SOA is signed, only its signer can make another.
   private static ZoneContent content(ZoneVersion zone, int highest, DomainName as) {
     if (!as.equals(zone.origin())) {
-      return ZoneContent.of(zone, serialIncrement(zone, highest)).as(as);
+      return ZoneContent.of(zone, serialIncrement(zone, highest)).withOrigin(as);
     }
     return ZoneContent.of(zone, zone.isSigned() ? List.of() : serialIncrement(zone, highest));
   }

@@ -2,7 +2,7 @@ package io.swarmdns.admin.dnssec;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.zone.MissingZone;
+import io.swarmdns.admin.zone.ZoneNotFound;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
@@ -85,7 +85,7 @@ public record DnssecHandler(
     long end = System.nanoTime() + ZONE_WAIT_MAX.toNanos();
     while (!isLocal(origin)) {
       if (System.nanoTime() > end) {
-        throw MissingZone.failure(places, origin);
+        throw ZoneNotFound.failure(places, origin);
       }
       Thread.sleep(ZONE_WAIT_MAX.toMillis() / 50);
     }
@@ -132,7 +132,7 @@ public record DnssecHandler(
   }
 
   Lease<ZoneVersion> requireLease(DomainName origin) {
-    return lease(origin).orElseThrow(() -> MissingZone.failure(places, origin));
+    return lease(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin));
   }
 
   private Optional<Lease<ZoneVersion>> lease(DomainName origin) {
@@ -271,7 +271,7 @@ public record DnssecHandler(
 
   private StatusRuntimeException notSignedFailure(DomainName origin) {
     if (places.groupOf(origin).isEmpty()) {
-      return MissingZone.failure(places, origin);
+      return ZoneNotFound.failure(places, origin);
     }
     return CallFailure.of(
         Status.NOT_FOUND,

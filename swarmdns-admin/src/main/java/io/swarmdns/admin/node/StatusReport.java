@@ -4,8 +4,8 @@ import io.swarmdns.admin.dnssec.HsmReport;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.swarmdns.admin.zone.GroupDesk;
-import io.swarmdns.admin.zone.GroupDesks;
+import io.swarmdns.admin.zone.GroupHandlers;
+import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.catalog.CatalogTexts;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.placement.GroupQuorum;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// is, and what needs attention. Thread-safe.
 ///
 /// @param startedMillis since when this node listens to the others
-public record StatusReport(AdminContext context, NodeTable nodes, GroupDesks groupHandlers, long startedMillis) {
+public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRegistry groupHandlers, long startedMillis) {
 
   SwarmStatus build() {
     var log = context.log().status();
@@ -47,7 +47,7 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupDesks gro
             .addAllGroupsWithoutLeader(
                 Stream.concat(
                         held.stream()
-                            .map(GroupDesk::group)
+                            .map(GroupHandlers::group)
                             .filter(group -> group.log().leader().isEmpty())
                             .map(GroupParts::number),
                         quorums.stream().filter(GroupQuorum::isLeaderless).map(GroupQuorum::group))

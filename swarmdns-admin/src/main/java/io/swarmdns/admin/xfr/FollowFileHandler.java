@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.swarmdns.admin.zone.MissingZone;
+import io.swarmdns.admin.zone.ZoneNotFound;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZoneAdoption;
@@ -31,7 +31,7 @@ public record FollowFileHandler(
     actor.requireZone(origin);
     boolean hasPrimary = settings.state().settings().primarySource(origin).isPresent();
     if (places.groupOf(origin).isEmpty() && !hasPrimary) {
-      throw MissingZone.failure(places, origin);
+      throw ZoneNotFound.failure(places, origin);
     }
     if (adoption.concerns(origin)) {
       adopt(actor, origin);
@@ -58,7 +58,7 @@ public record FollowFileHandler(
   /// @param node its name
   public Done follow(Actor actor, DomainName origin, String node) throws InterruptedException {
     actor.requireZone(origin);
-    int placed = places.groupOf(origin).orElseThrow(() -> MissingZone.failure(places, origin));
+    int placed = places.groupOf(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin));
     if (placed != 0) {
       throw CallFailure.of(
           Status.FAILED_PRECONDITION,

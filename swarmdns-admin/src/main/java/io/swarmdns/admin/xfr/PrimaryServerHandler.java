@@ -2,7 +2,7 @@ package io.swarmdns.admin.xfr;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.admin.zone.MissingZone;
+import io.swarmdns.admin.zone.ZoneNotFound;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.SettingsDoor;
@@ -134,7 +134,7 @@ public record PrimaryServerHandler(ZonePlaces places, SettingsDoor settings) {
           "the zone exists; to give it to a primary: swarmctl zone follow " + origin + " --from …");
     }
     if (!mustBeNew && !exists && before.isEmpty()) {
-      throw MissingZone.failure(places, origin);
+      throw ZoneNotFound.failure(places, origin);
     }
     settings
         .state()
@@ -183,7 +183,7 @@ public record PrimaryServerHandler(ZonePlaces places, SettingsDoor settings) {
 
   private StatusRuntimeException noPrimaryFailure(DomainName origin) {
     return places.groupOf(origin).isEmpty()
-        ? MissingZone.failure(places, origin)
+        ? ZoneNotFound.failure(places, origin)
         : Arguments.failedPrecondition(
             origin
                 + " comes from no primary; if it should: swarmctl zone follow "

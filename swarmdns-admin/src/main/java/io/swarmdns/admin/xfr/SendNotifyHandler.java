@@ -1,6 +1,6 @@
 package io.swarmdns.admin.xfr;
 
-import io.swarmdns.admin.zone.MissingZone;
+import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.notify.Reply;
@@ -19,7 +19,7 @@ public record SendNotifyHandler(Secondaries secondaries, ZonePlaces places) {
   public ZoneAtSecondaries send(Step step, GroupParts group, DomainName origin) {
     int serial;
     try (var zone =
-        group.store().lease(origin).orElseThrow(() -> MissingZone.failure(places, origin))) {
+        group.store().lease(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin))) {
       serial = zone.get().serial();
     }
     var shown = ZoneAtSecondaries.newBuilder().setOrigin(origin.toString()).setSerial(serial);

@@ -50,7 +50,7 @@ final class ChangeWarnings {
     var problems =
         new ArrayList<>(found.stream().map(each -> problem(each.text(), each.advice())).toList());
     changes.stream()
-        .filter(change -> hasPolicy(change.before()) && !hasPolicy(change.after()))
+        .filter(change -> hasSpf(change.before()) && !hasSpf(change.after()))
         .map(change ->
             problem(
                 change.owner() + ": its SPF record is gone",
@@ -65,7 +65,7 @@ final class ChangeWarnings {
 
   /// Whether a TXT record set says who may send mail (RFC 7208): it is easily replaced by another
   /// text for the same name.
-  private static boolean hasPolicy(@Nullable RRsetData data) {
+  private static boolean hasSpf(@Nullable RRsetData data) {
     return data != null
         && data.records().stream()
             .anyMatch(record ->

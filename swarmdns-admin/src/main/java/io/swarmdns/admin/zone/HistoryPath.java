@@ -41,8 +41,8 @@ sealed interface HistoryPath {
       return none(origin, "nothing is known of the zone's history", "");
     }
     // Places: 0 is the newest version, i + 1 what was before step i.
-    int toAt = to == 0 ? 0 : place(newestFirst, to);
-    int fromAt = from == 0 ? toAt + 1 : place(newestFirst, from);
+    int toAt = to == 0 ? 0 : indexOf(newestFirst, to);
+    int fromAt = from == 0 ? toAt + 1 : indexOf(newestFirst, from);
     if (toAt < 0 || fromAt < 0 || fromAt > newestFirst.size()) {
       return none(
           origin,
@@ -81,7 +81,7 @@ sealed interface HistoryPath {
     return new None(Refusals.of(Refused.Kind.NO_SUCH_SERIAL, origin, problem, advice));
   }
 
-  private static int place(List<HistoryRecord> newestFirst, int serial) {
+  private static int indexOf(List<HistoryRecord> newestFirst, int serial) {
     for (int i = 0; i < newestFirst.size(); i++) {
       if (newestFirst.get(i).getAfter().getSerial() == serial) {
         return i;
@@ -112,7 +112,7 @@ sealed interface HistoryPath {
   record Key(DomainName owner, int type) {}
 
   /// What steps come to, each RRset once: those that end as they began are left out.
-  static List<io.swarmdns.zone.store.RRsetChange> net(
+  static List<io.swarmdns.zone.store.RRsetChange> netChanges(
       List<io.swarmdns.zone.store.RRsetChange> steps) {
     var net = new LinkedHashMap<Key, io.swarmdns.zone.store.RRsetChange>();
     for (var step : steps) {
@@ -124,11 +124,11 @@ sealed interface HistoryPath {
                   first.owner(), first.type(), first.before(), last.after()));
     }
     return net.values().stream()
-        .filter(change -> !same(change.type(), change.before(), change.after()))
+        .filter(change -> !isSame(change.type(), change.before(), change.after()))
         .toList();
   }
 
-  private static boolean same(int type, @Nullable RRsetData a, @Nullable RRsetData b) {
+  private static boolean isSame(int type, @Nullable RRsetData a, @Nullable RRsetData b) {
     return a == null ? b == null : b != null && a.isSame(type, b);
   }
 }

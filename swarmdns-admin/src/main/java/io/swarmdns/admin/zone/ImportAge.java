@@ -18,11 +18,11 @@ final class ImportAge {
   /// The import begins.
   synchronized void begin(ImportHeader first) {
     header = first;
-    look();
+    refresh();
   }
 
   /// Looks whether it has been done meanwhile.
-  synchronized void look() {
+  synchronized void refresh() {
     long madeMillis = header.getMadeMillis();
     if (madeMillis == 0) {
       return; // its client does not tell
@@ -37,8 +37,8 @@ final class ImportAge {
   }
 
   /// The header with the time that the import counts as made at.
-  synchronized ImportHeader now() {
-    look();
+  synchronized ImportHeader currentHeader() {
+    refresh();
     return header;
   }
 }

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// lines up to a bound. Belongs to one thread.
 final class PlanBuilder {
   /// Characters of lines in a message, one line more at most.
-  private static final int PIECE_CHARS = 64 << 10;
+  private static final int CHUNK_CHARS = 64 << 10;
 
-  private final RecordLines lines = new RecordLines();
+  private final DiffLines lines = new DiffLines();
   private final SignatureTtls before;
   private final SignatureTtls after;
   private long added;
@@ -70,13 +70,13 @@ final class PlanBuilder {
   }
 
   /// A zone that comes as a whole.
-  static PlanBuilder ofNew(ZoneVersion version) {
-    return whole(version, (owner, type, data) -> new RRsetChange(owner, type, null, data));
+  static PlanBuilder ofNewZone(ZoneVersion version) {
+    return ofWholeZone(version, (owner, type, data) -> new RRsetChange(owner, type, null, data));
   }
 
   /// A zone that goes.
-  static PlanBuilder ofGone(ZoneVersion version) {
-    return whole(version, (owner, type, data) -> new RRsetChange(owner, type, data, null));
+  static PlanBuilder ofDeletedZone(ZoneVersion version) {
+    return ofWholeZone(version, (owner, type, data) -> new RRsetChange(owner, type, data, null));
   }
 
   @FunctionalInterface
@@ -84,7 +84,7 @@ final class PlanBuilder {
     RRsetChange of(DomainName owner, int type, RRsetData data);
   }
 
-  private static PlanBuilder whole(ZoneVersion version, Change change) {
+  private static PlanBuilder ofWholeZone(ZoneVersion version, Change change) {
     var plan = new PlanBuilder(_ -> Map.of(), _ -> Map.of());
     try {
       ZoneContent.of(version, List.of())
@@ -108,12 +108,12 @@ final class PlanBuilder {
           from != null && to != null && from.ttlSeconds() == to.ttlSeconds()
               ? common(change.type(), from, to)
               : Set.<ByteBuffer>of();
-      removed += list('-', change, from, kept, before, ofName);
-      added += list('+', change, to, kept, after, ofName);
+      removed += addLines('-', change, from, kept, before, ofName);
+      added += addLines('+', change, to, kept, after, ofName);
     }
   }
 
-  private long list(
+  private long addLines(
       char sign,
       RRsetChange change,
       @Nullable RRsetData data,
@@ -185,21 +185,21 @@ final class PlanBuilder {
   }
 
   /// Sends the summary, completed by the counts, and then the lines.
-  void send(PlanSummary.Builder summary, Outlet<PlanPiece> outlet) throws InterruptedException {
-    outlet.sendPatiently(
+  void send(PlanSummary.Builder summary, Outlet<PlanPiece> responses) throws InterruptedException {
+    responses.sendPatiently(
         PlanPiece.newBuilder()
             .setSummary(
                 summary
                     .setRecordsAdded(added)
                     .setRecordsRemoved(removed)
-                    .setLinesLeftOut(lines.leftOut()))
+                    .setLinesLeftOut(lines.truncated()))
             .build());
     var text = lines.text();
     int from = 0;
     while (from < text.length()) {
-      int end = Math.min(text.length(), from + PIECE_CHARS);
+      int end = Math.min(text.length(), from + CHUNK_CHARS);
       end = text.indexOf('\n', end - 1) + 1;
-      outlet.sendPatiently(PlanPiece.newBuilder().setLines(text.substring(from, end)).build());
+      responses.sendPatiently(PlanPiece.newBuilder().setLines(text.substring(from, end)).build());
       from = end;
     }
   }

@@ -20,10 +20,10 @@ import java.util.TreeMap;
 /// A version with some of its RRsets replaced: what a zone was once, without building it. The
 /// version is held by a lease meanwhile. Belongs to one thread.
 ///
-/// @param instead by name, in canonical order, and type: what is there instead; empty: nothing
+/// @param overrides by name, in canonical order, and type: what is there instead; empty: nothing
 public record ZoneContent(
     ZoneVersion version,
-    NavigableMap<DomainName, Map<Integer, Optional<RRsetData>>> instead,
+    NavigableMap<DomainName, Map<Integer, Optional<RRsetData>>> overrides,
     Optional<MovedApex> moved) {
 
   /// @param changes in the order to make them
@@ -38,8 +38,8 @@ public record ZoneContent(
   }
 
   /// The same in a zone of another name ([MovedApex]).
-  public ZoneContent as(DomainName origin) {
-    return new ZoneContent(version, instead, Optional.of(new MovedApex(version.origin(), origin)));
+  public ZoneContent withOrigin(DomainName origin) {
+    return new ZoneContent(version, overrides, Optional.of(new MovedApex(version.origin(), origin)));
   }
 
   DomainName origin() {
@@ -50,38 +50,38 @@ public record ZoneContent(
   @FunctionalInterface
   interface Visitor {
     /// @param rrsets by type, ascending
-    void name(DomainName owner, NavigableMap<Integer, RRsetData> rrsets) throws IOException;
+    void visit(DomainName owner, NavigableMap<Integer, RRsetData> rrsets) throws IOException;
   }
 
   /// Shows each name that has RRsets, in canonical order.
   void forEach(Visitor visitor) throws IOException {
     var rrsets = new NodeRRsets(version.origin());
-    var left = new TreeMap<>(instead);
+    var left = new TreeMap<>(overrides);
     var nodes = version.nodes();
     for (long node = nodes.next(); node != 0; node = nodes.next()) {
       var owner = NodeNames.absolute(node, version.origin());
       while (!left.isEmpty() && left.firstKey().compareTo(owner) < 0) {
         var gone = left.pollFirstEntry();
-        show(visitor, gone.getKey(), new TreeMap<>(), gone.getValue());
+        visitOwner(visitor, gone.getKey(), new TreeMap<>(), gone.getValue());
       }
       var changed = left.isEmpty() ? null : left.remove(owner);
-      show(visitor, owner, read(node, rrsets), changed == null ? Map.of() : changed);
+      visitOwner(visitor, owner, read(node, rrsets), changed == null ? Map.of() : changed);
     }
     for (var gone : left.entrySet()) {
-      show(visitor, gone.getKey(), new TreeMap<>(), gone.getValue());
+      visitOwner(visitor, gone.getKey(), new TreeMap<>(), gone.getValue());
     }
   }
 
   /// Shows one name if it has RRsets, without a look at the others.
   ///
   /// @param owner lies in the zone
-  void show(DomainName owner, OwnerLookup lookup, Visitor visitor) throws IOException {
+  void visitOwner(DomainName owner, OwnerLookup lookup, Visitor visitor) throws IOException {
     long node = lookup.find(version, owner);
     var here =
         node == 0
             ? new TreeMap<Integer, RRsetData>()
             : read(node, new NodeRRsets(version.origin()));
-    show(visitor, owner, here, instead.getOrDefault(owner, Map.of()));
+    visitOwner(visitor, owner, here, overrides.getOrDefault(owner, Map.of()));
   }
 
   private static NavigableMap<Integer, RRsetData> read(long node, NodeRRsets rrsets) {
@@ -93,7 +93,7 @@ public record ZoneContent(
     return here;
   }
 
-  private void show(
+  private void visitOwner(
       Visitor visitor,
       DomainName owner,
       NavigableMap<Integer, RRsetData> here,
@@ -105,7 +105,7 @@ public record ZoneContent(
     });
     var shown = moved.map(apex -> apex.rrsets(here)).orElse(here);
     if (!shown.isEmpty()) {
-      visitor.name(moved.map(apex -> apex.owner(owner)).orElse(owner), shown);
+      visitor.visit(moved.map(apex -> apex.owner(owner)).orElse(owner), shown);
     }
   }
 }

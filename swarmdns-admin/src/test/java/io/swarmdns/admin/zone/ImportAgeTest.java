@@ -32,7 +32,7 @@ class ImportAgeTest {
   private final ImportAge age = new ImportAge(state);
   private int entries;
 
-  private void done(ByteString request, long timeMillis) {
+  private void applyRequest(ByteString request, long timeMillis) {
     var entry =
         LogEntry.newBuilder()
             .setFormat(FeatureLevel.FIRST)
@@ -41,47 +41,47 @@ class ImportAgeTest {
     state.apply(1, ++entries, entry.build().toByteArray());
   }
 
-  private void others(long timeMillis) {
-    done(ByteString.copyFromUtf8("request " + entries), timeMillis);
+  private void applyOtherRequest(long timeMillis) {
+    applyRequest(ByteString.copyFromUtf8("request " + entries), timeMillis);
   }
 
   private void begin() {
-    others(MADE - 1);
+    applyOtherRequest(MADE - 1);
     age.begin(ImportHeader.newBuilder().setRequestId(REQUEST).setMadeMillis(MADE).build());
   }
 
   @Test
-  void aTextMayTakeLongerThanRequestsAreRemembered() {
+  void anUploadMayOutlastTheRequestRetention() {
     begin();
     for (int i = 1; i <= 9; i++) {
-      others(MADE + i * STEP);
-      age.look();
+      applyOtherRequest(MADE + i * STEP);
+      age.refresh();
     }
-    assertEquals(MADE + 9 * STEP, age.now().getMadeMillis());
+    assertEquals(MADE + 9 * STEP, age.currentHeader().getMadeMillis());
   }
 
   /// By another attempt, whose outcome may be forgotten when this one is complete.
   @Test
-  void whatIsDoneMeanwhileStaysAsOldAsItIs() {
+  void anImportCommittedMeanwhileKeepsItsTimestamp() {
     begin();
-    done(REQUEST, MADE + 1);
+    applyRequest(REQUEST, MADE + 1);
     for (int i = 1; i <= 9; i++) {
-      others(MADE + i * STEP);
-      age.look();
+      applyOtherRequest(MADE + i * STEP);
+      age.refresh();
     }
-    assertEquals(MADE, age.now().getMadeMillis());
+    assertEquals(MADE, age.currentHeader().getMadeMillis());
   }
 
   @Test
-  void anImportThatTellsNoTimeGetsNone() {
-    others(MADE);
+  void anImportWithoutATimestampGetsNone() {
+    applyOtherRequest(MADE);
     age.begin(ImportHeader.newBuilder().setRequestId(REQUEST).build());
-    others(MADE + STEP);
-    assertEquals(0, age.now().getMadeMillis());
+    applyOtherRequest(MADE + STEP);
+    assertEquals(0, age.currentHeader().getMadeMillis());
   }
 
   @Test
-  void anImportOfTheFutureIsRefusedWhateverItsSize(@TempDir Path directory) throws Exception {
+  void aFutureTimestampIsRejectedForAnySize(@TempDir Path directory) throws Exception {
     Files.createDirectories(directory.resolve("imports"));
     var node = new TestNode(directory);
     try {

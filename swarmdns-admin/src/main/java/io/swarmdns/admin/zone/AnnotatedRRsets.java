@@ -27,27 +27,27 @@ import java.util.TreeSet;
 
 /// A zone's RRsets as text, each with its notes. The version is held meanwhile. Belongs to one
 /// thread.
-final class NotedRRsets {
+final class AnnotatedRRsets {
 
   /// Types whose data end in hexadecimal digits, which PowerDNS' clients expect in small letters.
-  private static final Set<String> HEXADECIMAL =
+  private static final Set<String> HEX_TYPES =
       Set.of("DS", "CDS", "TLSA", "SMIMEA", "SSHFP", "ZONEMD");
 
   private final ZoneVersion zone;
   private final boolean isSignedHere;
-  private final NodeRRsets read;
+  private final NodeRRsets reader;
 
-  NotedRRsets(ZoneVersion zone, GroupState state) {
+  AnnotatedRRsets(ZoneVersion zone, GroupState state) {
     this.zone = zone;
     isSignedHere = state.isSignedHere(zone.origin());
-    read = new NodeRRsets(zone.origin());
+    reader = new NodeRRsets(zone.origin());
   }
 
   /// Is shown RRsets.
   @FunctionalInterface
   interface Visitor {
     /// Answers whether it wants more.
-    boolean take(NotedRRset rrset) throws InterruptedException;
+    boolean visit(NotedRRset rrset) throws InterruptedException;
   }
 
   /// Shows all in canonical order, without what the swarm signs the zone with.
@@ -59,12 +59,12 @@ final class NotedRRsets {
     while (isWanted && (node != 0 || !noted.isEmpty())) {
       var owner = node == 0 ? null : NodeNames.absolute(node, zone.origin());
       if (owner == null || !noted.isEmpty() && noted.getFirst().compareTo(owner) < 0) {
-        isWanted = show(noted.removeFirst(), 0, visitor);
+        isWanted = visitOwner(noted.removeFirst(), 0, visitor);
       } else {
         if (owner.equals(noted.peekFirst())) {
           noted.removeFirst();
         }
-        isWanted = show(owner, node, visitor);
+        isWanted = visitOwner(owner, node, visitor);
         node = nodes.next();
       }
     }
@@ -73,13 +73,13 @@ final class NotedRRsets {
   /// Shows those of one name.
   ///
   /// @param node the name's, 0 where it has none
-  boolean show(DomainName owner, long node, Visitor visitor) throws InterruptedException {
+  boolean visitOwner(DomainName owner, long node, Visitor visitor) throws InterruptedException {
     var all = new HashMap<>(zone.notes().at(owner));
     if (node != 0) {
-      read.read(node);
-      for (int i = 0; i < read.count(); i++) {
-        if (!isSignedHere || !SigningPlan.isOurs(read.type(i), owner.equals(zone.origin()))) {
-          all.put(read.type(i), read.data(i));
+      reader.read(node);
+      for (int i = 0; i < reader.count(); i++) {
+        if (!isSignedHere || !SigningPlan.isOurs(reader.type(i), owner.equals(zone.origin()))) {
+          all.put(reader.type(i), reader.data(i));
         }
       }
     }
@@ -89,7 +89,7 @@ final class NotedRRsets {
         .map(NoteKind::recordType)
         .forEach(types::add);
     for (int type : types) {
-      if (!visitor.take(rrset(owner, type, all))) {
+      if (!visitor.visit(rrset(owner, type, all))) {
         return false;
       }
     }
@@ -112,7 +112,7 @@ final class NotedRRsets {
                 .toList())
         .addAllComments(
             all.getOrDefault(NoteKind.COMMENTS.on(type), none).records().stream()
-                .map(NotedRRsets::comment)
+                .map(AnnotatedRRsets::comment)
                 .sorted(Comparator.comparingInt(RRsetComment::getPlace))
                 .toList())
         .setByUpdate(zone.updated().contains(owner, type))
@@ -120,7 +120,7 @@ final class NotedRRsets {
   }
 
   private static List<String> texts(int type, RRsetData data, Map<String, String> spelled) {
-    boolean isHexadecimal = HEXADECIMAL.contains(RecordTypes.name(type));
+    boolean isHexadecimal = HEX_TYPES.contains(RecordTypes.name(type));
     return data.records().stream()
         .map(record -> RdataText.of(type, record))
         .map(text ->

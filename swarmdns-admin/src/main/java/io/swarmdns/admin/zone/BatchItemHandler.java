@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Makes the calls that a batch consists of, with the rights that each needs by itself. Blocks.
-public record BatchItems(AccessControl access, NodeRoleInterceptor gate, ZoneTextLoader loader, MoveCalls moves) {
+public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, ZoneTextLoader loader, ZoneMoveHandler moves) {
   static final Status TOO_LARGE = Status.OUT_OF_RANGE.withDescription("too large for a batch");
 
   /// Of a zone that is exported or moved.
@@ -46,18 +46,18 @@ public record BatchItems(AccessControl access, NodeRoleInterceptor gate, ZoneTex
     };
   }
 
-  static boolean changes(BatchItem item) {
+  static boolean isChange(BatchItem item) {
     return item.hasEdit() || item.hasImport() || item.hasMoveZone();
   }
 
-  static BatchResult alone(Exception why) {
-    var status = CallExecutor.status(why);
+  static BatchResult retryIndividually(Exception reason) {
+    var status = CallExecutor.status(reason);
     return BatchResult.newBuilder()
         .setAskAlone(status.getCode() + ": " + status.getDescription())
         .build();
   }
 
-  BatchResult make(GroupDesk desk, BatchItem item) {
+  BatchResult run(GroupHandlers handlers, BatchItem item) {
     var result = BatchResult.newBuilder();
     try {
       if (!item.hasExportZone()) {
@@ -65,45 +65,45 @@ public record BatchItems(AccessControl access, NodeRoleInterceptor gate, ZoneTex
       }
       var actor = access.require(item.hasExportZone() ? Level.READER : Level.EDITOR);
       switch (item.getCallCase()) {
-        case EDIT -> result.addAllProgress(edit(actor, desk, item.getEdit()));
+        case EDIT -> result.addAllProgress(edit(actor, handlers, item.getEdit()));
         case PLAN_EDIT ->
             result.addAllPlan(
-                KeptAnswers.<PlanPiece>of(
-                    outlet -> desk.plan().run(actor, item.getPlanEdit().getChangeset(), outlet)));
-        case IMPORT -> result.addAllProgress(importZone(actor, desk, item.getImport()));
-        case PLAN_IMPORT -> result.addAllPlan(plan(actor, desk, item.getPlanImport()));
+                BufferedResponses.<PlanPiece>collect(
+                    responses -> handlers.plan().run(actor, item.getPlanEdit().getChangeset(), responses)));
+        case IMPORT -> result.addAllProgress(importZone(actor, handlers, item.getImport()));
+        case PLAN_IMPORT -> result.addAllPlan(plan(actor, handlers, item.getPlanImport()));
         case EXPORT_ZONE -> {
-          requireSmall(desk, item.getExportZone().getOrigin());
+          requireSmall(handlers, item.getExportZone().getOrigin());
           result.addAllText(
-              KeptAnswers.<TextPiece>of(
-                  outlet -> desk.export().export(item.getExportZone(), outlet)));
+              BufferedResponses.<TextPiece>collect(
+                  responses -> handlers.export().export(item.getExportZone(), responses)));
         }
         case MOVE_ZONE -> {
-          requireSmall(desk, item.getMoveZone().getOrigin());
+          requireSmall(handlers, item.getMoveZone().getOrigin());
           var _ = moves.move(actor, item.getMoveZone());
         }
         case CALL_NOT_SET -> throw Arguments.invalid("a call that this node does not know");
       }
       return result.build();
     } catch (Exception e) {
-      return alone(e);
+      return retryIndividually(e);
     }
   }
 
-  private static List<EditProgress> edit(Actor actor, GroupDesk desk, EditRequest request)
+  private static List<EditProgress> edit(Actor actor, GroupHandlers handlers, EditRequest request)
       throws Exception {
-    if (Undeletion.isAskedFor(request.getChangeset())) {
+    if (UndeleteHandler.isUndelete(request.getChangeset())) {
       throw TOO_LARGE.asException();
     }
-    return KeptAnswers.of(outlet -> desk.edits().editInBulk(actor, request, outlet));
+    return BufferedResponses.collect(responses -> handlers.edits().editInBulk(actor, request, responses));
   }
 
-  private List<EditProgress> importZone(Actor actor, GroupDesk desk, WholeImport whole)
+  private List<EditProgress> importZone(Actor actor, GroupHandlers handlers, WholeImport whole)
       throws Exception {
     var header = whole.getHeader();
     var stage = new ImportStage();
     var outcome =
-        desk.imports()
+        handlers.imports()
             .run(
                 new ZoneImport.Order(
                     changeset -> actor.submission(changeset, header.getWait()).setBulk(true),
@@ -112,19 +112,19 @@ public record BatchItems(AccessControl access, NodeRoleInterceptor gate, ZoneTex
                     source(whole),
                     "",
                     stage));
-    return KeptAnswers.of(outlet -> {
+    return BufferedResponses.collect(responses -> {
       if (!stage.warning().isEmpty() || !stage.warnings().isEmpty()) {
-        outlet.send(Replies.of(stage.message()));
+        responses.send(EditReplies.of(stage.message()));
       }
-      desk.edits().conclude(outcome, header.getWait(), header.getWaitMillis(), outlet);
+      handlers.edits().sendOutcome(outcome, header.getWait(), header.getWaitMillis(), responses);
     });
   }
 
-  private List<PlanPiece> plan(Actor actor, GroupDesk desk, WholeImport whole) throws Exception {
-    return KeptAnswers.of(outlet ->
-        desk.plans()
+  private List<PlanPiece> plan(Actor actor, GroupHandlers handlers, WholeImport whole) throws Exception {
+    return BufferedResponses.collect(responses ->
+        handlers.importPlan()
             .run(
-                whole.getHeader(), origin(actor, whole), source(whole), new ImportStage(), outlet));
+                whole.getHeader(), origin(actor, whole), source(whole), new ImportStage(), responses));
   }
 
   private static DomainName origin(Actor actor, WholeImport whole) {
@@ -147,8 +147,8 @@ public record BatchItems(AccessControl access, NodeRoleInterceptor gate, ZoneTex
     return (origin, progress, serial) -> loader.load(text, origin, progress, serial);
   }
 
-  private static void requireSmall(GroupDesk desk, String origin) {
-    var zone = desk.group().store().current().get(Arguments.origin(origin));
+  private static void requireSmall(GroupHandlers handlers, String origin) {
+    var zone = handlers.group().store().current().get(Arguments.origin(origin));
     if (zone != null && zone.current().recordCount() > RECORDS_MAX) {
       throw TOO_LARGE.asRuntimeException();
     }

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// What programs keep about zones. Blocks.
-public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
+public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
 
   private static final int BYTES_MAX = 16 << 10;
 
@@ -38,7 +38,7 @@ public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
         now -> {
           SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
           var before = MetadataOfZone.of(now, origin.toString()).all();
-          var after = changed(now, request.getWhole() ? Map.of() : before, request);
+          var after = applyChange(now, request.getWhole() ? Map.of() : before, request);
           if (after.equals(before)) {
             return Optional.empty();
           }
@@ -49,19 +49,19 @@ public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
               actor.require(Level.OWNER); // as for a grant
             }
           }
-          return Optional.of(written(now, origin, after));
+          return Optional.of(writeChange(now, origin, after));
         });
     return Done.getDefaultInstance();
   }
 
-  private SettingsChange.Builder written(
+  private SettingsChange.Builder writeChange(
       Settings now, DomainName origin, Map<String, List<String>> all) {
     var setting = MetadataOfZone.setting(origin, all);
     if (setting.getSerializedSize() > BYTES_MAX) {
       throw Arguments.invalid("the metadata of a zone take 16 KiB at most");
     }
     if (!all.isEmpty() && places.groupOf(origin).isEmpty() && now.primarySource(origin).isEmpty()) {
-      throw MissingZone.failure(places, origin);
+      throw ZoneNotFound.failure(places, origin);
     }
     var change = SettingsChange.newBuilder();
     now.get(Kind.ZONE_METADATA, origin.toString())
@@ -69,7 +69,7 @@ public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
     return all.isEmpty() ? change.addRemove(setting.getKey()) : change.addSet(setting);
   }
 
-  private static Map<String, List<String>> changed(
+  private static Map<String, List<String>> applyChange(
       Settings now, Map<String, List<String>> before, MetadataChange request) {
     var after = new TreeMap<>(before);
     for (var entry : request.getEntriesList()) {
@@ -78,14 +78,14 @@ public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
               request.getAdd()
                   ? before.getOrDefault(entry.getKind(), List.of())
                   : List.<String>of());
-      entry.getValuesList().forEach(value -> values.add(checked(now, entry.getKind(), value)));
+      entry.getValuesList().forEach(value -> values.add(validateValue(now, entry.getKind(), value)));
       after.put(entry.getKind(), List.copyOf(values));
     }
     after.values().removeIf(List::isEmpty);
     return after;
   }
 
-  private static String checked(Settings now, String kind, String value) {
+  private static String validateValue(Settings now, String kind, String value) {
     if (kind.equals(MetadataOfZone.TRANSFER_NETWORKS)) {
       var _ = GrantValidator.network(value);
     }
@@ -95,7 +95,7 @@ public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
   }
 
   /// The metadata of the zones that an edit deletes.
-  List<SettingKey> ofDeleted(Changeset changeset) {
+  List<SettingKey> keysOfDeletedZones(Changeset changeset) {
     return changeset.getZonesList().stream()
         .filter(ZoneEdit::hasRemove)
         .flatMap(zone -> ZonePlaces.name(zone.getOrigin()).stream())
@@ -106,7 +106,7 @@ public record MetadataCalls(SettingsDoor settings, ZonePlaces places) {
   }
 
   /// Whoever gets the name of a deleted zone next does not get its account, nor its secondaries.
-  void forget(Actor actor, List<SettingKey> keys, EditOutcome deletion)
+  void removeAfterDeletion(Actor actor, List<SettingKey> keys, EditOutcome deletion)
       throws InterruptedException {
     if (!keys.isEmpty() && deletion instanceof EditOutcome.Committed) {
       settings.attempt(

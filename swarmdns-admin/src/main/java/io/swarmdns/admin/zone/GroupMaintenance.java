@@ -17,36 +17,36 @@ import org.slf4j.LoggerFactory;
 
 /// Looks after the placement groups that this node leads: once a minute, what interrupted edits
 /// have left is cleared.
-public final class GroupCare {
+public final class GroupMaintenance {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
-  private static final Logger LOG = LoggerFactory.getLogger(GroupCare.class);
+  private static final Logger LOG = LoggerFactory.getLogger(GroupMaintenance.class);
 
-  private final AdminContext parts;
-  private final GroupDesks desks;
+  private final AdminContext context;
+  private final GroupHandlerRegistry groupHandlers;
   private final ZoneMove moves;
-  private final AtomicBoolean looking = new AtomicBoolean();
+  private final AtomicBoolean running = new AtomicBoolean();
 
   /// By the group's store: a group that was given up and came back has another.
-  private Map<ZoneStore, StrayClearing> clearing = new HashMap<>();
+  private Map<ZoneStore, StrayClearing> cleaners = new HashMap<>();
 
-  public GroupCare(AdminContext parts, GroupDesks desks, ZoneMove moves) {
-    this.parts = parts;
-    this.desks = desks;
+  public GroupMaintenance(AdminContext context, GroupHandlerRegistry groupHandlers, ZoneMove moves) {
+    this.context = context;
+    this.groupHandlers = groupHandlers;
     this.moves = moves;
   }
 
   public void start() {
     var _ =
-        parts
+        context
             .timer()
             .scheduleWithFixedDelay(
-                this::soon, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                this::triggerAsync, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void soon() {
-    if (looking.compareAndSet(false, true)) {
+  private void triggerAsync() {
+    if (running.compareAndSet(false, true)) {
       try {
-        parts.workers().execute(this::look);
+        context.workers().execute(this::runOnce);
       } catch (RejectedExecutionException e) {
         LOG.debug("the node is closing");
       }
@@ -55,38 +55,38 @@ public final class GroupCare {
 
   /// Looks once, in the calling thread; not while another one does. Other nodes are asked as this
   /// one's owner would.
-  public void look() {
-    Context.ROOT.withValue(Caller.KEY, new Caller.LocalOwner()).run(this::lookAtAll);
+  public void runOnce() {
+    Context.ROOT.withValue(Caller.KEY, new Caller.LocalOwner()).run(this::cleanGroups);
   }
 
-  private void lookAtAll() {
+  private void cleanGroups() {
     try {
       var next = new HashMap<ZoneStore, StrayClearing>();
-      for (var desk : desks.all()) {
-        var group = desk.group();
-        var known = clearing.get(group.store());
+      for (var handlers : groupHandlers.all()) {
+        var group = handlers.group();
+        var known = cleaners.get(group.store());
         next.put(
             group.store(),
             known != null
                 ? known
                 : new StrayClearing(
-                    parts.node(),
+                    context.node(),
                     group,
-                    parts.rootGroup(),
-                    parts.settings(),
-                    parts.settings(group),
+                    context.rootGroup(),
+                    context.settings(),
+                    context.settings(group),
                     moves));
       }
-      clearing = next;
+      cleaners = next;
       for (var each : next.values()) {
-        each.look(parts.clock().millis());
+        each.look(context.clock().millis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       LOG.error("looking after placement groups", e); // and again at the next look
     } finally {
-      looking.set(false);
+      running.set(false);
     }
   }
 }

@@ -10,37 +10,37 @@ import java.util.concurrent.CompletableFuture;
 
 /// The answers of a call that is a part of a batch, kept instead of sent. Behind an [Outlet], which
 /// lets one thread at a time come here.
-final class KeptAnswers<T extends MessageLite> extends ServerCallStreamObserver<T> {
+final class BufferedResponses<T extends MessageLite> extends ServerCallStreamObserver<T> {
   private static final int BYTES_MAX = 128 << 10;
 
-  private final List<T> answers = new ArrayList<>();
+  private final List<T> responses = new ArrayList<>();
   private final CompletableFuture<Status> end = new CompletableFuture<>();
   private long bytes;
 
   /// What answers a call.
   @FunctionalInterface
   interface Call<T> {
-    void answer(Outlet<T> outlet) throws Exception;
+    void run(Outlet<T> responses) throws Exception;
   }
 
   /// Makes a call and waits for its end.
-  static <T extends MessageLite> List<T> of(Call<T> call) throws Exception {
-    var kept = new KeptAnswers<T>();
-    call.answer(new Outlet<>(kept));
+  static <T extends MessageLite> List<T> collect(Call<T> call) throws Exception {
+    var kept = new BufferedResponses<T>();
+    call.run(new Outlet<>(kept));
     var status = kept.end.get();
     if (!status.isOk()) {
       throw status.asException();
     }
-    return kept.answers;
+    return kept.responses;
   }
 
   @Override
   public void onNext(T answer) {
     bytes += answer.getSerializedSize();
     if (bytes > BYTES_MAX) {
-      end.complete(BatchItems.TOO_LARGE);
+      end.complete(BatchItemHandler.TOO_LARGE);
     } else {
-      answers.add(answer);
+      responses.add(answer);
     }
   }
 

@@ -16,51 +16,51 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The desks of the placement groups that this node holds. Thread-safe.
-public final class GroupDesks {
-  private final AdminContext parts;
+public final class GroupHandlerRegistry {
+  private final AdminContext context;
   private final NodeTable nodes;
   private final ZonePlaces places;
   private final CallExecutor calls;
-  private final GroupDesk everywhere;
-  private final Map<Integer, GroupDesk> made = new HashMap<>();
+  private final GroupHandlers rootGroup;
+  private final Map<Integer, GroupHandlers> byGroup = new HashMap<>();
 
-  public GroupDesks(AdminContext parts, NodeTable nodes, ZonePlaces places, CallExecutor calls) {
-    this.parts = parts;
+  public GroupHandlerRegistry(AdminContext context, NodeTable nodes, ZonePlaces places, CallExecutor calls) {
+    this.context = context;
     this.nodes = nodes;
     this.places = places;
     this.calls = calls;
-    everywhere = GroupDesk.of(parts.rootGroup(), parts, places, calls);
+    rootGroup = GroupHandlers.of(context.rootGroup(), context, places, calls);
   }
 
   /// The desk of a group; empty when this node does not hold it, or has not caught up with it.
-  public Optional<GroupDesk> find(int number) {
+  public Optional<GroupHandlers> find(int number) {
     if (number == 0) {
-      return Optional.of(everywhere);
+      return Optional.of(rootGroup);
     }
-    if (!nodes.servesGroup(parts.node(), number)) {
+    if (!nodes.servesGroup(context.node(), number)) {
       return Optional.empty();
     }
-    return parts
+    return context
         .groups()
         .apply(number)
         .map(group -> {
-          synchronized (made) {
+          synchronized (byGroup) {
             // A group that was given up and came back has another store.
-            return made.compute(
+            return byGroup.compute(
                 number,
                 (_, known) ->
                     known != null && known.group().store() == group.store()
                         ? known
-                        : GroupDesk.of(group, parts, places, calls));
+                        : GroupHandlers.of(group, context, places, calls));
           }
         });
   }
 
   /// All desks there are, that of group 0 first.
-  public List<GroupDesk> all() {
-    var all = new ArrayList<GroupDesk>();
-    all.add(everywhere);
-    parts.state().settings().groups().keySet().stream()
+  public List<GroupHandlers> all() {
+    var all = new ArrayList<GroupHandlers>();
+    all.add(rootGroup);
+    context.state().settings().groups().keySet().stream()
         .flatMap(number -> find(number).stream())
         .forEach(all::add);
     return all;
@@ -69,15 +69,15 @@ public final class GroupDesks {
   /// The desk for the current call.
   ///
   /// @throws StatusRuntimeException when this node has none: UNAVAILABLE, if that may pass
-  public GroupDesk current() {
+  public GroupHandlers current() {
     int number = ForwardedCallInterceptor.group().orElse(0);
-    return find(number).orElseThrow(() -> absent(number));
+    return find(number).orElseThrow(() -> groupUnavailable(number));
   }
 
-  private StatusRuntimeException absent(int number) {
-    var swarm = parts.state().settings();
-    var group = swarm.group(number);
-    if (group.getNodesCount() == 0 && (number < 1 || number > swarm.placedGroups())) {
+  private StatusRuntimeException groupUnavailable(int number) {
+    var cluster = context.state().settings();
+    var group = cluster.group(number);
+    if (group.getNodesCount() == 0 && (number < 1 || number > cluster.placedGroups())) {
       return CallFailure.of(
           Status.NOT_FOUND,
           "there is no placement group "

@@ -5,34 +5,34 @@ import java.util.Deque;
 
 /// Lets so many texts of zones be worked on at once, and the others wait, in the order in which
 /// they were complete. Thread-safe.
-final class ImportTurns {
+final class ImportLimiter {
   private final Deque<Runnable> waiting = new ArrayDeque<>();
-  private int free;
+  private int permits;
 
-  /// @param together how many are worked on at once
-  ImportTurns(int together) {
-    free = together;
+  /// @param concurrency how many are worked on at once
+  ImportLimiter(int concurrency) {
+    permits = concurrency;
   }
 
-  /// Runs the work now or when others are done. It must not block, and [#done] follows once.
-  void take(Runnable work) {
+  /// Runs the work now or when others are done. It must not block, and [#release] follows once.
+  void submit(Runnable work) {
     synchronized (this) {
-      if (free == 0) {
+      if (permits == 0) {
         waiting.addLast(work);
         return;
       }
-      free--;
+      permits--;
     }
     work.run();
   }
 
   /// One of those that were begun is over.
-  void done() {
+  void release() {
     Runnable next;
     synchronized (this) {
       next = waiting.pollFirst();
       if (next == null) {
-        free++;
+        permits++;
         return;
       }
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ImportTextTest {
+final class ImportFileTest {
   @Test
   void anImportLeavesTheConfiguredReserveFree(@TempDir Path data) throws IOException {
     var directory = data.resolve("texts");
@@ -18,11 +18,11 @@ final class ImportTextTest {
 
     var refusal =
         assertThrows(
-            ImportText.NoRoom.class,
-            () -> ImportText.create(new ImportText.Spool(directory, () -> wholeDisk)));
+            ImportFile.DiskFullException.class,
+            () -> ImportFile.create(new ImportFile.Spool(directory, () -> wholeDisk)));
     assertTrue(String.valueOf(refusal.getMessage()).contains("swarm.disk-free-min"));
 
-    try (var text = ImportText.create(new ImportText.Spool(directory, () -> 0))) {
+    try (var text = ImportFile.create(new ImportFile.Spool(directory, () -> 0))) {
       text.append(ByteString.copyFrom(new byte[1 << 20]));
       assertEquals(1 << 20, text.bytes());
     }

@@ -21,20 +21,20 @@ import java.util.concurrent.TimeUnit;
 ///
 /// @param edits tell what became of it
 /// @param timer tells meanwhile that it goes on: a large zone that is signed takes its time
-public record Undeletion(
-    GroupParts group, ZoneImport imports, EditCalls edits, ScheduledExecutorService timer) {
+public record UndeleteHandler(
+    GroupParts group, ZoneImport imports, EditHandler edits, ScheduledExecutorService timer) {
   private static final String COMMENT = "undeleted";
 
   /// With no news a client would take us for dead: swarmctl does after 8 seconds.
-  private static final long NEWS_SECONDS = 2;
+  private static final long KEEPALIVE_SECONDS = 2;
 
   /// Whether an edit is for this.
-  public static boolean isAskedFor(Changeset changeset) {
+  public static boolean isUndelete(Changeset changeset) {
     return changeset.getZonesList().stream().anyMatch(ZoneEdit::getUndelete);
   }
 
   /// Blocks.
-  public void run(Actor actor, EditRequest request, Outlet<EditProgress> outlet)
+  public void run(Actor actor, EditRequest request, Outlet<EditProgress> responses)
       throws IOException, InterruptedException {
     var changeset = request.getChangeset();
     if (changeset.getZonesCount() != 1 || changeset.getPreconditionsCount() > 0) {
@@ -58,18 +58,18 @@ public record Undeletion(
             new DeletedContent(group),
             "",
             new ImportStage());
-    var news =
+    var keepalive =
         timer.scheduleWithFixedDelay(
-            () -> outlet.send(Replies.of(order.stage().message())),
-            NEWS_SECONDS,
-            NEWS_SECONDS,
+            () -> responses.send(EditReplies.of(order.stage().message())),
+            KEEPALIVE_SECONDS,
+            KEEPALIVE_SECONDS,
             TimeUnit.SECONDS);
     EditOutcome outcome;
     try {
       outcome = imports.run(order);
     } finally {
-      news.cancel(false);
+      keepalive.cancel(false);
     }
-    edits.conclude(outcome, request.getWait(), request.getWaitMillis(), outlet);
+    edits.sendOutcome(outcome, request.getWait(), request.getWaitMillis(), responses);
   }
 }

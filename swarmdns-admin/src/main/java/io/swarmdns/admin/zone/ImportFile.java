@@ -15,36 +15,36 @@ import org.slf4j.LoggerFactory;
 
 /// A zone's text on its way in: in a file that only its owner may read, gone when this is closed.
 /// Belongs to one thread at a time.
-public final class ImportText implements AutoCloseable {
+public final class ImportFile implements AutoCloseable {
   /// Bytes of a text at most.
   static final long BYTES_MAX = 2L << 30;
 
   /// How often the space is looked at, in bytes received.
-  private static final long LOOK_BYTES = 256L << 10;
+  private static final long SPACE_CHECK_INTERVAL_BYTES = 256L << 10;
 
-  private static final Logger LOG = LoggerFactory.getLogger(ImportText.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ImportFile.class);
   private static final String PREFIX = "import-";
   private static final String SUFFIX = ".zone";
 
   private final Path file;
   private final long reserveBytes;
   private final AtomicLong bytes = new AtomicLong();
-  private long looked;
+  private long bytesAtLastCheck;
 
   /// The directory for texts, which is created on demand.
   ///
   /// @param reserveBytes the free space that texts must leave, so that they never block changes
   public record Spool(Path directory, LongSupplier reserveBytes) {}
 
-  private ImportText(Path file, long reserveBytes) {
+  private ImportFile(Path file, long reserveBytes) {
     this.file = file;
     this.reserveBytes = reserveBytes;
   }
 
   /// An empty text.
   ///
-  /// @throws NoRoom when the disk is nearly full
-  static ImportText create(Spool spool) throws IOException {
+  /// @throws DiskFullException when the disk is nearly full
+  static ImportFile create(Spool spool) throws IOException {
     var directory = spool.directory();
     long reserveBytes = spool.reserveBytes().getAsLong();
     // On a full disk, creating the directory fails with a less helpful message.
@@ -56,11 +56,11 @@ public final class ImportText implements AutoCloseable {
             PREFIX,
             SUFFIX,
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    return new ImportText(file, reserveBytes);
+    return new ImportFile(file, reserveBytes);
   }
 
   /// Deletes what a process that was killed has left.
-  static void sweep(Path directory) {
+  static void deleteLeftovers(Path directory) {
     if (!Files.isDirectory(directory)) {
       return;
     }
@@ -74,10 +74,10 @@ public final class ImportText implements AutoCloseable {
   }
 
   /// There is no room for the text.
-  static final class NoRoom extends IOException {
+  static final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    NoRoom(String message) {
+    DiskFullException(String message) {
       super(message);
     }
   }
@@ -86,7 +86,7 @@ public final class ImportText implements AutoCloseable {
     // Not Files.getFileStore, which fails in a chroot whose root is not a mount point.
     long free = where.toFile().getUsableSpace();
     if (free < neededBytes) {
-      throw new NoRoom(
+      throw new DiskFullException(
           "this node's disk has "
               + (free >> 20)
               + " MiB left, but the import needs at least "
@@ -96,15 +96,15 @@ public final class ImportText implements AutoCloseable {
     }
   }
 
-  /// @throws NoRoom when the disk is nearly full
+  /// @throws DiskFullException when the disk is nearly full
   void append(ByteString piece) throws IOException {
     // Open for that long only: a thousand texts that come or wait must take no file descriptors.
     try (var out = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
       piece.writeTo(out);
     }
     long now = bytes.addAndGet(piece.size());
-    if (now - looked >= LOOK_BYTES) {
-      looked = now;
+    if (now - bytesAtLastCheck >= SPACE_CHECK_INTERVAL_BYTES) {
+      bytesAtLastCheck = now;
       checkSpace(file, reserveBytes + now); // the log needs space for a second copy
     }
   }

@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 ///
 /// @param places tell whether there is another zone of the name by now
 /// @param workers run questions to other nodes, which block
-public record DeletedListing(
-    GroupDesks desks,
-    RemoteGroupClient holders,
+public record DeletedZoneListHandler(
+    GroupHandlerRegistry groupHandlers,
+    RemoteGroupClient remoteGroups,
     ZonePlaces places,
     Supplier<Settings> settings,
     Executor workers) {
@@ -34,17 +34,17 @@ public record DeletedListing(
   /// Another node asks about one group, people about all. Blocks.
   public ListDeletedZonesReply list(ListDeletedZonesRequest request) {
     if (ForwardedCallInterceptor.group().isPresent()) {
-      return reply(of(desks.current(), request));
+      return reply(listLocal(groupHandlers.current(), request));
     }
-    var asking = Context.currentContextExecutor(workers);
+    var executor = Context.currentContextExecutor(workers);
     var parts = new ArrayList<CompletableFuture<List<DeletedZone>>>();
-    parts.add(CompletableFuture.completedFuture(ask(0, request)));
+    parts.add(CompletableFuture.completedFuture(queryGroup(0, request)));
     settings
         .get()
         .groups()
         .keySet()
         .forEach(
-            group -> parts.add(CompletableFuture.supplyAsync(() -> ask(group, request), asking)));
+            group -> parts.add(CompletableFuture.supplyAsync(() -> queryGroup(group, request), executor)));
     try {
       return reply(parts.stream().flatMap(part -> part.join().stream()).toList());
     } catch (CompletionException e) {
@@ -62,13 +62,13 @@ public record DeletedListing(
         .build();
   }
 
-  private List<DeletedZone> ask(int group, ListDeletedZonesRequest request) {
-    var desk = desks.find(group);
-    if (desk.isPresent()) {
-      return of(desk.get(), request);
+  private List<DeletedZone> queryGroup(int group, ListDeletedZonesRequest request) {
+    var handlers = groupHandlers.find(group);
+    if (handlers.isPresent()) {
+      return listLocal(handlers.get(), request);
     }
     try {
-      return holders.call(group, admin -> admin.listDeletedZones(request)).getZonesList();
+      return remoteGroups.call(group, admin -> admin.listDeletedZones(request)).getZonesList();
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
         return List.of(); // nobody can bring them back now
@@ -77,15 +77,15 @@ public record DeletedListing(
     }
   }
 
-  private List<DeletedZone> of(GroupDesk desk, ListDeletedZonesRequest request) {
+  private List<DeletedZone> listLocal(GroupHandlers handlers, ListDeletedZonesRequest request) {
     var contains = request.getContains().toLowerCase(Locale.ROOT);
-    return desk.group().state().deletedZones().stream()
+    return handlers.group().state().deletedZones().stream()
         .filter(zone -> zone.origin().toString().contains(contains))
         .filter(zone -> places.groupOf(zone.origin()).isEmpty())
         .map(zone ->
             DeletedZone.newBuilder()
                 .setOrigin(zone.origin().toString())
-                .setGroup(desk.group().number())
+                .setGroup(handlers.group().number())
                 .setSerial(zone.serial())
                 .setDeletedMillis(zone.deletion().getTimeMillis())
                 .setDeletedBy(zone.deletion().getAuthor())

@@ -29,27 +29,27 @@ import java.util.function.Supplier;
 
 /// Sends a zone as text, as it is or as it was at a serial that its history reaches back to, no
 /// faster than the client reads. The version is held meanwhile; edits go on.
-public record ExportCall(ZoneStore store, GroupState state, ZonePlaces places) {
+public record ExportHandler(ZoneStore store, GroupState state, ZonePlaces places) {
   /// How often the version and the history are taken anew until they belong together: edits come
   /// between.
   private static final int ATTEMPTS_MAX = 200;
 
   private static final long PAUSE_MILLIS = 5;
 
-  public void export(ExportRequest request, Outlet<TextPiece> outlet)
+  public void export(ExportRequest request, Outlet<TextPiece> responses)
       throws InterruptedException, IOException {
     var origin = Arguments.origin(request.getOrigin());
-    var wanted = Wanted.of(request, origin, state.isSignedHere(origin));
+    var wanted = RecordFilter.of(request, origin, state.isSignedHere(origin));
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
       try (var held = lease(origin)) {
         int serial = request.hasSerial() ? request.getSerial() : held.get().serial();
         if (serial == held.get().serial()) {
-          write(ZoneContent.of(held.get(), List.of()), wanted, outlet);
+          write(ZoneContent.of(held.get(), List.of()), wanted, responses);
           return;
         }
-        var back = changesBack(origin, serial, held.get());
+        var back = changesBackTo(origin, serial, held.get());
         if (back.isPresent()) {
-          write(ZoneContent.of(held.get(), back.get()), wanted, outlet);
+          write(ZoneContent.of(held.get(), back.get()), wanted, responses);
           return;
         }
       }
@@ -63,33 +63,33 @@ public record ExportCall(ZoneStore store, GroupState state, ZonePlaces places) {
   /// @param owner empty: of all names
   /// @param type 0: all
   /// @param isSignedHere then what signs the zone is no part of its text, but for who asks for it
-  private record Wanted(Optional<DomainName> owner, int type, boolean isSignedHere) {
-    static final Wanted ALL = new Wanted(Optional.empty(), 0, false);
+  private record RecordFilter(Optional<DomainName> owner, int type, boolean isSignedHere) {
+    static final RecordFilter ALL = new RecordFilter(Optional.empty(), 0, false);
 
-    static Wanted of(ExportRequest request, DomainName origin, boolean isSignedHere) {
+    static RecordFilter of(ExportRequest request, DomainName origin, boolean isSignedHere) {
       int type = request.getType().isEmpty() ? 0 : Arguments.type(request.getType());
       if (request.getOwner().isEmpty()) {
-        return new Wanted(Optional.empty(), type, isSignedHere);
+        return new RecordFilter(Optional.empty(), type, isSignedHere);
       }
       var owner = Arguments.owner(request.getOwner(), origin);
       if (!owner.isAtOrBelow(origin)) {
         throw Arguments.invalid(owner + " is not a name of the zone " + origin);
       }
-      return new Wanted(Optional.of(owner), type, isSignedHere);
+      return new RecordFilter(Optional.of(owner), type, isSignedHere);
     }
 
-    boolean has(int rrType, boolean atApex) {
+    boolean matches(int rrType, boolean atApex) {
       return type == 0 ? !isSignedHere || !SigningPlan.isOurs(rrType, atApex) : type == rrType;
     }
   }
 
   private Lease<ZoneVersion> lease(DomainName origin) {
-    return store.lease(origin).orElseThrow(() -> MissingZone.failure(places, origin));
+    return store.lease(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin));
   }
 
   /// What leads from the version back to the serial; empty when the history is not that of the
   /// version now.
-  private Optional<List<RRsetChange>> changesBack(
+  private Optional<List<RRsetChange>> changesBackTo(
       DomainName origin, int serial, ZoneVersion version) {
     Supplier<Optional<Integer>> newest =
         () -> state.lastChange(origin).map(HistoryRecord::getAfter).map(now -> now.getSerial());
@@ -111,51 +111,51 @@ public record ExportCall(ZoneStore store, GroupState state, ZonePlaces places) {
   }
 
   /// Sends a zone as text, and ends the call.
-  public static void write(ZoneContent content, Outlet<TextPiece> outlet)
+  public static void write(ZoneContent content, Outlet<TextPiece> responses)
       throws InterruptedException, IOException {
-    write(content.origin(), content::forEach, Wanted.ALL, outlet);
+    write(content.origin(), content::forEach, RecordFilter.ALL, responses);
   }
 
-  private void write(ZoneContent content, Wanted wanted, Outlet<TextPiece> outlet)
+  private void write(ZoneContent content, RecordFilter wanted, Outlet<TextPiece> responses)
       throws InterruptedException, IOException {
     var lookup = new OwnerLookup(store.hasher());
-    Names names =
+    OwnerSource names =
         wanted.owner.isEmpty()
             ? content::forEach
-            : visitor -> content.show(wanted.owner.get(), lookup, visitor);
-    write(content.origin(), names, wanted, outlet);
+            : visitor -> content.visitOwner(wanted.owner.get(), lookup, visitor);
+    write(content.origin(), names, wanted, responses);
   }
 
   /// Those names of a zone that are to be sent.
   @FunctionalInterface
-  private interface Names {
-    void show(ZoneContent.Visitor visitor) throws IOException;
+  private interface OwnerSource {
+    void forEach(ZoneContent.Visitor visitor) throws IOException;
   }
 
-  private static void write(DomainName origin, Names names, Wanted wanted, Outlet<TextPiece> outlet)
+  private static void write(DomainName origin, OwnerSource names, RecordFilter wanted, Outlet<TextPiece> responses)
       throws InterruptedException, IOException {
-    var writer = new ZoneTextWriter(new PieceSink(outlet));
+    var writer = new ZoneTextWriter(new TextChunkSink(responses));
     writer.origin(origin);
     try {
-      names.show((owner, rrsets) -> write(writer, owner, rrsets, wanted));
+      names.forEach((owner, rrsets) -> write(writer, owner, rrsets, wanted));
       writer.flush();
-    } catch (PieceSink.Interrupted e) {
+    } catch (TextChunkSink.Interrupted e) {
       throw new InterruptedException("while a zone was sent");
     }
-    outlet.end();
+    responses.end();
   }
 
   private static void write(
-      ZoneTextWriter writer, DomainName owner, Map<Integer, RRsetData> rrsets, Wanted wanted)
+      ZoneTextWriter writer, DomainName owner, Map<Integer, RRsetData> rrsets, RecordFilter wanted)
       throws IOException {
     // Zone files begin with the SOA (RFC 1035 §5.2).
     var soa = rrsets.get(RrType.SOA);
     boolean atApex = soa != null;
-    if (soa != null && wanted.has(RrType.SOA, atApex)) {
+    if (soa != null && wanted.matches(RrType.SOA, atApex)) {
       write(writer, owner, RrType.SOA, soa, rrsets);
     }
     for (var rrset : rrsets.entrySet()) {
-      if (rrset.getKey() != RrType.SOA && wanted.has(rrset.getKey(), atApex)) {
+      if (rrset.getKey() != RrType.SOA && wanted.matches(rrset.getKey(), atApex)) {
         write(writer, owner, rrset.getKey(), rrset.getValue(), rrsets);
       }
     }

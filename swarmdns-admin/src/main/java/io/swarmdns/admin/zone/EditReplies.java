@@ -11,8 +11,8 @@ import io.swarmdns.proto.Refused;
 import java.util.Optional;
 
 /// Messages that several calls answer with.
-public final class Replies {
-  private Replies() {}
+public final class EditReplies {
+  private EditReplies() {}
 
   static EditProgress of(EditOutcome outcome) {
     return switch (outcome) {
@@ -44,16 +44,16 @@ public final class Replies {
 
   /// Ends an edit that was not even tried. What passes by itself is a refusal: else its client
   /// would have to think that it may have been made.
-  public static void fail(Outlet<EditProgress> outlet, Status status) {
+  public static void fail(Outlet<EditProgress> responses, Status status) {
     if (status.getCode() == Status.Code.UNAVAILABLE) {
-      outlet.end(
+      responses.end(
           of(
               ZoneMessages.refused(
                   Refused.Kind.NO_LEADER,
                   Optional.empty(),
                   String.valueOf(status.getDescription()))));
     } else {
-      outlet.fail(status);
+      responses.fail(status);
     }
   }
 }

@@ -14,42 +14,42 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// What is told to those who ask for a zone that is not there: mostly they have mistyped its name.
-public final class MissingZone {
-  private static final String LIST = "see swarmctl zone list";
+public final class ZoneNotFound {
+  private static final String LIST_ADVICE = "see swarmctl zone list";
 
   /// A program may ask for thousands that are not there, among as many that are. So each name that
   /// is compared is paid for with some twenty times the time that it takes.
   private static final long NANOS_PER_NAME = 30_000;
 
   /// While more than this is owed, nothing is suggested.
-  private static final long OWED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+  private static final long DEBT_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-  private static long paidNanos = System.nanoTime();
+  private static long debtEndNanos = System.nanoTime();
 
-  private MissingZone() {}
+  private ZoneNotFound() {}
 
   public static StatusRuntimeException failure(ZonePlaces places, DomainName origin) {
     return CallFailure.of(
-        Status.NOT_FOUND, "no zone " + origin + " here; " + similar(places, origin).orElse(LIST));
+        Status.NOT_FOUND, "no zone " + origin + " here; " + suggestion(places, origin).orElse(LIST_ADVICE));
   }
 
   /// The refusal of an edit, with the name that was meant where the zone is not there.
-  static Refused advised(ZonePlaces places, Refused refused) {
+  static Refused withSuggestion(ZonePlaces places, Refused refused) {
     if (refused.getKind() != Refused.Kind.NO_SUCH_ZONE || refused.getProblemsCount() == 0) {
       return refused;
     }
-    var advice = similar(places, Arguments.origin(refused.getOrigin()));
-    var problem = refused.getProblems(0).toBuilder().setAdvice(advice.orElse(LIST));
+    var advice = suggestion(places, Arguments.origin(refused.getOrigin()));
+    var problem = refused.getProblems(0).toBuilder().setAdvice(advice.orElse(LIST_ADVICE));
     return refused.toBuilder().setProblems(0, problem).build();
   }
 
-  private static Optional<String> similar(ZonePlaces places, DomainName origin) {
+  private static Optional<String> suggestion(ZonePlaces places, DomainName origin) {
     if (Caller.current() instanceof Caller.KeyHolder) {
       return Optional.empty(); // that name may be another customer's
     }
     var typed = origin.toString();
     var names =
-        affordable(places).stream()
+        namesWithinBudget(places).stream()
             .map(DomainName::toString)
             .filter(name -> Math.abs(name.length() - typed.length()) <= 2)
             .toList();
@@ -57,14 +57,14 @@ public final class MissingZone {
   }
 
   /// All names, or none.
-  private static synchronized List<DomainName> affordable(ZonePlaces places) {
+  private static synchronized List<DomainName> namesWithinBudget(ZonePlaces places) {
     long now = System.nanoTime();
-    long owed = Math.max(0, paidNanos - now);
-    if (owed > OWED_NANOS_MAX) {
+    long owed = Math.max(0, debtEndNanos - now);
+    if (owed > DEBT_NANOS_MAX) {
       return List.of();
     }
     var names = places.names().toList();
-    paidNanos = now + owed + NANOS_PER_NAME * names.size();
+    debtEndNanos = now + owed + NANOS_PER_NAME * names.size();
     return names;
   }
 }

@@ -5,7 +5,7 @@ import io.swarmdns.proto.TextPiece;
 import java.io.IOException;
 
 /// Where text goes that is sent in pieces: each piece waits until the client has room for it.
-record PieceSink(Outlet<TextPiece> outlet) implements Appendable {
+record TextChunkSink(Outlet<TextPiece> responses) implements Appendable {
 
   /// The thread was interrupted while the client had no room.
   static final class Interrupted extends IOException {
@@ -15,7 +15,7 @@ record PieceSink(Outlet<TextPiece> outlet) implements Appendable {
   @Override
   public Appendable append(CharSequence lines) throws IOException {
     try {
-      outlet.sendPatiently(TextPiece.newBuilder().setText(lines.toString()).build());
+      responses.sendPatiently(TextPiece.newBuilder().setText(lines.toString()).build());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Interrupted();

@@ -21,46 +21,46 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// Sends the RRsets of one version of a zone, no faster than the client reads. One for each call.
-public final class ReadCall implements NotedRRsets.Visitor {
+public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
 
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private final ReadZoneRequest request;
-  private final Outlet<ZonePiece> outlet;
+  private final Outlet<ZonePiece> responses;
   private final String type;
-  private final String contained;
+  private final String filterText;
   private final ZonePiece.Builder piece = ZonePiece.newBuilder();
   private int bytes;
-  private long left;
+  private long remaining;
 
-  public ReadCall(ReadZoneRequest request, Outlet<ZonePiece> outlet) {
+  public ReadZoneHandler(ReadZoneRequest request, Outlet<ZonePiece> responses) {
     this.request = request;
-    this.outlet = outlet;
+    this.responses = responses;
     type = request.getType().isEmpty() ? "" : RecordTypes.name(Arguments.type(request.getType()));
-    contained = request.getContains().toLowerCase(Locale.ROOT);
-    left = request.hasLimit() ? Integer.toUnsignedLong(request.getLimit()) : Long.MAX_VALUE;
+    filterText = request.getContains().toLowerCase(Locale.ROOT);
+    remaining = request.hasLimit() ? Integer.toUnsignedLong(request.getLimit()) : Long.MAX_VALUE;
   }
 
-  public void run(GroupDesk desk, AwaitedZones awaited) throws InterruptedException {
+  public void run(GroupHandlers handlers, PendingSecondaryZones pendingZones) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
-    var group = desk.group();
+    var group = handlers.group();
     if (request.getCurrent()) {
       group.catchUp();
     }
-    var coming = awaited.get(origin); // first: it may come meanwhile
+    var pending = pendingZones.get(origin); // first: it may come meanwhile
     try (var zone = group.store().lease(origin).orElse(null)) {
       if (zone == null) {
-        piece.setZone(coming.orElseThrow(() -> missing(awaited.places(), origin, group)));
+        piece.setZone(pending.orElseThrow(() -> notFoundOrMoved(pendingZones.places(), origin, group)));
       } else {
-        piece.setZone(desk.zones().info(zone.get(), false));
+        piece.setZone(handlers.zones().info(zone.get(), false));
         send(zone.get(), group);
       }
     }
-    outlet.end(piece.build());
+    responses.end(piece.build());
   }
 
   /// Programs make anew what they do not find, or forget it: a zone that has moved is not missing.
-  private static StatusRuntimeException missing(
+  private static StatusRuntimeException notFoundOrMoved(
       ZonePlaces places, DomainName origin, GroupParts asked) {
     return places.groupOf(origin).orElse(asked.number()) == asked.number()
         ? CallFailure.of(Status.NOT_FOUND, "there is no zone " + origin)
@@ -68,40 +68,40 @@ public final class ReadCall implements NotedRRsets.Visitor {
   }
 
   private void send(ZoneVersion zone, GroupParts group) throws InterruptedException {
-    var rrsets = new NotedRRsets(zone, group.state());
+    var rrsets = new AnnotatedRRsets(zone, group.state());
     if (request.getOwner().isEmpty()) {
       rrsets.forEach(this);
       return;
     }
     var owner = Arguments.owner(request.getOwner(), zone.origin());
     if (owner.isAtOrBelow(zone.origin())) {
-      rrsets.show(owner, new OwnerLookup(group.store().hasher()).find(zone, owner), this);
+      rrsets.visitOwner(owner, new OwnerLookup(group.store().hasher()).find(zone, owner), this);
     }
   }
 
   @Override
-  public boolean take(NotedRRset rrset) throws InterruptedException {
-    if (left > 0 && (type.isEmpty() || type.equals(rrset.getType())) && contains(rrset)) {
-      left--;
+  public boolean visit(NotedRRset rrset) throws InterruptedException {
+    if (remaining > 0 && (type.isEmpty() || type.equals(rrset.getType())) && contains(rrset)) {
+      remaining--;
       piece.addRrsets(rrset);
       bytes += rrset.getSerializedSize();
     }
-    if (bytes >= PIECE_BYTES) {
-      outlet.sendPatiently(piece.build());
+    if (bytes >= CHUNK_BYTES) {
+      responses.sendPatiently(piece.build());
       piece.clear();
       bytes = 0;
     }
-    return left > 0 && !Context.current().isCancelled();
+    return remaining > 0 && !Context.current().isCancelled();
   }
 
   private boolean contains(NotedRRset rrset) {
-    return contained.isEmpty()
+    return filterText.isEmpty()
         || Stream.of(
                 List.of(rrset.getOwner(), rrset.getType()),
                 rrset.getRecordsList(),
                 rrset.getDisabledList(),
                 rrset.getCommentsList().stream().map(RRsetComment::getContent).toList())
             .flatMap(List::stream)
-            .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(contained));
+            .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(filterText));
   }
 }

@@ -14,10 +14,10 @@ import java.util.Locale;
 import java.util.Set;
 
 /// Looks for a pattern in all zones, by reading them. One for each call. Blocks.
-public final class SearchCall {
+public final class SearchHandler {
 
-  private static final int USUAL = 100;
-  private static final int MAX = 10_000;
+  private static final int LIMIT_DEFAULT = 100;
+  private static final int LIMIT_MAX = 10_000;
   private static final int PATTERN_LENGTH_MAX = 1_000;
   private static final int REPLY_BYTES_MAX = 3 << 20;
 
@@ -28,13 +28,13 @@ public final class SearchCall {
   private final SearchReply.Builder reply = SearchReply.newBuilder();
   private int bytes;
 
-  public SearchCall(SearchRequest request) {
+  public SearchHandler(SearchRequest request) {
     if (request.getPattern().isEmpty() || request.getPattern().length() > PATTERN_LENGTH_MAX) {
       throw Arguments.invalid("a pattern has 1 to " + PATTERN_LENGTH_MAX + " characters");
     }
     this.request = request;
-    pattern = plain(request.getPattern());
-    limit = Arguments.pageSize(request.getLimit(), USUAL, MAX);
+    pattern = normalize(request.getPattern());
+    limit = Arguments.pageSize(request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
     scope =
         new Scope(
             request.getZonesCount() == 0,
@@ -42,40 +42,40 @@ public final class SearchCall {
   }
 
   /// Another node asks about one group, people about all.
-  public SearchReply run(GroupDesks desks, RemoteGroupClient holders, Settings swarm)
+  public SearchReply run(GroupHandlerRegistry groupHandlers, RemoteGroupClient remoteGroups, Settings cluster)
       throws InterruptedException {
-    search(desks.current());
+    search(groupHandlers.current());
     for (int group :
-        ForwardedCallInterceptor.group().isPresent() ? Set.<Integer>of() : swarm.groups().keySet()) {
-      var desk = desks.find(group);
-      if (desk.isPresent()) {
-        search(desk.get());
+        ForwardedCallInterceptor.group().isPresent() ? Set.<Integer>of() : cluster.groups().keySet()) {
+      var handlers = groupHandlers.find(group);
+      if (handlers.isPresent()) {
+        search(handlers.get());
       } else if (wantsMore()) {
-        holders.call(group, admin -> admin.search(request)).getHitsList().forEach(this::add);
+        remoteGroups.call(group, admin -> admin.search(request)).getHitsList().forEach(this::add);
       }
     }
     return reply.build();
   }
 
-  private void search(GroupDesk desk) throws InterruptedException {
-    for (var names = desk.index().all(); names.hasNext() && wantsMore(); ) {
+  private void search(GroupHandlers handlers) throws InterruptedException {
+    for (var names = handlers.index().all(); names.hasNext() && wantsMore(); ) {
       var origin = names.next();
       try (var zone =
-          scope.allows(origin) ? desk.group().store().lease(origin).orElse(null) : null) {
+          scope.allows(origin) ? handlers.group().store().lease(origin).orElse(null) : null) {
         if (zone != null) {
-          search(origin.toString(), new NotedRRsets(zone.get(), desk.group().state()));
+          search(origin.toString(), new AnnotatedRRsets(zone.get(), handlers.group().state()));
         }
       }
     }
   }
 
-  private void search(String origin, NotedRRsets rrsets) throws InterruptedException {
-    if (looksAt(Place.ZONE) && fits(origin)) {
+  private void search(String origin, AnnotatedRRsets rrsets) throws InterruptedException {
+    if (searchesIn(Place.ZONE) && matches(origin)) {
       add(SearchReply.Hit.newBuilder().setOrigin(origin).build());
     }
     if (request.getPlace() != Place.ZONE) {
       rrsets.forEach(rrset -> {
-        var part = fitting(rrset);
+        var part = matchingPart(rrset);
         if (part.getRecordsCount() + part.getDisabledCount() + part.getCommentsCount() > 0) {
           add(SearchReply.Hit.newBuilder().setOrigin(origin).setRrset(part).build());
         }
@@ -84,26 +84,26 @@ public final class SearchCall {
     }
   }
 
-  private NotedRRset.Builder fitting(NotedRRset rrset) {
-    boolean byName = fits(rrset.getOwner());
+  private NotedRRset.Builder matchingPart(NotedRRset rrset) {
+    boolean byName = matches(rrset.getOwner());
     var part = rrset.toBuilder().clearRecords().clearDisabled().clearComments();
-    if (looksAt(Place.RECORD)) {
+    if (searchesIn(Place.RECORD)) {
       rrset.getRecordsList().stream()
-          .filter(text -> byName || fits(text))
+          .filter(text -> byName || matches(text))
           .forEach(part::addRecords);
       rrset.getDisabledList().stream()
-          .filter(text -> byName || fits(text))
+          .filter(text -> byName || matches(text))
           .forEach(part::addDisabled);
     }
-    if (looksAt(Place.COMMENT)) {
+    if (searchesIn(Place.COMMENT)) {
       rrset.getCommentsList().stream()
-          .filter(each -> byName || fits(each.getContent()))
+          .filter(each -> byName || matches(each.getContent()))
           .forEach(part::addComments);
     }
     return part;
   }
 
-  private boolean looksAt(Place place) {
+  private boolean searchesIn(Place place) {
     return request.getPlace() == Place.ANYWHERE || request.getPlace() == place;
   }
 
@@ -122,8 +122,8 @@ public final class SearchCall {
   }
 
   /// Goes back to the last star alone: a regular expression with many would take for ever.
-  private boolean fits(String whole) {
-    var text = plain(whole);
+  private boolean matches(String whole) {
+    var text = normalize(whole);
     int at = 0;
     int star = -1;
     int behindStar = 0;
@@ -145,7 +145,7 @@ public final class SearchCall {
     return pattern.substring(at).replace("*", "").isEmpty();
   }
 
-  private static String plain(String text) {
+  private static String normalize(String text) {
     return (text.endsWith(".") ? text.substring(0, text.length() - 1) : text)
         .toLowerCase(Locale.ROOT);
   }

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Zones that are to come from primaries, and have not come yet. Every node knows them.
-public record AwaitedZones(Supplier<Settings> swarm, ZonePlaces places) {
+public record PendingSecondaryZones(Supplier<Settings> cluster, ZonePlaces places) {
 
   /// @param request for as many as `size`
   ListZonesReply list(ListZonesRequest request, int size) {
-    var contains = ZoneCalls.contained(request);
+    var contains = ZoneInfoHandler.filterText(request);
     var after = request.getAfter().isEmpty() ? null : Arguments.origin(request.getAfter());
-    var now = swarm.get();
+    var now = cluster.get();
     var zones =
         now.all(Kind.PRIMARY_SOURCE).stream()
             .map(source -> source.getKey().getName())
-            .filter(name -> name.contains(contains) && !hasCome(now, name))
+            .filter(name -> name.contains(contains) && !isTransferred(now, name))
             .map(DomainName::parse)
             .filter(origin -> after == null || origin.compareTo(after) > 0)
             .filter(origin -> get(origin).isPresent())
@@ -37,7 +37,7 @@ public record AwaitedZones(Supplier<Settings> swarm, ZonePlaces places) {
     return reply.build();
   }
 
-  private static boolean hasCome(Settings now, String name) {
+  private static boolean isTransferred(Settings now, String name) {
     return now.get(Kind.PRIMARY_CONTACT, name)
         .map(Setting::getPrimaryContact)
         .filter(contact -> contact.getConfirmedMillis() > 0)
@@ -45,7 +45,7 @@ public record AwaitedZones(Supplier<Settings> swarm, ZonePlaces places) {
   }
 
   public Optional<ZoneInfo> get(DomainName origin) {
-    var source = swarm.get().primarySource(origin);
+    var source = cluster.get().primarySource(origin);
     return source.filter(from -> !from.getMember().getLeaving()).isPresent()
             && places.groupOf(origin).isEmpty()
         ? Optional.of(info(origin, source.get()))
@@ -53,7 +53,7 @@ public record AwaitedZones(Supplier<Settings> swarm, ZonePlaces places) {
   }
 
   private ZoneInfo info(DomainName origin, PrimarySource source) {
-    var failure = swarm.get().primaryContact(origin).map(PrimaryContact::getFailure).orElse("");
+    var failure = cluster.get().primaryContact(origin).map(PrimaryContact::getFailure).orElse("");
     return ZoneInfo.newBuilder()
         .setOrigin(origin.toString())
         .setGroup(source.getGroup())

@@ -28,11 +28,11 @@ import java.util.concurrent.TimeUnit;
 /// Answers batches: takes each apart by placement groups, and has the parts made here or by a node
 /// that holds the group. Few are worked on at once, which bounds their memory; others wait.
 /// Thread-safe.
-public final class BatchCalls {
+public final class BatchHandler {
   private static final int ITEMS_MAX = 256;
 
   /// One is prepared while another is committed.
-  private static final int TOGETHER = 2;
+  private static final int CONCURRENT_MAX = 2;
 
   private static final int WAITING_MAX = 64;
 
@@ -43,74 +43,74 @@ public final class BatchCalls {
   /// it.
   private static final long LAG_MAX_MILLIS = 2_000;
 
-  private static final long ELSEWHERE_MAX_SECONDS = 90;
+  private static final long FORWARD_TIMEOUT_SECONDS = 90;
 
-  private final GroupDesks desks;
-  private final RemoteGroupClient holders;
+  private final GroupHandlerRegistry groupHandlers;
+  private final RemoteGroupClient remoteGroups;
   private final ZonePlaces places;
-  private final BatchItems items;
+  private final BatchItemHandler items;
   private final Executor workers;
   private final CallExecutor calls;
   private final Semaphore bytes = new Semaphore(BYTES_MAX);
-  private final Semaphore ofClients = new Semaphore(TOGETHER, true);
+  private final Semaphore clientPermits = new Semaphore(CONCURRENT_MAX, true);
 
   /// Turns of their own: two nodes that hand parts to each other would else wait for ever.
-  private final Semaphore ofNodes = new Semaphore(TOGETHER, true);
+  private final Semaphore nodePermits = new Semaphore(CONCURRENT_MAX, true);
 
-  public BatchCalls(
-      GroupDesks desks,
-      RemoteGroupClient holders,
+  public BatchHandler(
+      GroupHandlerRegistry groupHandlers,
+      RemoteGroupClient remoteGroups,
       ZonePlaces places,
-      BatchItems items,
+      BatchItemHandler items,
       Executor workers) {
-    this.desks = desks;
-    this.holders = holders;
+    this.groupHandlers = groupHandlers;
+    this.remoteGroups = remoteGroups;
     this.places = places;
     this.items = items;
     this.workers = workers;
     calls = new CallExecutor(workers, WAITING_MAX, 0);
   }
 
-  public void take(BatchRequest request, Outlet<BatchResult> outlet) {
+  public void handle(BatchRequest request, Outlet<BatchResult> responses) {
     if (request.getItemsCount() > ITEMS_MAX) {
       throw Arguments.invalid(
           "a batch of " + request.getItemsCount() + " calls; it has " + ITEMS_MAX + " at most");
     }
     var _ =
         calls.run(
-            outlet,
+            responses,
             () -> {
               // The turn is over by then: a client that does not read holds nobody up.
-              for (var result : inTurn(request, outlet)) {
-                outlet.sendPatiently(result);
+              for (var result : runWithPermit(request, responses)) {
+                responses.sendPatiently(result);
               }
-              outlet.end();
+              responses.end();
             });
   }
 
-  private List<BatchResult> inTurn(BatchRequest request, Outlet<?> outlet) throws Exception {
+  private List<BatchResult> runWithPermit(BatchRequest request, Outlet<?> responses) throws Exception {
     if (!bytes.tryAcquire(request.getSerializedSize())) {
       throw CallExecutor.tooBusy().asException();
     }
-    var turns = ForwardedCallInterceptor.forwardedBy().isPresent() ? ofNodes : ofClients;
+    var turns = ForwardedCallInterceptor.forwardedBy().isPresent() ? nodePermits : clientPermits;
     turns.acquireUninterruptibly();
     try {
       // What is begun is seen through, also when the client goes.
-      return outlet.isOver()
+      return responses.isOver()
           ? List.of()
-          : Context.current().fork().call(() -> answer(request.getItemsList()));
+          : Context.current().fork().call(() -> runAll(request.getItemsList()));
     } finally {
       turns.release();
       bytes.release(request.getSerializedSize());
     }
   }
 
-  private List<BatchResult> answer(List<BatchItem> all) throws Exception {
+  private List<BatchResult> runAll(List<BatchItem> all) throws Exception {
     var groups =
         all.stream()
             .map(item ->
                 ForwardedCallInterceptor.group()
-                    .orElseGet(() -> ZoneRouting.group(places, BatchItems.request(item))))
+                    .orElseGet(() -> ZoneRouting.group(places, BatchItemHandler.request(item))))
             .toList();
     var parts = new HashMap<Integer, List<BatchItem>>();
     for (int i = 0; i < all.size(); i++) {
@@ -118,7 +118,7 @@ public final class BatchCalls {
     }
     var answers = new HashMap<Integer, Future<Iterator<BatchResult>>>();
     parts.forEach(
-        (group, part) -> answers.put(group, beside(() -> ofGroup(group, part).iterator())));
+        (group, part) -> answers.put(group, runAsync(() -> runInGroup(group, part).iterator())));
     var results = new ArrayList<BatchResult>();
     for (int group : groups) {
       results.add(Objects.requireNonNull(answers.get(group)).get().next());
@@ -126,23 +126,23 @@ public final class BatchCalls {
     return results;
   }
 
-  private List<BatchResult> ofGroup(int group, List<BatchItem> part) {
+  private List<BatchResult> runInGroup(int group, List<BatchItem> part) {
     try {
-      return desks.find(group).isPresent() || ForwardedCallInterceptor.forwardedBy().isPresent()
-          ? ForwardedCallInterceptor.withGroup(group).call(() -> here(desks.current(), part))
-          : elsewhere(group, part);
+      return groupHandlers.find(group).isPresent() || ForwardedCallInterceptor.forwardedBy().isPresent()
+          ? ForwardedCallInterceptor.withGroup(group).call(() -> runLocally(groupHandlers.current(), part))
+          : forward(group, part);
     } catch (Exception e) {
-      return Collections.nCopies(part.size(), BatchItems.alone(e));
+      return Collections.nCopies(part.size(), BatchItemHandler.retryIndividually(e));
     }
   }
 
-  private List<BatchResult> here(GroupDesk desk, List<BatchItem> part) throws Exception {
+  private List<BatchResult> runLocally(GroupHandlers handlers, List<BatchItem> part) throws Exception {
     var begun = new ArrayList<Future<BatchResult>>();
     for (var item : part) {
       begun.add(
-          BatchItems.changes(item)
-              ? beside(() -> items.make(desk, item))
-              : CompletableFuture.completedFuture(items.make(desk, item)));
+          BatchItemHandler.isChange(item)
+              ? runAsync(() -> items.run(handlers, item))
+              : CompletableFuture.completedFuture(items.run(handlers, item)));
       Thread.yield(); // other calls have the same few threads
     }
     var results = new ArrayList<BatchResult>();
@@ -156,25 +156,25 @@ public final class BatchCalls {
             .max()
             .orElse(0);
     if (index > 0) {
-      var _ = desk.group().waits().awaitAll(index, LAG_MAX_MILLIS);
+      var _ = handlers.group().waits().awaitAll(index, LAG_MAX_MILLIS);
     }
     return results;
   }
 
-  private List<BatchResult> elsewhere(int group, List<BatchItem> part) {
-    return holders.call(
+  private List<BatchResult> forward(int group, List<BatchItem> part) {
+    return remoteGroups.call(
         group,
         admin -> {
           var results = new ArrayList<BatchResult>();
           admin
-              .withDeadlineAfter(ELSEWHERE_MAX_SECONDS, TimeUnit.SECONDS)
+              .withDeadlineAfter(FORWARD_TIMEOUT_SECONDS, TimeUnit.SECONDS)
               .batch(BatchRequest.newBuilder().addAllItems(part).build())
               .forEachRemaining(results::add);
           return results;
         });
   }
 
-  private <T> Future<T> beside(Callable<T> work) {
+  private <T> Future<T> runAsync(Callable<T> work) {
     var task = new FutureTask<>(Context.current().wrap(work));
     workers.execute(task);
     return task;

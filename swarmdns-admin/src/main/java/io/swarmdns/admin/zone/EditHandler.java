@@ -19,25 +19,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Brings edits of a placement group's zones to its leader, and tells what becomes of them. Blocks
 /// nowhere: what makes or removes zones of a group that not all nodes hold is done elsewhere.
-public record EditCalls(
+public record EditHandler(
     GroupParts group,
     ZoneNames names,
     ZonePlaces places,
-    MetadataCalls metadata,
+    MetadataHandler metadata,
     CallExecutor calls,
     ScheduledExecutorService timer) {
-  private static final long LIVE_USUAL_MILLIS = 10_000;
+  private static final long LIVE_DEFAULT_MILLIS = 10_000;
   private static final long LIVE_MAX_MILLIS = 60_000;
 
-  public void edit(Actor actor, EditRequest request, Outlet<EditProgress> outlet) {
+  public void edit(Actor actor, EditRequest request, Outlet<EditProgress> responses) {
     var obstacle = places.obstacle(request.getChangeset(), group.number());
     if (obstacle.isPresent()) {
-      outlet.end(Replies.of(obstacle.get()));
+      responses.end(EditReplies.of(obstacle.get()));
       return;
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
-    if (names.concern(submission) || !metadata.ofDeleted(request.getChangeset()).isEmpty()) {
-      var _ = calls.run(outlet, () -> conclude(make(actor, submission), request, outlet));
+    if (names.concern(submission) || !metadata.keysOfDeletedZones(request.getChangeset()).isEmpty()) {
+      var _ = calls.run(responses, () -> sendOutcome(submit(actor, submission), request, responses));
       return;
     }
     var caller = Context.current();
@@ -47,73 +47,73 @@ public record EditCalls(
             .submit(submission)
             .whenComplete((outcome, failure) ->
                 caller.run(() ->
-                    told(
+                    onOutcome(
                         outcome == null
                             ? new EditOutcome.Unknown(String.valueOf(failure))
                             : outcome,
                         request,
-                        outlet)));
+                        responses)));
   }
 
   /// The same for an edit that is one of many. Blocks.
-  void editInBulk(Actor actor, EditRequest request, Outlet<EditProgress> outlet)
+  void editInBulk(Actor actor, EditRequest request, Outlet<EditProgress> responses)
       throws InterruptedException {
     var obstacle = places.obstacle(request.getChangeset(), group.number());
     var submission = actor.submission(request.getChangeset(), request.getWait()).setBulk(true);
-    conclude(
+    sendOutcome(
         obstacle.isPresent()
             ? new EditOutcome.NotMade(obstacle.get())
-            : make(actor, submission.build()),
+            : submit(actor, submission.build()),
         request,
-        outlet);
+        responses);
   }
 
-  private EditOutcome make(Actor actor, SubmitRequest submission) throws InterruptedException {
-    var obsolete = metadata.ofDeleted(submission.getChangeset());
+  private EditOutcome submit(Actor actor, SubmitRequest submission) throws InterruptedException {
+    var obsolete = metadata.keysOfDeletedZones(submission.getChangeset());
     var outcome = names.submit(submission);
-    metadata.forget(actor, obsolete, outcome);
+    metadata.removeAfterDeletion(actor, obsolete, outcome);
     return outcome;
   }
 
   /// In the editor's thread, which must not look for the name that somebody may have meant.
-  private void told(EditOutcome outcome, EditRequest request, Outlet<EditProgress> outlet) {
+  private void onOutcome(EditOutcome outcome, EditRequest request, Outlet<EditProgress> responses) {
     if (outcome instanceof EditOutcome.NotMade) {
-      var _ = calls.run(outlet, () -> conclude(outcome, request, outlet));
+      var _ = calls.run(responses, () -> sendOutcome(outcome, request, responses));
     } else {
-      conclude(outcome, request, outlet);
+      sendOutcome(outcome, request, responses);
     }
   }
 
-  private void conclude(EditOutcome outcome, EditRequest request, Outlet<EditProgress> outlet) {
-    conclude(outcome, request.getWait(), request.getWaitMillis(), outlet);
+  private void sendOutcome(EditOutcome outcome, EditRequest request, Outlet<EditProgress> responses) {
+    sendOutcome(outcome, request.getWait(), request.getWaitMillis(), responses);
   }
 
   /// Tells the outcome, waits for the nodes to answer with it if that was asked for, and ends.
   ///
   /// @param waitMillis as it came, unsigned; 0: the usual; more than the most: the most
-  void conclude(EditOutcome outcome, Wait wait, int waitMillis, Outlet<EditProgress> outlet) {
-    outlet.send(
+  void sendOutcome(EditOutcome outcome, Wait wait, int waitMillis, Outlet<EditProgress> responses) {
+    responses.send(
         outcome instanceof EditOutcome.NotMade(var refused)
-            ? Replies.of(MissingZone.advised(places, refused))
-            : Replies.of(outcome));
+            ? EditReplies.of(ZoneNotFound.withSuggestion(places, refused))
+            : EditReplies.of(outcome));
     if (outcome instanceof EditOutcome.Committed committed && wait == Wait.LIVE) {
-      awaitLive(committed.index(), millis(waitMillis), outlet);
+      awaitLive(committed.index(), liveTimeoutMillis(waitMillis), responses);
     } else {
-      outlet.end();
+      responses.end();
     }
   }
 
-  private static long millis(int asked) {
+  private static long liveTimeoutMillis(int asked) {
     return asked == 0
-        ? LIVE_USUAL_MILLIS
+        ? LIVE_DEFAULT_MILLIS
         : Math.min(Integer.toUnsignedLong(asked), LIVE_MAX_MILLIS);
   }
 
-  private void awaitLive(long index, long millis, Outlet<EditProgress> outlet) {
+  private void awaitLive(long index, long millis, Outlet<EditProgress> responses) {
     var waits = group.waits();
     var expired = new AtomicBoolean();
     var live =
-        waits.await(index, node -> outlet.send(EditProgress.newBuilder().setNode(node).build()));
+        waits.await(index, node -> responses.send(EditProgress.newBuilder().setNode(node).build()));
     var deadline =
         timer.schedule(
             () -> {
@@ -123,13 +123,13 @@ public record EditCalls(
             },
             millis,
             TimeUnit.MILLISECONDS);
-    outlet.whenGone(() -> waits.expire(live, "nobody waits any more"));
+    responses.whenGone(() -> waits.expire(live, "nobody waits any more"));
     var _ =
         live.thenAccept(nodes -> {
           deadline.cancel(false);
           // Whoever is not waited for has its reason among the nodes.
           var outcome = LiveOutcome.newBuilder().setAllLive(!expired.get()).addAllNodes(nodes);
-          outlet.end(EditProgress.newBuilder().setLive(outcome).build());
+          responses.end(EditProgress.newBuilder().setLive(outcome).build());
         });
   }
 }

@@ -19,36 +19,36 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Which zones there are in a placement group, and what is known of each.
-public final class ZoneCalls {
-  private static final int PAGE_USUAL = 1_000;
+public final class ZoneInfoHandler {
+  private static final int PAGE_DEFAULT = 1_000;
   private static final int PAGE_MAX = 10_000;
 
-  private final GroupParts held;
+  private final GroupParts groupContext;
   private final int group;
   private final ZoneStore store;
   private final GroupState state;
   private final ZoneIndex index;
   private final ZonePlaces places;
-  private final Supplier<Settings> swarm;
+  private final Supplier<Settings> cluster;
 
   /// @param places tells zones of the group from copies that are on their way
-  ZoneCalls(GroupParts group, ZoneIndex index, ZonePlaces places, AdminContext parts) {
-    held = group;
+  ZoneInfoHandler(GroupParts group, ZoneIndex index, ZonePlaces places, AdminContext context) {
+    groupContext = group;
     this.group = group.number();
     this.store = group.store();
     this.state = group.state();
     this.index = index;
     this.places = places;
-    this.swarm = parts.state()::settings;
+    this.cluster = context.state()::settings;
   }
 
   /// The zones asked for on one page.
   static int pageSize(ListZonesRequest request) {
-    return Arguments.pageSize(request.getPageSize(), PAGE_USUAL, PAGE_MAX);
+    return Arguments.pageSize(request.getPageSize(), PAGE_DEFAULT, PAGE_MAX);
   }
 
   /// What names are to contain.
-  static String contained(ListZonesRequest request) {
+  static String filterText(ListZonesRequest request) {
     if (request.getContains().length() > DomainName.LENGTH_MAX * 4) {
       throw Arguments.invalid("no zone's name is as long as what it should contain");
     }
@@ -57,10 +57,10 @@ public final class ZoneCalls {
 
   ListZonesReply list(ListZonesRequest request) {
     if (request.getCurrent()) {
-      held.catchUp();
+      groupContext.catchUp();
     }
     int size = pageSize(request);
-    var contains = contained(request);
+    var contains = filterText(request);
     Iterator<DomainName> names =
         request.getAfter().isEmpty()
             ? index.all()
@@ -81,7 +81,7 @@ public final class ZoneCalls {
   }
 
   public ZoneInfo get(DomainName origin) {
-    return info(origin, true).orElseThrow(() -> MissingZone.failure(places, origin));
+    return info(origin, true).orElseThrow(() -> ZoneNotFound.failure(places, origin));
   }
 
   private Optional<ZoneInfo> info(DomainName origin, boolean withDigest) {
@@ -110,16 +110,16 @@ public final class ZoneCalls {
         .lastChange(origin)
         .ifPresent(change ->
             info.setChangedMillis(change.getTimeMillis()).setChangedBy(change.getAuthor()));
-    swarm
+    cluster
         .get()
         .followedAt(origin.toString())
         .or(() -> state.followedAt(origin))
         .ifPresent(info::setFollowsNode);
-    swarm
+    cluster
         .get()
         .primarySource(origin)
         .ifPresent(source -> info.addAllPrimaries(source.getAddressesList()));
-    swarm
+    cluster
         .get()
         .primaryContact(origin)
         .ifPresent(contact ->

@@ -25,70 +25,70 @@ import org.jspecify.annotations.Nullable;
 /// Takes the text of one import as it arrives, puts it into a file, and hands it on when it is
 /// complete. gRPC hands over the next message when the one before is written, so that a client is
 /// not faster than the disk. Messages come one after the other.
-final class ImportInlet implements StreamObserver<ImportRequest> {
+final class ImportRequestStream implements StreamObserver<ImportRequest> {
   /// How long a client may send nothing in the middle of a text.
-  private static final long SILENT_MAX_MILLIS = 60_000;
+  private static final long IDLE_TIMEOUT_MILLIS = 60_000;
 
   private static final long TICK_MILLIS = 500;
 
   /// With no news a client would take us for dead: swarmctl does after 8 seconds.
-  private static final int TICKS_WITHOUT_NEWS_MAX = 4;
+  private static final int KEEPALIVE_TICKS = 4;
 
   private final CallExecutor calls;
-  private final Outlet<?> outlet;
-  private final ImportText.Spool spool;
-  private final Semaphore places;
-  private final LongFunction<ImportTurns> turns;
-  private final Ends ends;
+  private final Outlet<?> responses;
+  private final ImportFile.Spool spool;
+  private final Semaphore permits;
+  private final LongFunction<ImportLimiter> limiters;
+  private final Callbacks callbacks;
   private final ImportStage stage = new ImportStage();
-  private final ScheduledFuture<?> ticking;
-  private volatile long lastNanos = System.nanoTime();
+  private final ScheduledFuture<?> ticker;
+  private volatile long lastMessageNanos = System.nanoTime();
   private volatile boolean complete;
   private @Nullable ImportHeader header;
-  private @Nullable ImportText text;
-  private ImportProgress told = ImportProgress.getDefaultInstance();
-  private int ticksWithoutNews;
+  private @Nullable ImportFile text;
+  private ImportProgress lastProgress = ImportProgress.getDefaultInstance();
+  private int ticksSinceProgress;
   private boolean released;
 
   /// What is special about an import and a plan.
-  interface Ends {
+  interface Callbacks {
     /// Whether the header may be; throws a status when not.
     void check(ImportHeader header, DomainName origin);
 
     /// The text is complete.
-    void run(ImportHeader header, DomainName origin, ImportText text, ImportStage stage)
+    void run(ImportHeader header, DomainName origin, ImportFile text, ImportStage stage)
         throws Exception;
 
     /// Ends the call with a refusal.
-    void refuse(Refused refused);
+    void reject(Refused refused);
 
     /// Tells how far it is, about twice a second.
     void progress(ImportProgress progress);
   }
 
   /// @param spool for the text
-  /// @param places of texts; one has been taken for this, and is given back
-  /// @param turns where a text of so many bytes waits once it is complete
-  ImportInlet(
+  /// @param permits of texts; one has been taken for this, and is given back
+  /// @param limiters where a text of so many bytes waits once it is complete
+  ImportRequestStream(
       CallExecutor calls,
-      Outlet<?> outlet,
-      ImportText.Spool spool,
-      Semaphore places,
-      LongFunction<ImportTurns> turns,
+      Outlet<?> responses,
+      ImportFile.Spool spool,
+      Semaphore permits,
+      LongFunction<ImportLimiter> limiters,
       ScheduledExecutorService timer,
-      Ends ends) {
+      Callbacks callbacks) {
     this.calls = calls;
-    this.outlet = outlet;
+    this.responses = responses;
     this.spool = spool;
-    this.places = places;
-    this.turns = turns;
-    this.ends = ends;
-    ticking =
+    this.permits = permits;
+    this.limiters = limiters;
+    this.callbacks = callbacks;
+    ticker =
         timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    outlet.whenGone(this::goneBeforeComplete);
+    responses.whenGone(this::onCancel);
   }
 
-  private void goneBeforeComplete() {
+  private void onCancel() {
     if (!complete) {
       release();
     }
@@ -96,26 +96,26 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
 
   private void tick() {
     if (!complete
-        && System.nanoTime() - lastNanos > TimeUnit.MILLISECONDS.toNanos(SILENT_MAX_MILLIS)) {
-      outlet.fail(
+        && System.nanoTime() - lastMessageNanos > TimeUnit.MILLISECONDS.toNanos(IDLE_TIMEOUT_MILLIS)) {
+      responses.fail(
           Status.DEADLINE_EXCEEDED.withDescription(
-              "nothing of the text came for " + SILENT_MAX_MILLIS + " ms"));
+              "nothing of the text came for " + IDLE_TIMEOUT_MILLIS + " ms"));
       release();
     }
     var now = stage.message();
-    if (!now.equals(told) || ++ticksWithoutNews >= TICKS_WITHOUT_NEWS_MAX) {
-      ticksWithoutNews = 0;
-      told = now;
-      if (outlet.isReady()) {
-        ends.progress(now);
+    if (!now.equals(lastProgress) || ++ticksSinceProgress >= KEEPALIVE_TICKS) {
+      ticksSinceProgress = 0;
+      lastProgress = now;
+      if (responses.isReady()) {
+        callbacks.progress(now);
       }
     }
   }
 
   @Override
   public synchronized void onNext(ImportRequest request) {
-    lastNanos = System.nanoTime();
-    if (released || outlet.isOver()) {
+    lastMessageNanos = System.nanoTime();
+    if (released || responses.isOver()) {
       return;
     }
     try {
@@ -124,10 +124,10 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
         case TEXT -> append(request.getText());
         case PART_NOT_SET -> throw Arguments.invalid("a message that is neither header nor text");
       }
-    } catch (ImportText.NoRoom e) {
+    } catch (ImportFile.DiskFullException e) {
       refuse(Refused.Kind.DISK_FULL, String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException e) {
-      outlet.fail(CallExecutor.status(e));
+      responses.fail(CallExecutor.status(e));
       release();
     }
   }
@@ -136,8 +136,8 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
     if (header != null) {
       throw Arguments.invalid("a second header");
     }
-    ends.check(first, Arguments.origin(first));
-    text = ImportText.create(spool);
+    callbacks.check(first, Arguments.origin(first));
+    text = ImportFile.create(spool);
     header = first;
   }
 
@@ -145,11 +145,11 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
     if (text == null) {
       throw Arguments.invalid("text before the header");
     }
-    if (text.bytes() + piece.size() > ImportText.BYTES_MAX) {
+    if (text.bytes() + piece.size() > ImportFile.BYTES_MAX) {
       refuse(
           Refused.Kind.TOO_LARGE,
           "a text of more than "
-              + (ImportText.BYTES_MAX >> 20)
+              + (ImportFile.BYTES_MAX >> 20)
               + " MiB: delegate a part of its names to a zone of their own");
       return;
     }
@@ -157,9 +157,9 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
     stage.received(text.bytes());
   }
 
-  private void refuse(Refused.Kind kind, String why) {
+  private void refuse(Refused.Kind kind, String reason) {
     var origin = header == null ? DomainName.ROOT : Arguments.origin(header.getOrigin());
-    ends.refuse(Refusals.of(kind, origin, why, ""));
+    callbacks.reject(Refusals.of(kind, origin, reason, ""));
     release();
   }
 
@@ -172,40 +172,40 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
 
   @Override
   public synchronized void onCompleted() {
-    if (released || outlet.isOver()) {
+    if (released || responses.isOver()) {
       release();
       return;
     }
     var first = header;
     var whole = text;
     if (first == null || whole == null) {
-      outlet.fail(Status.INVALID_ARGUMENT.withDescription("no header"));
+      responses.fail(Status.INVALID_ARGUMENT.withDescription("no header"));
       release();
       return;
     }
     complete = true;
-    var turn = turns.apply(whole.bytes());
-    turn.take(Context.current().wrap(() -> run(first, whole, turn)));
+    var limiter = limiters.apply(whole.bytes());
+    limiter.submit(Context.current().wrap(() -> run(first, whole, limiter)));
   }
 
   /// It is this text's turn.
-  private void run(ImportHeader first, ImportText whole, ImportTurns turn) {
+  private void run(ImportHeader first, ImportFile whole, ImportLimiter limiter) {
     // Who has gone while it waited asks again, if it matters.
     boolean takenOn =
-        !outlet.isOver()
+        !responses.isOver()
             && calls.run(
-                outlet,
+                responses,
                 () -> {
                   try {
-                    ends.run(first, Arguments.origin(first.getOrigin()), whole, stage);
+                    callbacks.run(first, Arguments.origin(first.getOrigin()), whole, stage);
                   } finally {
                     release();
-                    turn.done();
+                    limiter.release();
                   }
                 });
     if (!takenOn) {
       release();
-      turn.done();
+      limiter.release();
     }
   }
 
@@ -214,10 +214,10 @@ final class ImportInlet implements StreamObserver<ImportRequest> {
       return;
     }
     released = true;
-    ticking.cancel(false);
+    ticker.cancel(false);
     if (text != null) {
       text.close();
     }
-    places.release();
+    permits.release();
   }
 }

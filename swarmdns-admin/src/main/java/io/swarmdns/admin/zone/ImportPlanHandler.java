@@ -22,60 +22,60 @@ import java.util.Map;
 import java.util.Set;
 
 /// Tells what importing a text would change: all of it counted, the first of it as lines. Blocks.
-record ImportPlan(ZoneStore store, GroupState state) {
+record ImportPlanHandler(ZoneStore store, GroupState state) {
 
   void run(
       ImportHeader header,
       DomainName origin,
       ZoneSource source,
       ImportStage stage,
-      Outlet<PlanPiece> outlet)
+      Outlet<PlanPiece> responses)
       throws IOException, InterruptedException {
     try (var base = ImportBase.of(origin, store, state)) {
       var obstacle = base.obstacle(header);
       if (obstacle.isPresent()) {
-        outlet.end(PlanPiece.newBuilder().setRefused(obstacle.get()).build());
+        responses.end(PlanPiece.newBuilder().setRefused(obstacle.get()).build());
         return;
       }
       try (var loaded = LoadedText.load(source, origin, base, stage)) {
         if (loaded.refused().isPresent()) {
-          outlet.end(PlanPiece.newBuilder().setRefused(loaded.refused().get()).build());
+          responses.end(PlanPiece.newBuilder().setRefused(loaded.refused().get()).build());
           return;
         }
         var summary =
             PlanSummary.newBuilder().setWarning(stage.warning()).addAllWarnings(stage.warnings());
-        tell(base, loaded, summary, outlet);
+        sendPlan(base, loaded, summary, responses);
       }
     }
   }
 
-  private static void tell(
-      ImportBase base, LoadedText loaded, PlanSummary.Builder summary, Outlet<PlanPiece> outlet)
+  private static void sendPlan(
+      ImportBase base, LoadedText loaded, PlanSummary.Builder summary, Outlet<PlanPiece> responses)
       throws InterruptedException {
     summary.setOrigin(loaded.version().origin().toString());
     if (base.isNew()) {
-      PlanBuilder.ofNew(loaded.version())
-          .send(summary.setZoneIsNew(true).setToSerial(loaded.serial()), outlet);
-      outlet.end();
+      PlanBuilder.ofNewZone(loaded.version())
+          .send(summary.setZoneIsNew(true).setToSerial(loaded.serial()), responses);
+      responses.end();
       return;
     }
-    if (isNothing(base, loaded)) {
+    if (isUnchanged(base, loaded)) {
       new PlanBuilder(_ -> Map.of(), _ -> Map.of())
-          .send(summary.setFromSerial(base.serial()).setToSerial(base.serial()), outlet);
-      outlet.end();
+          .send(summary.setFromSerial(base.serial()).setToSerial(base.serial()), responses);
+      responses.end();
       return;
     }
     var broken = loaded.brokenSignature(base);
     if (broken.isPresent()) {
-      outlet.end(PlanPiece.newBuilder().setRefused(broken.get()).build());
+      responses.end(PlanPiece.newBuilder().setRefused(broken.get()).build());
       return;
     }
     compare(base, loaded.version())
-        .send(summary.setFromSerial(base.serial()).setToSerial(loaded.serial()), outlet);
-    outlet.end();
+        .send(summary.setFromSerial(base.serial()).setToSerial(loaded.serial()), responses);
+    responses.end();
   }
 
-  private static boolean isNothing(ImportBase base, LoadedText loaded) {
+  private static boolean isUnchanged(ImportBase base, LoadedText loaded) {
     boolean[] nothing = {true};
     base.compare(
         loaded.version(),
@@ -118,7 +118,7 @@ record ImportPlan(ZoneStore store, GroupState state) {
           if (change.type() == RrType.RRSIG) {
             names.add(change.owner());
           }
-          return names.size() < RecordLines.LINES_MAX;
+          return names.size() < DiffLines.LINES_MAX;
         });
     return names;
   }

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 
 /// Records that go or come as text, a line each: a sign, and the record as zone files have it.
 /// Bounded: further lines are left out. Belongs to one thread.
-public final class RecordLines {
+public final class DiffLines {
   /// Lines at most.
   public static final int LINES_MAX = 10_000;
 
@@ -19,20 +19,20 @@ public final class RecordLines {
   private final StringBuilder text = new StringBuilder();
   private final ZoneTextWriter writer = new ZoneTextWriter(text);
   private int lines;
-  private boolean leftOut;
+  private boolean truncated;
 
   /// Adds a line, as long as there is room.
   ///
   /// @param sign '-' or '+'
   void add(char sign, DomainName owner, int type, int ttlSeconds, byte[] record) {
     if (lines >= LINES_MAX || text.length() >= CHARS_MAX) {
-      leftOut = true;
+      truncated = true;
       return;
     }
     text.append(sign);
     try {
       if (NoteKind.COMMENTS.has(type)) {
-        var said = NotedRRsets.comment(record).getContent().replaceAll("[\\p{C}\\p{Z}]", " ");
+        var said = AnnotatedRRsets.comment(record).getContent().replaceAll("[\\p{C}\\p{Z}]", " ");
         text.append(
             "; %s %s: %s\n".formatted(owner, RecordTypes.name(NoteKind.recordType(type)), said));
       } else {
@@ -47,8 +47,8 @@ public final class RecordLines {
   }
 
   /// Whether there were too many lines.
-  boolean leftOut() {
-    return leftOut;
+  boolean truncated() {
+    return truncated;
   }
 
   /// All lines, each ended.

@@ -23,52 +23,52 @@ import java.util.concurrent.Semaphore;
 
 /// Zones of any size as text: imported, or compared with what is there. Their texts come as they
 /// are sent, into files; few are worked on at once, because each takes memory, and the others wait.
-public final class ImportCalls {
+public final class ImportHandler {
   /// Texts on their way in, and those that wait, at most; more are refused.
-  static final int TEXTS_MAX = 1_000;
+  static final int IMPORTS_MAX = 1_000;
 
   /// Bytes of a small text at most. A thousand new zones need not wait for a large one.
   private static final long SMALL_BYTES_MAX = 1 << 20;
 
-  private static final int SMALL_TOGETHER = 32;
-  private static final int LARGE_TOGETHER = 4;
+  private static final int SMALL_CONCURRENT_MAX = 32;
+  private static final int LARGE_CONCURRENT_MAX = 4;
 
   private final CallExecutor calls;
   private final AccessControl access;
-  private final GroupDesks desks;
+  private final GroupHandlerRegistry groupHandlers;
   private final ZoneTextLoader loader;
-  private final ImportText.Spool spool;
+  private final ImportFile.Spool spool;
   private final ScheduledExecutorService timer;
-  private final Semaphore places = new Semaphore(TEXTS_MAX);
-  private final ImportTurns small = new ImportTurns(SMALL_TOGETHER);
-  private final ImportTurns large = new ImportTurns(LARGE_TOGETHER);
+  private final Semaphore permits = new Semaphore(IMPORTS_MAX);
+  private final ImportLimiter small = new ImportLimiter(SMALL_CONCURRENT_MAX);
+  private final ImportLimiter large = new ImportLimiter(LARGE_CONCURRENT_MAX);
 
   /// @param spool for texts on their way in; what a killed process left there is deleted
-  public ImportCalls(
+  public ImportHandler(
       CallExecutor calls,
       AccessControl access,
-      GroupDesks desks,
+      GroupHandlerRegistry groupHandlers,
       ZoneTextLoader loader,
-      ImportText.Spool spool,
+      ImportFile.Spool spool,
       ScheduledExecutorService timer) {
     this.calls = calls;
     this.access = access;
-    this.desks = desks;
+    this.groupHandlers = groupHandlers;
     this.loader = loader;
     this.spool = spool;
     this.timer = timer;
-    ImportText.sweep(spool.directory());
+    ImportFile.deleteLeftovers(spool.directory());
   }
 
   /// @throws io.grpc.StatusRuntimeException when the caller may not, or the zone's placement group
   ///   is not here
-  public StreamObserver<ImportRequest> importZone(Outlet<EditProgress> outlet) {
+  public StreamObserver<ImportRequest> importZone(Outlet<EditProgress> responses) {
     var actor = access.require(Level.EDITOR);
-    var desk = desks.current();
-    var age = new ImportAge(desk.group().state());
-    return inlet(
-        outlet,
-        new ImportInlet.Ends() {
+    var handlers = groupHandlers.current();
+    var age = new ImportAge(handlers.group().state());
+    return requestStream(
+        responses,
+        new ImportRequestStream.Callbacks() {
           @Override
           public void check(ImportHeader header, DomainName origin) {
             actor.requireZone(origin);
@@ -77,14 +77,14 @@ public final class ImportCalls {
 
           @Override
           public void run(
-              ImportHeader header, DomainName origin, ImportText text, ImportStage stage)
+              ImportHeader header, DomainName origin, ImportFile text, ImportStage stage)
               throws Exception {
             var outcome =
-                desk.imports()
+                handlers.imports()
                     .run(
                         new ZoneImport.Order(
                             changeset -> actor.submission(changeset, header.getWait()),
-                            age.now(),
+                            age.currentHeader(),
                             origin,
                             source(text),
                             "",
@@ -93,30 +93,30 @@ public final class ImportCalls {
             if (outcome instanceof EditOutcome.Committed && warns) {
               progress(stage.message()); // the last one may have been before the text was read
             }
-            desk.edits().conclude(outcome, header.getWait(), header.getWaitMillis(), outlet);
+            handlers.edits().sendOutcome(outcome, header.getWait(), header.getWaitMillis(), responses);
           }
 
           @Override
-          public void refuse(Refused refused) {
-            outlet.end(Replies.of(refused));
+          public void reject(Refused refused) {
+            responses.end(EditReplies.of(refused));
           }
 
           @Override
           public void progress(ImportProgress progress) {
-            age.look();
-            outlet.send(Replies.of(progress));
+            age.refresh();
+            responses.send(EditReplies.of(progress));
           }
         });
   }
 
   /// @throws io.grpc.StatusRuntimeException when the caller may not, or the zone's placement group
   ///   is not here
-  public StreamObserver<ImportRequest> plan(Outlet<PlanPiece> outlet) {
+  public StreamObserver<ImportRequest> plan(Outlet<PlanPiece> responses) {
     var actor = access.require(Level.EDITOR);
-    var desk = desks.current();
-    return inlet(
-        outlet,
-        new ImportInlet.Ends() {
+    var handlers = groupHandlers.current();
+    return requestStream(
+        responses,
+        new ImportRequestStream.Callbacks() {
           @Override
           public void check(ImportHeader header, DomainName origin) {
             actor.requireZone(origin);
@@ -124,14 +124,14 @@ public final class ImportCalls {
 
           @Override
           public void run(
-              ImportHeader header, DomainName origin, ImportText text, ImportStage stage)
+              ImportHeader header, DomainName origin, ImportFile text, ImportStage stage)
               throws Exception {
-            desk.plans().run(header, origin, source(text), stage, outlet);
+            handlers.importPlan().run(header, origin, source(text), stage, responses);
           }
 
           @Override
-          public void refuse(Refused refused) {
-            outlet.end(PlanPiece.newBuilder().setRefused(refused).build());
+          public void reject(Refused refused) {
+            responses.end(PlanPiece.newBuilder().setRefused(refused).build());
           }
 
           @Override
@@ -141,30 +141,30 @@ public final class ImportCalls {
         });
   }
 
-  private ZoneSource source(ImportText text) {
+  private ZoneSource source(ImportFile text) {
     return (origin, progress, serial) -> loader.load(text.source(), origin, progress, serial);
   }
 
-  private StreamObserver<ImportRequest> inlet(Outlet<?> outlet, ImportInlet.Ends ends) {
-    if (!places.tryAcquire()) {
-      ends.refuse(
+  private StreamObserver<ImportRequest> requestStream(Outlet<?> responses, ImportRequestStream.Callbacks callbacks) {
+    if (!permits.tryAcquire()) {
+      callbacks.reject(
           Refusals.of(
               Refused.Kind.OVERLOADED,
               DomainName.ROOT,
-              "this node takes " + TEXTS_MAX + " texts of zones at once, and has them",
+              "this node takes " + IMPORTS_MAX + " texts of zones at once, and has them",
               "ask again, or another node"));
-      return new Ignored();
+      return new DiscardingObserver();
     }
-    return new ImportInlet(calls, outlet, spool, places, this::turns, timer, ends);
+    return new ImportRequestStream(calls, responses, spool, permits, this::limiterFor, timer, callbacks);
   }
 
   /// Where a text waits.
-  private ImportTurns turns(long bytes) {
+  private ImportLimiter limiterFor(long bytes) {
     return bytes <= SMALL_BYTES_MAX ? small : large;
   }
 
   /// Takes what is still on its way of a call that has ended.
-  public static final class Ignored implements StreamObserver<ImportRequest> {
+  public static final class DiscardingObserver implements StreamObserver<ImportRequest> {
     @Override
     public void onNext(ImportRequest request) {}
 

@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 /// Lists the zones of all placement groups in one order: a part of a page from each group, from
 /// this node's own zones where it holds the group, else from a node that does.
 ///
-/// @param awaited those that are in no group yet
+/// @param pendingZones those that are in no group yet
 /// @param workers run questions to other nodes, which block
-public record ZoneListing(
-    GroupDesks desks,
-    RemoteGroupClient holders,
-    AwaitedZones awaited,
+public record ZoneListHandler(
+    GroupHandlerRegistry groupHandlers,
+    RemoteGroupClient remoteGroups,
+    PendingSecondaryZones pendingZones,
     Supplier<Settings> settings,
     Executor workers) {
 
@@ -36,23 +36,23 @@ public record ZoneListing(
   public ListZonesReply list(ListZonesRequest request) {
     var groups = settings.get().groups().keySet();
     if (ForwardedCallInterceptor.group().isPresent()) {
-      return desks.current().zones().list(request);
+      return groupHandlers.current().zones().list(request);
     }
-    int size = ZoneCalls.pageSize(request);
-    var coming = awaited.list(request, size);
+    int size = ZoneInfoHandler.pageSize(request);
+    var pending = pendingZones.list(request, size);
     if (groups.isEmpty()) {
-      return together(List.of(desks.current().zones().list(request), coming), size);
+      return merge(List.of(groupHandlers.current().zones().list(request), pending), size);
     }
     // Small parts, because what is behind the end of the shortest is thrown away.
     int part = Math.ceilDiv(size, groups.size() + 1);
     var ofGroup = request.toBuilder().setPageSize(part).build();
-    var asking = Context.currentContextExecutor(workers);
+    var executor = Context.currentContextExecutor(workers);
     var parts = new ArrayList<CompletableFuture<ListZonesReply>>();
-    parts.add(CompletableFuture.supplyAsync(() -> ask(0, ofGroup), asking));
+    parts.add(CompletableFuture.supplyAsync(() -> queryGroup(0, ofGroup), executor));
     groups.forEach(
-        group -> parts.add(CompletableFuture.supplyAsync(() -> ask(group, ofGroup), asking)));
-    parts.add(CompletableFuture.completedFuture(coming));
-    return together(parts.stream().map(ZoneListing::join).toList(), size);
+        group -> parts.add(CompletableFuture.supplyAsync(() -> queryGroup(group, ofGroup), executor)));
+    parts.add(CompletableFuture.completedFuture(pending));
+    return merge(parts.stream().map(ZoneListHandler::join).toList(), size);
   }
 
   private static ListZonesReply join(CompletableFuture<ListZonesReply> part) {
@@ -63,24 +63,24 @@ public record ZoneListing(
     }
   }
 
-  private ListZonesReply ask(int group, ListZonesRequest request) {
-    var desk = desks.find(group);
-    if (desk.isPresent()) {
-      return desk.get().zones().list(request);
+  private ListZonesReply queryGroup(int group, ListZonesRequest request) {
+    var handlers = groupHandlers.find(group);
+    if (handlers.isPresent()) {
+      return handlers.get().zones().list(request);
     }
     try {
-      return holders.call(group, admin -> admin.listZones(request));
+      return remoteGroups.call(group, admin -> admin.listZones(request));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.UNAVAILABLE && !request.getCurrent()) {
-        return names(group, request);
+        return listFromSettings(group, request);
       }
       throw e;
     }
   }
 
   /// What every node knows of a group's zones.
-  private ListZonesReply names(int group, ListZonesRequest request) {
-    var contains = ZoneCalls.contained(request);
+  private ListZonesReply listFromSettings(int group, ListZonesRequest request) {
+    var contains = ZoneInfoHandler.filterText(request);
     var after = request.getAfter().isEmpty() ? null : Arguments.origin(request.getAfter());
     var names =
         settings.get().placedZones().entrySet().stream()
@@ -104,7 +104,7 @@ public record ZoneListing(
   }
 
   /// The parts in one order, as far as each of them reaches.
-  static ListZonesReply together(List<ListZonesReply> parts, int size) {
+  static ListZonesReply merge(List<ListZonesReply> parts, int size) {
     var zones = new TreeMap<DomainName, ZoneInfo>();
     parts.forEach(part ->
         part.getZonesList().forEach(zone -> zones.put(DomainName.parse(zone.getOrigin()), zone)));

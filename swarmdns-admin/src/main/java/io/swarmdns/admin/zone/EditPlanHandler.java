@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /// Tells what an edit would change, and changes nothing. Blocks.
-public record EditPlan(GroupParts group) {
+public record EditPlanHandler(GroupParts group) {
   /// Of one zone.
   private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
 
-  public void run(Actor actor, Changeset changeset, Outlet<PlanPiece> outlet) throws InterruptedException {
+  public void run(Actor actor, Changeset changeset, Outlet<PlanPiece> responses) throws InterruptedException {
     var plans = new ArrayList<ZonePlan>();
     var refused =
         group
@@ -34,23 +34,23 @@ public record EditPlan(GroupParts group) {
                 proposal ->
                     proposal.results().forEach(result -> plans.add(plan(result, proposal))));
     if (refused.isPresent()) {
-      outlet.end(PlanPiece.newBuilder().setRefused(refused.get()).build());
+      responses.end(PlanPiece.newBuilder().setRefused(refused.get()).build());
       return;
     }
     for (var zone : changeset.getZonesList()) {
       var origin = Arguments.origin(zone.getOrigin());
       if (plans.stream().noneMatch(plan -> plan.summary.getOrigin().equals(origin.toString()))) {
-        plans.add(nothing(origin));
+        plans.add(emptyPlan(origin));
       }
     }
     for (var plan : plans) {
-      plan.lines.send(plan.summary, outlet);
+      plan.lines.send(plan.summary, responses);
     }
-    outlet.end();
+    responses.end();
   }
 
-  private ZonePlan nothing(DomainName origin) {
-    int serial = group.store().lease(origin).map(EditPlan::serial).orElse(0);
+  private ZonePlan emptyPlan(DomainName origin) {
+    int serial = group.store().lease(origin).map(EditPlanHandler::serial).orElse(0);
     return new ZonePlan(
         summary(origin).setFromSerial(serial).setToSerial(serial),
         new PlanBuilder(_ -> Map.of(), _ -> Map.of()));
@@ -83,14 +83,14 @@ public record EditPlan(GroupParts group) {
             summary, PlanBuilder.of(changes, signed -> Signatures.at(after, signed)));
       }
       case ZoneResult.Replaced(var _, var _, var version) ->
-          new ZonePlan(summary, PlanBuilder.ofNew(version));
-      case ZoneResult.Removed(var origin, var _) -> new ZonePlan(summary, gone(origin));
+          new ZonePlan(summary, PlanBuilder.ofNewZone(version));
+      case ZoneResult.Removed(var origin, var _) -> new ZonePlan(summary, deletionPlan(origin));
     };
   }
 
-  private PlanBuilder gone(DomainName origin) {
+  private PlanBuilder deletionPlan(DomainName origin) {
     try (var held = group.store().lease(origin).orElseThrow()) {
-      return PlanBuilder.ofGone(held.get());
+      return PlanBuilder.ofDeletedZone(held.get());
     }
   }
 }

@@ -19,26 +19,26 @@ import java.util.ArrayList;
 import java.util.function.Supplier;
 
 /// Moves zones between placement groups.
-public final class MoveCalls {
-  private final GroupDesks desks;
-  private final RemoteGroupClient holders;
+public final class ZoneMoveHandler {
+  private final GroupHandlerRegistry groupHandlers;
+  private final RemoteGroupClient remoteGroups;
   private final ZoneMove moves;
 
-  public MoveCalls(AdminContext parts, GroupDesks desks, RemoteGroupClient holders) {
-    this.desks = desks;
-    this.holders = holders;
+  public ZoneMoveHandler(AdminContext context, GroupHandlerRegistry groupHandlers, RemoteGroupClient remoteGroups) {
+    this.groupHandlers = groupHandlers;
+    this.remoteGroups = remoteGroups;
     moves =
         new ZoneMove(
             new ZoneMove.Doors(
-                parts.rootGroup(), parts.groups(), parts.leaders(), this::reach, parts.random()),
-            parts.settings());
+                context.rootGroup(), context.groups(), context.leaders(), this::reach, context.random()),
+            context.settings());
   }
 
   /// Blocks until the zone is where it is to be; the caller may have gone by then.
   public Done move(Actor actor, MoveZoneRequest request) throws Exception {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
-    var _ = desks.current().zones().get(origin); // or there is none
+    var _ = groupHandlers.current().zones().get(origin); // or there is none
     var refused =
         Context.current().fork().call(() -> moves.move(actor.author(), origin, request.getGroup()));
     if (refused.isPresent()) {
@@ -55,8 +55,8 @@ public final class MoveCalls {
   private Reach reach(int group, DomainName origin, ByteString digest) {
     var request = ZoneRequest.newBuilder().setOrigin(origin.toString()).build();
     var digests =
-        new ArrayList<>(holders.callAll(group, admin -> digest(() -> admin.getZone(request))));
-    desks.find(group).ifPresent(desk -> digests.add(digest(() -> desk.zones().get(origin))));
+        new ArrayList<>(remoteGroups.callAll(group, admin -> digest(() -> admin.getZone(request))));
+    groupHandlers.find(group).ifPresent(handlers -> digests.add(digest(() -> handlers.zones().get(origin))));
     long same = digests.stream().filter(digest::equals).count();
     return same == 0 ? Reach.NONE : same == digests.size() ? Reach.ALL : Reach.SOME;
   }

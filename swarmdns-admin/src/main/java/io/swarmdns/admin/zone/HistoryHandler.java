@@ -27,21 +27,21 @@ import java.util.Map;
 import java.util.Set;
 
 /// Who changed a zone, and what.
-public record HistoryCalls(ZoneStore store, GroupState state, ZonePlaces places) {
-  private static final int PAGE_USUAL = 100;
+public record HistoryHandler(ZoneStore store, GroupState state, ZonePlaces places) {
+  private static final int PAGE_DEFAULT = 100;
   private static final int PAGE_MAX = 1_000;
 
   public HistoryReply history(HistoryRequest request) {
-    int size = Arguments.pageSize(request.getPageSize(), PAGE_USUAL, PAGE_MAX);
+    int size = Arguments.pageSize(request.getPageSize(), PAGE_DEFAULT, PAGE_MAX);
     var origin = Arguments.origin(request.getOrigin());
     boolean selects = !request.getOwner().isEmpty() || !request.getType().isEmpty();
-    var newestFirst = selects ? selected(request, origin) : records(origin);
-    int from = request.getBeforeSerial() == 0 ? 0 : behind(newestFirst, request.getBeforeSerial());
+    var newestFirst = selects ? filteredRecords(request, origin) : records(origin);
+    int from = request.getBeforeSerial() == 0 ? 0 : indexAfter(newestFirst, request.getBeforeSerial());
     int to = Math.min(newestFirst.size(), from + size);
     // A serial may come twice, by a deletion for one: a page ends where the next is sure to go on.
     while (to > from
         && to < newestFirst.size()
-        && behind(newestFirst, newestFirst.get(to - 1).getAfter().getSerial()) != to) {
+        && indexAfter(newestFirst, newestFirst.get(to - 1).getAfter().getSerial()) != to) {
       to++;
     }
     var reply = HistoryReply.newBuilder().setMore(to < newestFirst.size()).setSelected(selects);
@@ -54,7 +54,7 @@ public record HistoryCalls(ZoneStore store, GroupState state, ZonePlaces places)
   }
 
   /// The steps that changed what is asked for. Where a zone was replaced as a whole, nobody knows.
-  private List<HistoryRecord> selected(HistoryRequest request, DomainName origin) {
+  private List<HistoryRecord> filteredRecords(HistoryRequest request, DomainName origin) {
     int type = request.getType().isEmpty() ? 0 : Arguments.type(request.getType());
     var owner =
         request.getOwner().isEmpty()
@@ -71,12 +71,12 @@ public record HistoryCalls(ZoneStore store, GroupState state, ZonePlaces places)
   }
 
   private List<HistoryRecord> records(DomainName origin) {
-    return state.history(origin).orElseThrow(() -> MissingZone.failure(places, origin));
+    return state.history(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin));
   }
 
   /// The place behind the step that led to this serial; behind all when there is no such step (any
   /// more).
-  private static int behind(List<HistoryRecord> newestFirst, int serial) {
+  private static int indexAfter(List<HistoryRecord> newestFirst, int serial) {
     for (int i = 0; i < newestFirst.size(); i++) {
       if (newestFirst.get(i).getAfter().getSerial() == serial) {
         return i + 1;
@@ -99,23 +99,23 @@ public record HistoryCalls(ZoneStore store, GroupState state, ZonePlaces places)
   }
 
   /// Sends what differs between two serials, forwards or backwards in time.
-  public void diff(DiffRequest request, Outlet<PlanPiece> outlet) throws InterruptedException {
+  public void diff(DiffRequest request, Outlet<PlanPiece> responses) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     switch (HistoryPath.find(
         origin, records(origin), request.getFromSerial(), request.getToSerial())) {
       case HistoryPath.None(var refused) ->
-          outlet.end(PlanPiece.newBuilder().setRefused(refused).build());
+          responses.end(PlanPiece.newBuilder().setRefused(refused).build());
       case HistoryPath.Found(int from, int to, var steps) -> {
-        var changes = state.dataOf(origin, HistoryPath.net(ZoneMessages.changes(steps)));
-        var plan = PlanBuilder.of(changes, signed -> there(origin, signed));
+        var changes = state.dataOf(origin, HistoryPath.netChanges(ZoneMessages.changes(steps)));
+        var plan = PlanBuilder.of(changes, signed -> currentRRsets(origin, signed));
         plan.send(
             PlanSummary.newBuilder()
                 .setOrigin(origin.toString())
                 .setFromSerial(from)
                 .setToSerial(to)
                 .addAllWarnings(warnings(origin, to, changes)),
-            outlet);
-        outlet.end();
+            responses);
+        responses.end();
       }
     }
   }
@@ -134,7 +134,7 @@ public record HistoryCalls(ZoneStore store, GroupState state, ZonePlaces places)
   }
 
   /// What is at names by now. What else changed there is in the changes.
-  private Map<DomainName, Map<Integer, RRsetData>> there(DomainName origin, Set<DomainName> names) {
+  private Map<DomainName, Map<Integer, RRsetData>> currentRRsets(DomainName origin, Set<DomainName> names) {
     var lease = store.lease(origin);
     if (lease.isEmpty()) {
       return Map.of();

@@ -1,0 +1,47 @@
+package io.swarmdns.admin.zone;
+
+import io.swarmdns.admin.rpc.AdminContext;
+import io.swarmdns.admin.rpc.CallExecutor;
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.ZoneImport;
+import io.swarmdns.authority.submit.ZoneNames;
+import io.swarmdns.authority.submit.ZonePlaces;
+
+/// What answers calls about the zones of one placement group, at a node that holds it.
+public record GroupHandlers(
+    GroupParts group,
+    ZoneIndex index,
+    ZoneInfoHandler zones,
+    HistoryHandler history,
+    ExportHandler export,
+    EditHandler edits,
+    EditPlanHandler plan,
+    UndeleteHandler undelete,
+    ZoneImport imports,
+    ImportPlanHandler importPlan) {
+  /// @param calls run edits that block
+  static GroupHandlers of(GroupParts group, AdminContext context, ZonePlaces places, CallExecutor calls) {
+    var index = ZoneIndex.of(group.store());
+    var names = new ZoneNames(group, context.rootGroup(), context.settings());
+    var edits =
+        new EditHandler(
+            group,
+            names,
+            places,
+            new MetadataHandler(context.settings(), places),
+            calls,
+            context.timer());
+    var imports = new ZoneImport(group, context.settings(group), names);
+    return new GroupHandlers(
+        group,
+        index,
+        new ZoneInfoHandler(group, index, places, context),
+        new HistoryHandler(group.store(), group.state(), places),
+        new ExportHandler(group.store(), group.state(), places),
+        edits,
+        new EditPlanHandler(group),
+        new UndeleteHandler(group, imports, edits, context.timer()),
+        imports,
+        new ImportPlanHandler(group.store(), group.state()));
+  }
+}
