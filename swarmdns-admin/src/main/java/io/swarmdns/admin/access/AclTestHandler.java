@@ -2,9 +2,9 @@ package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.acl.Asker;
-import io.swarmdns.authority.acl.Rights;
-import io.swarmdns.authority.acl.Rights.Decision;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.acl.Acl;
+import io.swarmdns.authority.acl.Acl.Decision;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrin.PrimaryWatch;
 import io.swarmdns.proto.Grant.Verb;
@@ -30,42 +30,42 @@ record AclTestHandler(Settings settings, ZonePlaces places) {
         Optional.of(request.getKey())
             .filter(name -> !name.isEmpty())
             .map(name -> DomainName.parse(Arguments.tsigKey(settings, name).getKey().getName()));
-    var requester = new Asker(address(request.getAddress()), key);
+    var requester = new Requester(address(request.getAddress()), key);
     return request.getName().isEmpty() ? testZone(request, requester) : testRecords(request, requester);
   }
 
-  private RightDecision testZone(RightRequest request, Asker requester) {
+  private RightDecision testZone(RightRequest request, Requester requester) {
     var zone = Arguments.origin(request.getZone());
     if (request.getVerb() == Verb.NOTIFY && PrimaryWatch.isPrimary(settings, zone, requester.address())) {
       return reply(new Decision(true, "it is a primary of " + zone), List.of());
     }
-    var acl = new Rights(settings);
+    var acl = new Acl(settings);
     var decision = acl.decide(request.getVerb(), zone, requester);
     var known = places.groupOf(zone).isPresent() ? "" : ", but there is no such zone";
     return reply(
-        new Decision(decision.allowed(), decision.why() + known),
-        acl.almost(request.getVerb(), zone, requester));
+        new Decision(decision.allowed(), decision.reason() + known),
+        acl.nearMisses(request.getVerb(), zone, requester));
   }
 
-  private RightDecision testRecords(RightRequest request, Asker requester) {
+  private RightDecision testRecords(RightRequest request, Requester requester) {
     var name = Arguments.owner(request.getName(), DomainName.ROOT);
-    int type = request.getType().isEmpty() ? Rights.USUAL_TYPES : Arguments.type(request.getType());
+    int type = request.getType().isEmpty() ? Acl.DEFAULT_TYPES : Arguments.type(request.getType());
     var zone =
         request.getZone().isEmpty()
             ? places.zoneOf(name)
             : Optional.of(Arguments.origin(request.getZone()));
-    var acl = new Rights(settings);
+    var acl = new Acl(settings);
     return zone.map(origin ->
             reply(
                 acl.decideUpdate(origin, requester, name, type),
-                acl.almostUpdate(origin, requester, name, type)))
+                acl.updateNearMisses(origin, requester, name, type)))
         .orElseGet(() -> reply(new Decision(false, "no zone here has " + name), List.of()));
   }
 
   private static RightDecision reply(Decision decision, List<String> almost) {
     return RightDecision.newBuilder()
         .setAllowed(decision.allowed())
-        .setWhy(decision.why())
+        .setWhy(decision.reason())
         .addAllAlmost(decision.allowed() ? List.of() : almost)
         .build();
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.http;
 
-import io.swarmdns.authority.acl.KeyScope;
+import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
@@ -32,7 +32,7 @@ public final class ApiCall implements AutoCloseable {
   private final WebExchange exchange;
   private final Route route;
   private final ApiKey key;
-  private final KeyScope scope;
+  private final ApiKeyScope scope;
   private final SwarmParts cluster;
   private final AdminChannel admin;
   private final Semaphore bodyBytes;
@@ -52,7 +52,7 @@ public final class ApiCall implements AutoCloseable {
     this.cluster = cluster;
     this.admin = admin;
     this.bodyBytes = bodyBytes;
-    scope = new KeyScope(key);
+    scope = new ApiKeyScope(key);
   }
 
   /// The same request for a route that finds the key itself, and reads no body.
@@ -72,7 +72,7 @@ public final class ApiCall implements AutoCloseable {
     return key;
   }
 
-  public KeyScope scope() {
+  public ApiKeyScope scope() {
     return scope;
   }
 
@@ -108,7 +108,7 @@ public final class ApiCall implements AutoCloseable {
 
   /// Says the same whether there is such a zone or not.
   public void requireZone(DomainName origin) {
-    if (!scope.sees(origin)) {
+    if (!scope.coversZone(origin)) {
       throw new ApiException(403, "this key is not for the zone " + origin);
     }
   }
@@ -157,7 +157,7 @@ public final class ApiCall implements AutoCloseable {
   /// Reads the body.
   public JsonFields readJson() throws IOException, InterruptedException {
     int max =
-        route.requiredScope() == Route.RequiredScope.NONE || !scope.hasWholeZones()
+        route.requiredScope() == Route.RequiredScope.NONE || !scope.coversWholeZones()
             ? SMALL_BODY_BYTES
             : BODY_BYTES_MAX;
     requireWithin(exchange.length(), max);

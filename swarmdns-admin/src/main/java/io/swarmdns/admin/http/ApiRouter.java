@@ -69,14 +69,14 @@ public final class ApiRouter implements WebServer.Handler {
       boolean reaches =
           switch (route.requiredScope()) {
             case NONE, RECORDS -> true;
-            case ZONES -> call.scope().hasWholeZones();
-            case ALL -> call.scope().hasEverything();
+            case ZONES -> call.scope().coversWholeZones();
+            case ALL -> call.scope().isUnrestricted();
           };
       if (!reaches) {
         throw new ApiException(
             403,
             "this is not for a key that is limited to some "
-                + (call.scope().hasWholeZones() ? "zones" : "records"));
+                + (call.scope().coversWholeZones() ? "zones" : "records"));
       }
       if (route.path().contains("{zone}")) {
         call.requireZone(call.zone());

@@ -54,7 +54,7 @@ public record AccessControl(Supplier<Settings> settings) {
   }
 
   /// Which zones and records a key sees is checked where its secret is, see
-  /// [io.swarmdns.authority.acl.KeyScope].
+  /// [io.swarmdns.authority.acl.ApiKeyScope].
   private Actor apiKeyActor(String name) {
     var key =
         settings

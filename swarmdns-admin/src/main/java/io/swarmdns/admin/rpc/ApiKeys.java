@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.leader.NodeRights;
-import io.swarmdns.authority.acl.KeyScope;
+import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SettingsView;
@@ -75,7 +75,7 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
   }
 
   public NewApiKey create(Actor actor, ApiKey wanted) throws InterruptedException {
-    var scope = GrantValidator.validate(KeyScope.asGrant(wanted));
+    var scope = GrantValidator.validate(ApiKeyScope.asGrant(wanted));
     var key =
         ApiKey.newBuilder()
             .setName(Arguments.name(wanted.getName()))
@@ -91,7 +91,7 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
             .addAllTypes(scope.getTypesList())
             .setExpiresMillis(wanted.getExpiresMillis())
             .setCreatedBy(actor.author());
-    if (key.getLevel() == Level.OWNER && !new KeyScope(key.build()).hasEverything()) {
+    if (key.getLevel() == Level.OWNER && !new ApiKeyScope(key.build()).isUnrestricted()) {
       throw Arguments.invalid(
           "an owner may do everything: zones, names and types are for editors and readers");
     }

@@ -23,36 +23,36 @@ sealed interface NameRange {
   }
 
   /// Names that depend on the key that a request is signed with.
-  enum OfKey implements NameRange {
-    ITSELF("the key's own name"),
+  enum KeyRelative implements NameRange {
+    SELF("the key's own name"),
     AT_OR_BELOW("the key's own name and all below");
 
-    private final String words;
+    private final String description;
 
-    OfKey(String words) {
-      this.words = words;
+    KeyRelative(String description) {
+      this.description = description;
     }
 
     @Override
     public String toString() {
-      return words;
+      return description;
     }
   }
 
   /// Every range that a name is in.
   ///
   /// @param key that signs
-  static List<NameRange> around(DomainName owner, Optional<DomainName> key) {
+  static List<NameRange> containing(DomainName owner, Optional<DomainName> key) {
     var ranges = new ArrayList<NameRange>();
     ranges.add(new Exactly(owner));
     for (var name = Optional.of(owner); name.isPresent(); name = name.get().parent()) {
       ranges.add(new AtOrBelow(name.get()));
     }
     if (key.filter(owner::equals).isPresent()) {
-      ranges.add(OfKey.ITSELF);
+      ranges.add(KeyRelative.SELF);
     }
     if (key.filter(owner::isAtOrBelow).isPresent()) {
-      ranges.add(OfKey.AT_OR_BELOW);
+      ranges.add(KeyRelative.AT_OR_BELOW);
     }
     return ranges;
   }

@@ -16,7 +16,7 @@ record RecordRange(Set<NameRange> names, Set<Integer> types) {
   static final RecordRange ALL = new RecordRange(Set.of(), Set.of());
 
   /// Stands for all types that need not be named.
-  static final int USUAL = -1;
+  static final int DEFAULT_TYPES = -1;
 
   /// Who may change some names, of whatever type, may not change these. BIND's `update-policy` has
   /// it so for NS, SOA, RRSIG, NSEC and NSEC3: they belong to the zone rather than to the name, or
@@ -44,12 +44,12 @@ record RecordRange(Set<NameRange> names, Set<Integer> types) {
         .getTreesList()
         .forEach(name -> names.add(new NameRange.AtOrBelow(DomainName.parse(name))));
     if (grant.getKeyName()) {
-      names.add(NameRange.OfKey.ITSELF);
+      names.add(NameRange.KeyRelative.SELF);
     }
     if (grant.getKeyTree()) {
-      names.add(NameRange.OfKey.AT_OR_BELOW);
+      names.add(NameRange.KeyRelative.AT_OR_BELOW);
     }
-    return new RecordRange(Set.copyOf(names), Rule.all(grant.getTypesList(), RecordRange::type));
+    return new RecordRange(Set.copyOf(names), AclRule.parseAll(grant.getTypesList(), RecordRange::type));
   }
 
   private static int type(String text) {
@@ -61,50 +61,50 @@ record RecordRange(Set<NameRange> names, Set<Integer> types) {
   }
 
   /// Whether it depends on who signs.
-  boolean isByKey() {
-    return names.stream().anyMatch(NameRange.OfKey.class::isInstance);
+  boolean dependsOnKey() {
+    return names.stream().anyMatch(NameRange.KeyRelative.class::isInstance);
   }
 
   /// Whether it has everything that a request would change: what a grant needs.
-  boolean hasAllOf(Request request) {
-    return isAmongNames(request) && request.types().stream().allMatch(this::hasType);
+  boolean coversAll(AclRequest request) {
+    return matchesName(request) && request.types().stream().allMatch(this::matchesType);
   }
 
-  private boolean isAmongNames(Request request) {
+  private boolean matchesName(AclRequest request) {
     return names.isEmpty() || request.names().stream().anyMatch(names::contains);
   }
 
-  private boolean hasType(int type) {
+  private boolean matchesType(int type) {
     return types.contains(RrType.ANY)
         || types.contains(type)
         || types.isEmpty() && (names.isEmpty() || !MUST_BE_NAMED.contains(type));
   }
 
   /// Whether it has any of what a request would change: enough for an exception.
-  boolean hasSomeOf(Request request) {
-    return (request.isForWholeZone() || isAmongNames(request))
+  boolean coversAny(AclRequest request) {
+    return (request.isForWholeZone() || matchesName(request))
         && (types.isEmpty()
             || types.contains(RrType.ANY)
             || request.types().contains(RrType.ANY)
-            || request.types().contains(USUAL)
+            || request.types().contains(DEFAULT_TYPES)
             || request.types().stream().anyMatch(types::contains));
   }
 
   /// For people: what it has, when a request would change more.
-  String obstacle(Request request) {
-    boolean lacksType = types.isEmpty() && isAmongNames(request);
+  String describeMismatch(AclRequest request) {
+    boolean lacksType = types.isEmpty() && matchesName(request);
     return lacksType
         ? "does not name the type " + list(request.types())
-        : "is for " + words(types) + namesInWords();
+        : "is for " + describeTypes(types) + describeNames();
   }
 
-  private String namesInWords() {
-    return names.isEmpty() ? "every name" : Rule.list(names);
+  private String describeNames() {
+    return names.isEmpty() ? "every name" : AclRule.list(names);
   }
 
   /// As sentences have it before a name: `TXT of `; nothing for the usual types.
-  static String words(Set<Integer> types) {
-    return types.isEmpty() || types.contains(USUAL) ? "" : list(types) + " of ";
+  static String describeTypes(Set<Integer> types) {
+    return types.isEmpty() || types.contains(DEFAULT_TYPES) ? "" : list(types) + " of ";
   }
 
   private static String list(Set<Integer> types) {

@@ -4,7 +4,7 @@ import io.swarmdns.authority.client.DelegationCheck;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.acl.Asker;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.MetadataOfZone;
 import io.swarmdns.authority.state.Settings;
@@ -31,7 +31,7 @@ public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, Delegation
   private static final Logger LOG = LoggerFactory.getLogger(AutoPrimaries.class);
 
   /// @return whether the zone comes from the asker from now on
-  public boolean notified(DomainName zone, Asker asker) throws InterruptedException {
+  public boolean notified(DomainName zone, Requester asker) throws InterruptedException {
     var now = settings.state().settings();
     if (places.groupOf(zone).isPresent() || now.primarySource(zone).isPresent()) {
       return false;
@@ -66,7 +66,7 @@ public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, Delegation
     }
   }
 
-  private SettingsChange.Builder source(AutoPrimary primary, DomainName zone, Asker asker) {
+  private SettingsChange.Builder source(AutoPrimary primary, DomainName zone, Requester asker) {
     var key = Settings.key(SettingKey.Kind.PRIMARY_SOURCE, zone.toString());
     var source =
         PrimarySource.newBuilder()

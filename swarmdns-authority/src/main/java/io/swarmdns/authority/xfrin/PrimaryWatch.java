@@ -10,8 +10,8 @@ import io.swarmdns.authority.submit.ZoneNames;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.jobs.ZoneTurns;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.acl.Asker;
-import io.swarmdns.authority.acl.Rights;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Grant.Verb;
@@ -177,11 +177,11 @@ public final class PrimaryWatch {
   /// whom a grant lets.
   ///
   /// @return whether it counts
-  public boolean notified(DomainName origin, Asker asker) {
+  public boolean notified(DomainName origin, Requester asker) {
     var now = swarm();
     if (now.primarySource(origin).isEmpty()
         || !isPrimary(now, origin, asker.address())
-            && !new Rights(now).decide(Verb.NOTIFY, origin, asker).allowed()) {
+            && !new Acl(now).decide(Verb.NOTIFY, origin, asker).allowed()) {
       return false;
     }
     changedAtPrimary(origin);

@@ -12,7 +12,7 @@ import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressBoard;
-import io.swarmdns.authority.acl.Asker;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.notify.SecondaryLine;
 import io.swarmdns.authority.client.ServerAddress;
@@ -124,7 +124,7 @@ final class NodeTransfers {
 
   /// A primary tells of a change.
   void notified(DomainName origin, ServerAddress by) {
-    primaries.notified(origin, new Asker(by.ip(), Optional.empty()));
+    primaries.notified(origin, new Requester(by.ip(), Optional.empty()));
   }
 
   void end() {

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.request;
 
 import io.swarmdns.authority.tsig.SignedConversation.Received;
-import io.swarmdns.authority.acl.Asker;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.update.ForwardedUpdate;
 import io.swarmdns.authority.update.UpdateMessage;
@@ -36,7 +36,7 @@ public record ForwardDesk(
         received instanceof Received.Signed signed
             ? Optional.of(signed.key().name())
             : Optional.<DomainName>empty();
-    var asker = new Asker(client.address(), key);
+    var asker = new Requester(client.address(), key);
     try {
       here.checkRights(UpdateMessage.of(message), asker);
     } catch (UpdateRefused e) {

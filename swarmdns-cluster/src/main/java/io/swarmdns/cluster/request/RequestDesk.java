@@ -3,8 +3,8 @@ package io.swarmdns.cluster.request;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.tsig.SignedConversation;
 import io.swarmdns.authority.tsig.SignedConversation.Received;
-import io.swarmdns.authority.acl.Asker;
-import io.swarmdns.authority.acl.Rights;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrout.AnswerSink;
 import io.swarmdns.authority.xfrout.TransferQuery;
@@ -66,7 +66,7 @@ public record RequestDesk(
   @FunctionalInterface
   public interface News {
     /// @return whether the asker is believed
-    boolean of(DomainName zone, Asker asker) throws InterruptedException;
+    boolean of(DomainName zone, Requester asker) throws InterruptedException;
   }
 
   /// What became of a request.
@@ -104,13 +104,13 @@ public record RequestDesk(
         yield End.ANSWERED;
       }
       case Received.Plain(byte[] plain) ->
-          answer(message, plain, client, new Asker(client.address(), Optional.empty()), sink);
+          answer(message, plain, client, new Requester(client.address(), Optional.empty()), sink);
       case Received.Signed(byte[] plain, var key, var conversation) ->
           answer(
               message,
               plain,
               client,
-              new Asker(client.address(), Optional.of(key.name())),
+              new Requester(client.address(), Optional.of(key.name())),
               next -> sink.send(conversation.sign(fitted(next, plain, client, key), seconds())));
     };
   }
@@ -140,7 +140,7 @@ public record RequestDesk(
     return clock.millis() / 1_000;
   }
 
-  private End answer(byte[] message, byte[] plain, Client client, Asker asker, AnswerSink sink)
+  private End answer(byte[] message, byte[] plain, Client client, Requester asker, AnswerSink sink)
       throws InterruptedException {
     var read = Request.of(plain);
     if (read.isEmpty()) {
@@ -181,7 +181,7 @@ public record RequestDesk(
   }
 
   /// Only who has no key can fill the log at will.
-  private static void tell(DomainName zone, Asker asker, UpdateDesk.Result result) {
+  private static void tell(DomainName zone, Requester asker, UpdateDesk.Result result) {
     String rcode = Rcode.name(result.rcode());
     switch (result.rcode()) {
       case Rcode.NOERROR, Rcode.NXDOMAIN, Rcode.YXDOMAIN, Rcode.NXRRSET, Rcode.YXRRSET ->
@@ -197,7 +197,7 @@ public record RequestDesk(
   }
 
   /// RFC 9432 §7: a catalog is for those who may transfer it.
-  private boolean mayAsk(DomainName name, Asker asker) {
+  private boolean mayAsk(DomainName name, Requester asker) {
     var restricted = zones.restricted();
     if (restricted.isEmpty()) {
       return true;
@@ -206,11 +206,11 @@ public record RequestDesk(
         .filter(zone -> zones.current().get(zone) != null)
         .findFirst()
         .filter(restricted::contains)
-        .map(catalog -> new Rights(settings.get()).decide(Verb.TRANSFER, catalog, asker).allowed())
+        .map(catalog -> new Acl(settings.get()).decide(Verb.TRANSFER, catalog, asker).allowed())
         .orElse(true);
   }
 
-  private End transfer(Request request, Client client, Asker asker, AnswerSink sink)
+  private End transfer(Request request, Client client, Requester asker, AnswerSink sink)
       throws InterruptedException {
     boolean single = client.transport() == Transport.UDP;
     if (single && request.kind() == Request.Kind.ZONE) {
@@ -218,10 +218,10 @@ public record RequestDesk(
       return End.ANSWERED;
     }
     // Rights first: whoever has none does not learn whether there is such a zone.
-    var decision = new Rights(settings.get()).decide(Verb.TRANSFER, request.name(), asker);
+    var decision = new Acl(settings.get()).decide(Verb.TRANSFER, request.name(), asker);
     if (!decision.allowed()) {
       counts.refused();
-      REFUSALS.warn("zone {} is not given to {}: {}", request.name(), asker, decision.why());
+      REFUSALS.warn("zone {} is not given to {}: {}", request.name(), asker, decision.reason());
       sink.send(request.answer(Rcode.REFUSED));
       return End.ANSWERED;
     }
@@ -241,7 +241,7 @@ public record RequestDesk(
   }
 
   private void transfer(
-      Request request, ZoneVersion version, Asker asker, boolean single, AnswerSink sink)
+      Request request, ZoneVersion version, Requester asker, boolean single, AnswerSink sink)
       throws InterruptedException {
     long start = System.nanoTime();
     var query =

@@ -5,7 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.acl.Asker;
+import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
@@ -57,7 +57,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
   /// @param plain the message without a signature
   /// @param asReceived the message as it came
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  record Order(byte[] plain, byte[] asReceived, Client client, Asker asker) {}
+  record Order(byte[] plain, byte[] asReceived, Client client, Requester asker) {}
 
   /// What became of an update.
   ///
@@ -105,7 +105,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
         .filter(group -> group.store().current().get(zone) != null);
   }
 
-  void checkRights(UpdateMessage update, Asker asker) throws UpdateRefused {
+  void checkRights(UpdateMessage update, Requester asker) throws UpdateRefused {
     var zone = update.zone();
     var group = held(zone);
     new UpdateRights(

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.acl.Asker;
-import io.swarmdns.authority.acl.Rights;
-import io.swarmdns.authority.acl.Rights.Decision;
+import io.swarmdns.authority.acl.Requester;
+import io.swarmdns.authority.acl.Acl;
+import io.swarmdns.authority.acl.Acl.Decision;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
@@ -18,8 +18,8 @@ import java.util.function.Function;
 /// @param typesAt the types of the records that a name has
 record UpdateRights(Settings settings, Function<DomainName, List<Integer>> typesAt) {
   /// @throws UpdateRefused with the first that is not
-  void check(UpdateMessage update, Asker asker) throws UpdateRefused {
-    var rights = new Rights(settings);
+  void check(UpdateMessage update, Requester asker) throws UpdateRefused {
+    var rights = new Acl(settings);
     var zone = update.zone();
     for (var step : update.steps()) {
       check(decide(rights, zone, asker, step));
@@ -30,7 +30,7 @@ record UpdateRights(Settings settings, Function<DomainName, List<Integer>> types
     }
   }
 
-  private Decision decide(Rights rights, DomainName zone, Asker asker, EditOperation step) {
+  private Decision decide(Acl rights, DomainName zone, Requester asker, EditOperation step) {
     var owner = step.owner();
     return switch (step) {
       case EditOperation.SetRRset set -> rights.decideUpdate(zone, asker, owner, set.type());
@@ -46,7 +46,7 @@ record UpdateRights(Settings settings, Function<DomainName, List<Integer>> types
 
   private static void check(Decision decision) throws UpdateRefused {
     if (!decision.allowed()) {
-      throw new UpdateRefused(Rcode.REFUSED, decision.why());
+      throw new UpdateRefused(Rcode.REFUSED, decision.reason());
     }
   }
 }

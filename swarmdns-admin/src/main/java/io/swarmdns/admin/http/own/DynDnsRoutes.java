@@ -125,10 +125,10 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
       var zone =
           new ZonePlaces(call::settings, call.cluster().store())
               .zoneOf(owner)
-              .filter(call.scope()::sees);
+              .filter(call.scope()::coversZone);
       if (zone.isEmpty()
           || call.key().getLevel() == AdminPolicy.Level.READER
-          || !byType.keySet().stream().allMatch(type -> call.scope().has(owner, type))) {
+          || !byType.keySet().stream().allMatch(type -> call.scope().covers(owner, type))) {
         return "nohost";
       }
       var there =

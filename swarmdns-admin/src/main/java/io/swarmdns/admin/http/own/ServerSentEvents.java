@@ -73,7 +73,7 @@ public final class ServerSentEvents {
           && call.exchange().method().equals("GET")) {
         subscribeToGroups();
         body.write(
-            call.scope().hasEverything()
+            call.scope().isUnrestricted()
                 ? event(
                     "swarm",
                     Json.object(
@@ -104,7 +104,7 @@ public final class ServerSentEvents {
       throws IOException, InterruptedException {
     for (long end = System.nanoTime() + PERIOD_NANOS; end - System.nanoTime() > 0; ) {
       var zone = waiting.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-      if (zone != null && call.scope().sees(DomainName.parse(zone.getOrigin()))) {
+      if (zone != null && call.scope().coversZone(DomainName.parse(zone.getOrigin()))) {
         body.write(event("zone", zone));
         if (waiting.isEmpty()) {
           body.flush();

@@ -76,9 +76,9 @@ record GetZoneAction(ApiCall call, DomainName origin) {
   private void add(ZonePiece piece, JsonArrayWriter to) throws IOException {
     boolean withDisabled = call.flag("include_disabled", true);
     for (var rrset : piece.getRrsetsList()) {
-      if (call.scope().hasWholeZones()
+      if (call.scope().coversWholeZones()
           || call.scope()
-              .has(
+              .covers(
                   DomainName.parse(rrset.getOwner()),
                   RecordTypes.parse(rrset.getType()).orElse(RrType.ANY))) {
         to.add(ZoneJson.rrset(withDisabled ? rrset : rrset.toBuilder().clearDisabled().build()));

@@ -52,7 +52,7 @@ final class ListZonesAction {
   }
 
   private void add(DomainName origin) throws IOException {
-    if (!listed.contains(origin.toString()) && call.scope().sees(origin)) {
+    if (!listed.contains(origin.toString()) && call.scope().coversZone(origin)) {
       var zone = new GetZoneAction(call, origin).find();
       if (zone.isPresent()) {
         add(zone.get());

@@ -48,7 +48,7 @@ record PatchZoneAction(ApiCall call) {
   }
 
   private void requireEditable(RRsetJson sent) {
-    if (!call.scope().has(sent.owner(), sent.type())) {
+    if (!call.scope().covers(sent.owner(), sent.type())) {
       throw new ApiException(403, "this key is not for the " + sent);
     }
     if (SigningPlan.isOurs(sent.type(), sent.owner().equals(call.zone()))

@@ -122,7 +122,7 @@ final class ZoneRoutes {
   /// its client need not wait for one that is silent.
   private static void sendNotify(ApiCall call) throws IOException {
     call.requireLevel(AdminPolicy.Level.EDITOR, "NOTIFY");
-    if (!GetZoneAction.info(call).getAwaited() && call.scope().hasWholeZones()) {
+    if (!GetZoneAction.info(call).getAwaited() && call.scope().coversWholeZones()) {
       call.admin().notifyZone(call.zoneRequest());
     }
     call.reply(Json.object("result", "Notification queued"));

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class RightsTest {
+class AclTest {
   private final List<Setting> grants = new ArrayList<>();
 
   private void grant(Grant.Builder grant) {
@@ -30,12 +30,12 @@ class RightsTest {
     return Grant.newBuilder().addVerbs(Verb.TRANSFER);
   }
 
-  private Rights.Decision decide(Verb verb, String zone, String address, String... key) {
-    var asker =
-        new Asker(
+  private Acl.Decision decide(Verb verb, String zone, String address, String... key) {
+    var requester =
+        new Requester(
             InetAddress.ofLiteral(address),
             List.of(key).stream().findFirst().map(DomainName::parse));
-    return new Rights(Settings.of(grants)).decide(verb, DomainName.parse(zone), asker);
+    return new Acl(Settings.of(grants)).decide(verb, DomainName.parse(zone), requester);
   }
 
   private boolean transfers(String zone, String address, String... key) {
@@ -43,18 +43,18 @@ class RightsTest {
   }
 
   @Test
-  void nobodyMayDoAnythingUnlessItIsGranted() {
+  void accessIsDeniedByDefault() {
     var decision = decide(Verb.TRANSFER, "example.org", "192.0.2.7", "k.");
     assertEquals(
-        new Rights.Decision(false, "no grant lets 192.0.2.7 with key k. transfer example.org."),
+        new Acl.Decision(false, "no grant lets 192.0.2.7 with key k. transfer example.org."),
         decision);
     assertEquals(
         "no grant lets 2001:db8::7 tell of changes to example.org.",
-        decide(Verb.NOTIFY, "example.org", "2001:db8::7").why());
+        decide(Verb.NOTIFY, "example.org", "2001:db8::7").reason());
   }
 
   @Test
-  void aGrantFitsByVerbKeyNetworkAndZone() {
+  void aGrantMatchesByVerbKeyNetworkAndZone() {
     grant(
         transfer()
             .addKeys("transfer.example.org.")
@@ -64,7 +64,7 @@ class RightsTest {
             .addZones("example.org."));
 
     assertEquals(
-        new Rights.Decision(
+        new Acl.Decision(
             true, "grant 1 lets 192.0.2.0/24 with key new.example.org. transfer a.example.org."),
         decide(Verb.TRANSFER, "a.example.org", "192.0.2.7", "new.example.org"));
     assertTrue(transfers("example.org", "192.0.2.255", "transfer.example.org"));
@@ -84,18 +84,18 @@ class RightsTest {
 
     assertEquals(
         "grant 1 lets anybody transfer example.org.",
-        decide(Verb.TRANSFER, "example.org", "203.0.113.9").why());
+        decide(Verb.TRANSFER, "example.org", "203.0.113.9").reason());
     assertTrue(transfers(".", "::1", "k"));
     assertTrue(decide(Verb.NOTIFY, "example.org", "203.0.113.9").allowed());
   }
 
   @Test
-  void exceptionsWin() {
+  void exceptionsOverrideGrants() {
     grant(transfer());
     grant(transfer().setException(true).addNetworks("192.0.2.7").addZones("secret.example."));
 
     assertEquals(
-        new Rights.Decision(
+        new Acl.Decision(
             false, "exception 2 forbids 192.0.2.7/32 to transfer a.secret.example."),
         decide(Verb.TRANSFER, "a.secret.example", "192.0.2.7", "k"));
     assertTrue(transfers("a.secret.example", "192.0.2.8"));
@@ -103,7 +103,7 @@ class RightsTest {
   }
 
   @Test
-  void whatCannotBeReadLetsNobodyDoAnything() {
+  void unparsableRulesFailClosed() {
     grant(transfer().addNetworks("somewhere"));
     assertFalse(transfers("example.org", "192.0.2.7"));
 
@@ -116,7 +116,7 @@ class RightsTest {
 
   /// Compares with looking at every grant.
   @Test
-  void theIndexFindsWhatALookAtEveryGrantFinds() {
+  void theIndexAgreesWithALinearScan() {
     long seed = System.nanoTime();
     var random = new Random(seed);
     for (int i = 0; i < 300; i++) {
@@ -130,21 +130,21 @@ class RightsTest {
         grant(grant);
       }
     }
-    var rights = new Rights(Settings.of(grants));
-    var rules = grants.stream().flatMap(grant -> Rule.of(grant).stream()).toList();
+    var acl = new Acl(Settings.of(grants));
+    var rules = grants.stream().flatMap(grant -> AclRule.of(grant).stream()).toList();
     int allowed = 0;
     for (int i = 0; i < 3_000; i++) {
       var zone = DomainName.parse("x." + zone(random.nextInt(40)));
       var key =
           Optional.of(DomainName.parse("k" + random.nextInt(20))).filter(_ -> random.nextBoolean());
-      var asker = new Asker(InetAddress.ofLiteral("10.0." + random.nextInt(30) + ".9"), key);
-      var request = Request.of(zone, asker, List.of(25, 24));
-      var fitting = rules.stream().filter(rule -> rule.fits(request)).toList();
-      boolean expected = !fitting.isEmpty() && fitting.stream().noneMatch(Rule::isException);
+      var requester = new Requester(InetAddress.ofLiteral("10.0." + random.nextInt(30) + ".9"), key);
+      var request = AclRequest.of(zone, requester, List.of(25, 24));
+      var fitting = rules.stream().filter(rule -> rule.matches(request)).toList();
+      boolean expected = !fitting.isEmpty() && fitting.stream().noneMatch(AclRule::isException);
       assertEquals(
           expected,
-          rights.decide(Verb.TRANSFER, zone, asker).allowed(),
-          () -> asker + " " + zone + ", seed " + seed);
+          acl.decide(Verb.TRANSFER, zone, requester).allowed(),
+          () -> requester + " " + zone + ", seed " + seed);
       allowed += expected ? 1 : 0;
     }
     assertTrue(allowed > 100 && allowed < 2_900, allowed + " allowed, seed " + seed);
@@ -159,14 +159,14 @@ class RightsTest {
     for (int i = 0; i < 10_000; i++) {
       grant(transfer().addNetworks("10." + i / 250 + "." + i % 250 + ".0/24").addKeys("k."));
     }
-    var rights = new Rights(Settings.of(grants));
-    var asker = new Asker(InetAddress.ofLiteral("10.39.249.1"), Optional.of(DomainName.parse("k")));
+    var acl = new Acl(Settings.of(grants));
+    var requester = new Requester(InetAddress.ofLiteral("10.39.249.1"), Optional.of(DomainName.parse("k")));
     var zone = DomainName.parse("example.org");
-    assertTrue(rights.decide(Verb.TRANSFER, zone, asker).allowed());
+    assertTrue(acl.decide(Verb.TRANSFER, zone, requester).allowed());
     var threads = ManagementFactory.getThreadMXBean();
     long began = threads.getCurrentThreadCpuTime();
     for (int i = 0; i < 10_000; i++) {
-      assertTrue(rights.decide(Verb.TRANSFER, zone, asker).allowed());
+      assertTrue(acl.decide(Verb.TRANSFER, zone, requester).allowed());
     }
     long micros = (threads.getCurrentThreadCpuTime() - began) / 10_000_000;
     assertTrue(micros < 100, micros + " µs for a decision");

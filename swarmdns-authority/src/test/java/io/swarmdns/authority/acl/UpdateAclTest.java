@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.UnknownFieldSet;
-import io.swarmdns.authority.acl.Rights.Decision;
+import io.swarmdns.authority.acl.Acl.Decision;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Which records somebody may change.
-class UpdateRightsTest {
+class UpdateAclTest {
   private static final DomainName ZONE = DomainName.parse("example.org");
 
   private final List<Setting> grants = new ArrayList<>();
@@ -38,13 +38,13 @@ class UpdateRightsTest {
     return Grant.newBuilder().addVerbs(Verb.UPDATE);
   }
 
-  private static Asker asker(String key) {
+  private static Requester requester(String key) {
     var name = Optional.of(key).filter(text -> !text.isEmpty()).map(DomainName::parse);
-    return new Asker(InetAddress.ofLiteral("192.0.2.7"), name);
+    return new Requester(InetAddress.ofLiteral("192.0.2.7"), name);
   }
 
-  private Rights rights() {
-    return new Rights(Settings.of(grants));
+  private Acl acl() {
+    return new Acl(Settings.of(grants));
   }
 
   private static int type(String type) {
@@ -52,21 +52,21 @@ class UpdateRightsTest {
   }
 
   private Decision decide(String key, String owner, String type) {
-    return rights().decideUpdate(ZONE, asker(key), DomainName.parse(owner), type(type));
+    return acl().decideUpdate(ZONE, requester(key), DomainName.parse(owner), type(type));
   }
 
   private boolean updates(String key, String owner, String type) {
     return decide(key, owner, type).allowed();
   }
 
-  private boolean usually(String owner) {
+  private boolean updatesDefaultTypes(String owner) {
     var name = DomainName.parse(owner);
-    return rights().decideUpdate(ZONE, asker("k"), name, Rights.USUAL_TYPES).allowed();
+    return acl().decideUpdate(ZONE, requester("k"), name, Acl.DEFAULT_TYPES).allowed();
   }
 
   private boolean deletes(String owner, Integer... there) {
-    return rights()
-        .decideDeletion(ZONE, asker("k"), DomainName.parse(owner), List.of(there))
+    return acl()
+        .decideDeletion(ZONE, requester("k"), DomainName.parse(owner), List.of(there))
         .allowed();
   }
 
@@ -80,7 +80,7 @@ class UpdateRightsTest {
     for (var type : List.of("A", "NS", "SOA", "RRSIG", "NSEC3PARAM", "TYPE65280", "ANY")) {
       assertTrue(updates("k", "example.org", type), type);
     }
-    assertTrue(rights().decide(Verb.UPDATE, ZONE, asker("k")).allowed());
+    assertTrue(acl().decide(Verb.UPDATE, ZONE, requester("k")).allowed());
     assertFalse(updates("", "www.example.org", "A"), "not signed");
     assertEquals(
         new Decision(false, "www.example.net. is not in example.org."),
@@ -101,7 +101,7 @@ class UpdateRightsTest {
     assertFalse(updates("k", "a._acme-challenge.www.example.org", "TXT"), "below");
     assertFalse(updates("k", "www.example.org", "TXT"), "above");
     assertFalse(updates("", "_acme-challenge.www.example.org", "TXT"), "not signed");
-    assertFalse(rights().decide(Verb.UPDATE, ZONE, asker("k")).allowed(), "the whole zone");
+    assertFalse(acl().decide(Verb.UPDATE, ZONE, requester("k")).allowed(), "the whole zone");
   }
 
   @Test
@@ -116,7 +116,7 @@ class UpdateRightsTest {
   }
 
   @Test
-  void someNamesAreNotTheZonesOwnRecords() {
+  void aSubtreeGrantExcludesInfrastructureTypes() {
     grant(update().addTrees("example.org."));
     var ofTheZone = List.of("NS", "SOA", "DNAME", "RRSIG", "NSEC", "NSEC3", "NSEC3PARAM", "ANY");
     for (var type : ofTheZone) {
@@ -125,9 +125,9 @@ class UpdateRightsTest {
     assertTrue(updates("k", "a.example.org", "DS"));
     assertEquals(
         List.of("grant 1 does not name the type NS"),
-        rights().almostUpdate(ZONE, asker("k"), DomainName.parse("a.example.org"), RrType.NS));
+        acl().updateNearMisses(ZONE, requester("k"), DomainName.parse("a.example.org"), RrType.NS));
 
-    assertTrue(usually("a.example.org"));
+    assertTrue(updatesDefaultTypes("a.example.org"));
 
     grant(update().addTrees("example.org.").addTypes("NS"));
     assertTrue(updates("k", "a.example.org", "NS"));
@@ -137,24 +137,24 @@ class UpdateRightsTest {
   }
 
   @Test
-  void typesAloneAreForEveryName() {
+  void aGrantForTypesCoversEveryName() {
     grant(update().addTypes("A").addTypes("TYPE28"));
-    assertFalse(usually("a.example.org"));
+    assertFalse(updatesDefaultTypes("a.example.org"));
 
     assertTrue(updates("k", "a.example.org", "AAAA"));
     assertFalse(updates("k", "a.example.org", "TXT"));
     assertFalse(updates("k", "a.example.org", "ANY"));
     assertEquals(
         List.of("grant 1 is for A or AAAA of every name"),
-        rights().almostUpdate(ZONE, asker("k"), DomainName.parse("a.example.org"), RrType.TXT));
+        acl().updateNearMisses(ZONE, requester("k"), DomainName.parse("a.example.org"), RrType.TXT));
   }
 
   @Test
-  void keysChangeTheirOwnNames() {
+  void aSelfGrantCoversOnlyTheKeyName() {
     grant(update().setKeyName(true));
     assertEquals(
         "grant 1 lets anybody with key a.example.org. update A of a.example.org.",
-        decide("a.example.org", "A.example.org", "A").why());
+        decide("a.example.org", "A.example.org", "A").reason());
     assertFalse(updates("a.example.org", "b.a.example.org", "A"));
     assertFalse(updates("a.example.org", "example.org", "A"));
     assertFalse(updates("", "a.example.org", "A"), "not signed");
@@ -166,7 +166,7 @@ class UpdateRightsTest {
   }
 
   @Test
-  void exceptionsForbidEvenAPart() {
+  void anExceptionDeniesAPartialMatch() {
     grant(update());
     grant(update().setException(true).addTrees("secret.example.org.").addTypes("TXT"));
 
@@ -176,8 +176,8 @@ class UpdateRightsTest {
     assertFalse(updates("k", "a.secret.example.org", "ANY"));
     assertTrue(updates("k", "a.secret.example.org", "A"));
     assertTrue(updates("k", "a.example.org", "ANY"));
-    assertFalse(usually("a.secret.example.org"));
-    assertFalse(rights().decide(Verb.UPDATE, ZONE, asker("k")).allowed(), "the whole zone");
+    assertFalse(updatesDefaultTypes("a.secret.example.org"));
+    assertFalse(acl().decide(Verb.UPDATE, ZONE, requester("k")).allowed(), "the whole zone");
 
     grant(update().setException(true).addNames("www.example.org."));
     assertFalse(updates("k", "www.example.org", "NS"), "no type need be named");
@@ -187,7 +187,7 @@ class UpdateRightsTest {
   }
 
   @Test
-  void aWholeNameIsDeletedByWhoMayDeleteWhatIsThere() {
+  void deletingANameRequiresAGrantForEachType() {
     grant(update().addNames("a.example.org.").addTypes("A"));
     grant(update().addNames("a.example.org.").addTypes("TXT"));
     grant(update().addTrees("dyn.example.org."));
@@ -205,7 +205,7 @@ class UpdateRightsTest {
   }
 
   @Test
-  void whatCannotBeReadLetsNobodyDoAnything() {
+  void unparsableRulesFailClosed() {
     var unknown =
         UnknownFieldSet.newBuilder()
             .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
@@ -216,7 +216,7 @@ class UpdateRightsTest {
     grant(update().setUnknownFields(unknown));
     grant(update().addVerbs(Verb.TRANSFER).addTypes("A"));
     assertFalse(updates("k", "a.example.org", "A"));
-    assertFalse(rights().decide(Verb.TRANSFER, ZONE, asker("k")).allowed());
+    assertFalse(acl().decide(Verb.TRANSFER, ZONE, requester("k")).allowed());
 
     grant(update());
     assertTrue(updates("k", "a.example.org", "A"));
@@ -226,7 +226,7 @@ class UpdateRightsTest {
 
   /// Compares with looking at every grant.
   @Test
-  void theIndexFindsWhatALookAtEveryGrantFinds() {
+  void theIndexAgreesWithALinearScan() {
     long seed = System.nanoTime();
     var random = new Random(seed);
     for (int i = 0; i < 200; i++) {
@@ -236,20 +236,20 @@ class UpdateRightsTest {
       random.ints(random.nextInt(3), 1, 5).forEach(type -> grant.addTypes("TYPE" + type));
       grant(grant.setKeyName(random.nextInt(5) == 0).setKeyTree(random.nextInt(5) == 0));
     }
-    var rules = grants.stream().flatMap(grant -> Rule.of(grant).stream()).toList();
-    var rights = rights();
+    var rules = grants.stream().flatMap(grant -> AclRule.of(grant).stream()).toList();
+    var acl = acl();
     int allowed = 0;
     for (int i = 0; i < 3_000; i++) {
-      var asker = asker(name(random));
+      var requester = requester(name(random));
       var owner = DomainName.parse(name(random));
       int type = random.nextInt(1, 5);
-      var request = Request.of(ZONE, asker, List.of()).about(owner, Set.of(type));
-      var fitting = rules.stream().filter(rule -> rule.fits(request)).toList();
-      boolean expected = !fitting.isEmpty() && fitting.stream().noneMatch(Rule::isException);
+      var request = AclRequest.of(ZONE, requester, List.of()).forRecords(owner, Set.of(type));
+      var fitting = rules.stream().filter(rule -> rule.matches(request)).toList();
+      boolean expected = !fitting.isEmpty() && fitting.stream().noneMatch(AclRule::isException);
       assertEquals(
           expected,
-          rights.decideUpdate(ZONE, asker, owner, type).allowed(),
-          () -> asker + " " + owner + " " + type + ", seed " + seed);
+          acl.decideUpdate(ZONE, requester, owner, type).allowed(),
+          () -> requester + " " + owner + " " + type + ", seed " + seed);
       allowed += expected ? 1 : 0;
     }
     assertTrue(allowed > 0 && allowed < 3_000, allowed + " allowed, seed " + seed);
@@ -267,13 +267,13 @@ class UpdateRightsTest {
       grant(update().addKeys("k" + i + ".").setKeyName(true));
       grant(update().addKeys("k.").addNames("_acme-challenge." + i + ".example.org."));
     }
-    var rights = rights();
+    var acl = acl();
     var owner = DomainName.parse("_acme-challenge.4999.example.org");
-    assertTrue(rights.decideUpdate(ZONE, asker("k"), owner, RrType.TXT).allowed());
+    assertTrue(acl.decideUpdate(ZONE, requester("k"), owner, RrType.TXT).allowed());
     var threads = ManagementFactory.getThreadMXBean();
     long began = threads.getCurrentThreadCpuTime();
     for (int i = 0; i < 10_000; i++) {
-      assertTrue(rights.decideUpdate(ZONE, asker("k"), owner, RrType.TXT).allowed());
+      assertTrue(acl.decideUpdate(ZONE, requester("k"), owner, RrType.TXT).allowed());
     }
     long micros = (threads.getCurrentThreadCpuTime() - began) / 10_000_000;
     assertTrue(micros < 100, micros + " µs for a decision");

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The zones and records that a key for HTTP is about. Immutable.
-public final class KeyScope {
+public final class ApiKeyScope {
 
   private final List<DomainName> zones;
   private final RecordRange records;
 
-  public KeyScope(ApiKey key) {
+  public ApiKeyScope(ApiKey key) {
     zones = key.getZonesList().stream().map(DomainName::parse).toList();
     records = RecordRange.of(asGrant(key));
   }
@@ -29,39 +29,39 @@ public final class KeyScope {
         .build();
   }
 
-  public boolean hasEverything() {
+  public boolean isUnrestricted() {
     return zones.isEmpty() && records.isAll();
   }
 
   /// Whether it has all records of the zones that it sees.
-  public boolean hasWholeZones() {
+  public boolean coversWholeZones() {
     return records.isAll();
   }
 
   /// Whether any of its records can be in the zone.
-  public boolean sees(DomainName zone) {
+  public boolean coversZone(DomainName zone) {
     return (zones.isEmpty() || zones.stream().anyMatch(zone::isAtOrBelow))
         && (records.names().isEmpty()
-            || records.names().stream().anyMatch(names -> meet(names, zone)));
+            || records.names().stream().anyMatch(names -> overlaps(names, zone)));
   }
 
-  private static boolean meet(NameRange names, DomainName zone) {
+  private static boolean overlaps(NameRange names, DomainName zone) {
     return switch (names) {
       case NameRange.Exactly(var name) -> name.isAtOrBelow(zone);
       case NameRange.AtOrBelow(var name) -> name.isAtOrBelow(zone) || zone.isAtOrBelow(name);
-      case NameRange.OfKey _ -> false;
+      case NameRange.KeyRelative _ -> false;
     };
   }
 
   /// Whether it has an RRset of a zone that it sees.
-  public boolean has(DomainName owner, int type) {
+  public boolean covers(DomainName owner, int type) {
     return records.isAll()
-        || records.hasAllOf(
-            new Request(
+        || records.coversAll(
+            new AclRequest(
                 List.of(),
                 List.of(),
                 List.of(),
-                NameRange.around(owner, Optional.empty()),
+                NameRange.containing(owner, Optional.empty()),
                 Set.of(type)));
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// Who asks, as far as rights go.
 ///
 /// @param key that the request was signed with; empty: it was not signed
-public record Asker(InetAddress address, Optional<DomainName> key) {
+public record Requester(InetAddress address, Optional<DomainName> key) {
   /// As logs name it: `192.0.2.53 with key transfer.example.org.`.
   @Override
   public String toString() {

@@ -13,7 +13,7 @@ import java.util.Set;
 /// @param networks that the asker is in, of the sizes that rules have, the smallest first
 /// @param names ranges that have the name to be changed; empty: it is about the whole zone
 /// @param types of the records to be changed
-record Request(
+record AclRequest(
     List<DomainName> zones,
     List<DomainName> keys,
     List<Prefix> networks,
@@ -22,19 +22,19 @@ record Request(
   /// One about a whole zone.
   ///
   /// @param lengths of networks' prefixes, of the asker's kind of address, the longest first
-  static Request of(DomainName zone, Asker asker, List<Integer> lengths) {
-    return new Request(
+  static AclRequest of(DomainName zone, Requester requester, List<Integer> lengths) {
+    return new AclRequest(
         zone.upwards().toList(),
-        asker.key().stream().toList(),
-        lengths.stream().map(length -> Prefix.around(asker.address(), length)).toList(),
+        requester.key().stream().toList(),
+        lengths.stream().map(length -> Prefix.around(requester.address(), length)).toList(),
         List.of(),
         Set.of(RrType.ANY));
   }
 
   /// The same for some records only.
-  Request about(DomainName owner, Set<Integer> types) {
-    var ranges = NameRange.around(owner, keys.stream().findFirst());
-    return new Request(zones, keys, networks, ranges, types);
+  AclRequest forRecords(DomainName owner, Set<Integer> types) {
+    var ranges = NameRange.containing(owner, keys.stream().findFirst());
+    return new AclRequest(zones, keys, networks, ranges, types);
   }
 
   boolean isForWholeZone() {
@@ -42,9 +42,9 @@ record Request(
   }
 
   /// For people: what it is about.
-  String object() {
+  String describeTarget() {
     return isForWholeZone()
         ? zones.getFirst().toString()
-        : RecordRange.words(types) + names.getFirst();
+        : RecordRange.describeTypes(types) + names.getFirst();
   }
 }

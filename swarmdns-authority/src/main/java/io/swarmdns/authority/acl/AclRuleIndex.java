@@ -10,11 +10,11 @@ import java.util.function.Function;
 
 /// Rules by one of their conditions.
 ///
-/// @param without the rules that do not have the condition
-record RuleIndex<T>(Map<T, List<Rule>> byValue, List<Rule> without) {
-  static <T> RuleIndex<T> of(List<Rule> rules, Function<Rule, Set<T>> condition) {
-    var byValue = new HashMap<T, List<Rule>>();
-    var without = new ArrayList<Rule>();
+/// @param unconditional the rules that do not have the condition
+record AclRuleIndex<T>(Map<T, List<AclRule>> byValue, List<AclRule> unconditional) {
+  static <T> AclRuleIndex<T> of(List<AclRule> rules, Function<AclRule, Set<T>> condition) {
+    var byValue = new HashMap<T, List<AclRule>>();
+    var without = new ArrayList<AclRule>();
     for (var rule : rules) {
       var values = condition.apply(rule);
       if (values.isEmpty()) {
@@ -22,18 +22,18 @@ record RuleIndex<T>(Map<T, List<Rule>> byValue, List<Rule> without) {
       }
       values.forEach(value -> byValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(rule));
     }
-    return new RuleIndex<>(byValue, without);
+    return new AclRuleIndex<>(byValue, without);
   }
 
   /// Lists of the rules whose condition these values meet.
-  List<List<Rule>> naming(List<T> values) {
-    var found = new ArrayList<List<Rule>>();
-    found.add(without);
+  List<List<AclRule>> candidates(List<T> values) {
+    var found = new ArrayList<List<AclRule>>();
+    found.add(unconditional);
     values.forEach(value -> found.add(byValue.getOrDefault(value, List.of())));
     return found;
   }
 
-  static int count(List<List<Rule>> found) {
+  static int count(List<List<AclRule>> found) {
     return found.stream().mapToInt(Collection::size).sum();
   }
 }

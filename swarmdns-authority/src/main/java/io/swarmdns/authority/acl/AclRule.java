@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// A grant or an exception, ready to be compared with requests. An empty set is no condition.
 ///
 /// @param number by which people know it
-record Rule(
+record AclRule(
     int number,
     boolean isException,
     Set<Verb> verbs,
@@ -28,22 +28,22 @@ record Rule(
 
   /// What cannot be read lets nobody do anything: a grant of that kind is none, an exception is one
   /// for everybody and everything.
-  static Optional<Rule> of(Setting setting) {
+  static Optional<AclRule> of(Setting setting) {
     int number = Integer.parseInt(setting.getKey().getName());
     var grant = setting.getGrant();
     try {
       return Optional.of(of(number, grant));
     } catch (IllegalArgumentException e) {
-      return grant.getException() ? Optional.of(forbiddingAll(number)) : Optional.empty();
+      return grant.getException() ? Optional.of(denyAll(number)) : Optional.empty();
     }
   }
 
-  private static Rule forbiddingAll(int number) {
+  private static AclRule denyAll(int number) {
     var verbs = EnumSet.allOf(Verb.class);
-    return new Rule(number, true, verbs, Set.of(), Set.of(), Set.of(), RecordRange.ALL);
+    return new AclRule(number, true, verbs, Set.of(), Set.of(), Set.of(), RecordRange.ALL);
   }
 
-  private static Rule of(int number, Grant grant) {
+  private static AclRule of(int number, Grant grant) {
     var records = RecordRange.of(grant);
     if (!records.isAll() && !grant.getVerbsList().equals(List.of(Verb.UPDATE))) {
       throw new IllegalArgumentException("only updates are about some records of a zone");
@@ -51,52 +51,52 @@ record Rule(
     if (!grant.getUnknownFields().asMap().isEmpty()) {
       throw new IllegalArgumentException("a newer version has made conditions unknown here");
     }
-    return new Rule(
+    return new AclRule(
         number,
         grant.getException(),
         Set.copyOf(grant.getVerbsList()),
-        all(grant.getKeysList(), DomainName::parse),
-        all(grant.getNetworksList(), Prefix::parse),
-        all(grant.getZonesList(), DomainName::parse),
+        parseAll(grant.getKeysList(), DomainName::parse),
+        parseAll(grant.getNetworksList(), Prefix::parse),
+        parseAll(grant.getZonesList(), DomainName::parse),
         records);
   }
 
-  static <T> Set<T> all(List<String> texts, Function<String, T> parse) {
+  static <T> Set<T> parseAll(List<String> texts, Function<String, T> parse) {
     return texts.stream().map(parse).collect(Collectors.toUnmodifiableSet());
   }
 
-  boolean fits(Request request) {
-    return isAmong(keys, request.keys())
-        && isAmong(zones, request.zones())
-        && isAmong(networks, request.networks())
-        && isForRecordsOf(request);
+  boolean matches(AclRequest request) {
+    return matchesAny(keys, request.keys())
+        && matchesAny(zones, request.zones())
+        && matchesAny(networks, request.networks())
+        && matchesRecords(request);
   }
 
-  private boolean isForRecordsOf(Request request) {
-    return isException ? records.hasSomeOf(request) : records.hasAllOf(request);
+  private boolean matchesRecords(AclRequest request) {
+    return isException ? records.coversAny(request) : records.coversAll(request);
   }
 
-  private static <T> boolean isAmong(Set<T> wanted, List<T> asked) {
+  private static <T> boolean matchesAny(Set<T> wanted, List<T> asked) {
     return wanted.isEmpty() || asked.stream().anyMatch(wanted::contains);
   }
 
   /// For people: the one condition that a request does not meet; empty when it meets all, or lacks
   /// more than one.
-  Optional<String> onlyObstacle(Request request) {
-    var obstacles = new ArrayList<String>();
-    if (!isAmong(keys, request.keys())) {
-      obstacles.add("is for requests signed with " + list(keys));
+  Optional<String> singleMismatch(AclRequest request) {
+    var mismatches = new ArrayList<String>();
+    if (!matchesAny(keys, request.keys())) {
+      mismatches.add("is for requests signed with " + list(keys));
     }
-    if (!isAmong(networks, request.networks())) {
-      obstacles.add("is for requests from " + list(networks));
+    if (!matchesAny(networks, request.networks())) {
+      mismatches.add("is for requests from " + list(networks));
     }
-    if (!isAmong(zones, request.zones())) {
-      obstacles.add("is for zone " + list(zones));
+    if (!matchesAny(zones, request.zones())) {
+      mismatches.add("is for zone " + list(zones));
     }
-    if (!isForRecordsOf(request)) {
-      obstacles.add(records.obstacle(request));
+    if (!matchesRecords(request)) {
+      mismatches.add(records.describeMismatch(request));
     }
-    return Optional.of(obstacles)
+    return Optional.of(mismatches)
         .filter(found -> found.size() == 1)
         .map(found -> "grant " + number + " " + found.getFirst());
   }
@@ -111,13 +111,13 @@ record Rule(
   }
 
   /// For people: whom it lets do this, or keeps from it.
-  String sentence(Verb verb, Request request) {
+  String describe(Verb verb, AclRequest request) {
     var network = request.networks().stream().filter(networks::contains).findFirst();
-    boolean isByKey = !keys.isEmpty() || records.isByKey() && !request.keys().isEmpty();
+    boolean isByKey = !keys.isEmpty() || records.dependsOnKey() && !request.keys().isEmpty();
     String who =
         network.map(Prefix::toString).orElse("anybody")
             + (isByKey ? " with key " + request.keys().getFirst() : "");
-    var what = Rights.words(verb) + " " + request.object();
+    var what = Acl.verbText(verb) + " " + request.describeTarget();
     return isException
         ? "exception " + number + " forbids " + who + " to " + what
         : "grant " + number + " lets " + who + " " + what;

@@ -1,0 +1,83 @@
+package io.swarmdns.authority.acl;
+
+import io.swarmdns.proto.Grant.Verb;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.text.Prefix;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The rules for one verb. Each is found by its zones, its keys, its networks and the names that it
+/// is about. A request is compared with those that the most selective of them leaves, so that it
+/// costs little however many rules there are.
+final class AclRuleTable {
+  private static final Comparator<AclRule> EXCEPTIONS_FIRST =
+      Comparator.comparing((AclRule rule) -> !rule.isException()).thenComparingInt(AclRule::number);
+
+  private final List<AclRule> rules;
+  private final AclRuleIndex<DomainName> byZone;
+  private final AclRuleIndex<DomainName> byKey;
+  private final AclRuleIndex<Prefix> byNetwork;
+  private final AclRuleIndex<NameRange> byName;
+  private final List<Integer> lengthsOfIpv4;
+  private final List<Integer> lengthsOfIpv6;
+
+  private AclRuleTable(List<AclRule> rules) {
+    this.rules = rules;
+    byZone = AclRuleIndex.of(rules, AclRule::zones);
+    byKey = AclRuleIndex.of(rules, AclRule::keys);
+    byNetwork = AclRuleIndex.of(rules, AclRule::networks);
+    byName = AclRuleIndex.of(rules, rule -> rule.records().names());
+    lengthsOfIpv4 = lengths(rules, 4);
+    lengthsOfIpv6 = lengths(rules, 16);
+  }
+
+  static AclRuleTable of(Verb verb, List<Setting> grants) {
+    return new AclRuleTable(
+        grants.stream()
+            .flatMap(grant -> AclRule.of(grant).stream())
+            .filter(rule -> rule.verbs().contains(verb))
+            .toList());
+  }
+
+  private static List<Integer> lengths(List<AclRule> rules, int addressBytes) {
+    return rules.stream()
+        .map(AclRule::networks)
+        .flatMap(Collection::stream)
+        .filter(network -> network.address().getAddress().length == addressBytes)
+        .map(Prefix::length)
+        .distinct()
+        .sorted(Comparator.reverseOrder())
+        .toList();
+  }
+
+  AclRequest request(DomainName zone, Requester requester) {
+    boolean isIpv4 = requester.address().getAddress().length == 4;
+    return AclRequest.of(zone, requester, isIpv4 ? lengthsOfIpv4 : lengthsOfIpv6);
+  }
+
+  /// The rule that decides, if any fits: exceptions win.
+  Optional<AclRule> decidingRule(AclRequest request) {
+    return Stream.of(
+            byZone.candidates(request.zones()),
+            byKey.candidates(request.keys()),
+            byNetwork.candidates(request.networks()),
+            request.isForWholeZone() ? List.of(rules) : byName.candidates(request.names()))
+        .min(Comparator.comparingInt(AclRuleIndex::count))
+        .stream()
+        .flatMap(Collection::stream)
+        .flatMap(Collection::stream)
+        .filter(rule -> rule.matches(request))
+        .min(EXCEPTIONS_FIRST);
+  }
+
+  /// For people: grants that lack a single condition, and which.
+  Stream<String> nearMisses(AclRequest request) {
+    return rules.stream()
+        .filter(rule -> !rule.isException())
+        .flatMap(rule -> rule.singleMismatch(request).stream());
+  }
+}
