@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.catalog.CatalogWatch;
-import io.swarmdns.authority.catalog.Surroundings;
+import io.swarmdns.authority.catalog.CatalogScheduler;
+import io.swarmdns.authority.catalog.CatalogContext;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
@@ -50,8 +50,8 @@ class CatalogsTest {
   void start() throws Exception {
     node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")));
     var context = node.context;
-    new CatalogWatch(
-            new Surroundings(
+    new CatalogScheduler(
+            new CatalogContext(
                 context.rootGroup(),
                 context.groups(),
                 context.settings(),

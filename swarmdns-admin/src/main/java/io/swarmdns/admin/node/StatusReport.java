@@ -6,7 +6,7 @@ import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.zone.GroupHandlers;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
-import io.swarmdns.authority.catalog.CatalogTexts;
+import io.swarmdns.authority.catalog.CatalogWarnings;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
@@ -86,7 +86,7 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRe
 
   private List<String> problems(Settings settings) {
     var signing = new SigningReport(settings).problems(context.clock().instant());
-    return Stream.concat(CatalogTexts.problems(settings).stream(), signing.stream()).toList();
+    return Stream.concat(CatalogWarnings.problems(settings).stream(), signing.stream()).toList();
   }
 
   /// Of all groups. One that is being moved from group 0 or to it may count twice.

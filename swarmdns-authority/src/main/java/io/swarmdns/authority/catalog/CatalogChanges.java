@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Member;
-import io.swarmdns.authority.catalog.CatalogContent.Sound;
+import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerLookup;
@@ -37,7 +37,7 @@ record CatalogChanges(Set<DomainName> zones, Map<DomainName, Member> members) {
       if (owner.equals(CatalogReader.VERSION_OWNER)) {
         return Optional.empty();
       }
-      if (owner.size() >= 2 && owner.getFirst().equals(CatalogReader.ENTRIES)) {
+      if (owner.size() >= 2 && owner.getFirst().equals(CatalogReader.ZONES_LABEL)) {
         ids.add(owner.get(1));
       }
       if (owner.size() == 2 && change.type() == RrType.PTR) {
@@ -47,7 +47,7 @@ record CatalogChanges(Set<DomainName> zones, Map<DomainName, Member> members) {
     }
     // Under its former label, too: no zone may be listed twice.
     zones.forEach(zone -> entryOf.apply(zone).ifPresent(ids::add));
-    if (!(CatalogReader.read(catalog, lookup, ids) instanceof Sound(var members))) {
+    if (!(CatalogReader.read(catalog, lookup, ids) instanceof Valid(var members))) {
       return Optional.empty();
     }
     zones.addAll(members.keySet());

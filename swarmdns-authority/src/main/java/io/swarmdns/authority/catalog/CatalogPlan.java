@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param warningCount all of them
 record CatalogPlan(List<Step> steps, int removalsWaiting, List<String> warnings, int warningCount) {
   /// So many members may always be deleted at once, and of more than ten times as many a tenth.
-  static final int REMOVALS_FREE = 10;
+  static final int UNCONFIRMED_REMOVALS_MAX = 10;
 
   private static final int WARNINGS_MAX = 5;
 
@@ -42,97 +42,97 @@ record CatalogPlan(List<Step> steps, int removalsWaiting, List<String> warnings,
 
   /// What is here already.
   ///
-  /// @param own what the catalog has brought, as far as it is looked at
-  /// @param ownCount all of that
+  /// @param sources what the catalog has brought, as far as it is looked at
+  /// @param memberCount all of that
   /// @param source where any zone comes from
   /// @param exists whether there is a zone of a name
   /// @param isFollowed whether a name is that of a catalog that is followed
   /// @param removalsAllowed what somebody has allowed to be deleted at once
-  record Here(
-      Map<DomainName, PrimarySource> own,
-      int ownCount,
+  record LocalState(
+      Map<DomainName, PrimarySource> sources,
+      int memberCount,
       Function<DomainName, Optional<PrimarySource>> source,
       Predicate<DomainName> exists,
       Predicate<String> isFollowed,
       int removalsAllowed) {}
 
-  static CatalogPlan of(Map<DomainName, Member> members, MemberTerms terms, Here here) {
-    var making = new Making(terms, here);
-    members.values().forEach(making::member);
-    here.own()
+  static CatalogPlan of(Map<DomainName, Member> members, MemberZoneConfig config, LocalState local) {
+    var builder = new Builder(config, local);
+    members.values().forEach(builder::planMember);
+    local.sources()
         .forEach((zone, source) -> {
           if (!members.containsKey(zone)) {
-            making.former(zone, source);
+            builder.planUnlisted(zone, source);
           }
         });
-    return making.plan();
+    return builder.build();
   }
 
   /// A plan that is being made.
-  private static final class Making {
-    private final MemberTerms terms;
-    private final Here here;
+  private static final class Builder {
+    private final MemberZoneConfig config;
+    private final LocalState local;
     private final List<Step> steps = new ArrayList<>();
     private final List<Step> removals = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private int warningCount;
 
-    Making(MemberTerms terms, Here here) {
-      this.terms = terms;
-      this.here = here;
+    Builder(MemberZoneConfig config, LocalState local) {
+      this.config = config;
+      this.local = local;
     }
 
-    void member(Member member) {
-      var source = here.source().apply(member.zone());
+    void planMember(Member member) {
+      var source = local.source().apply(member.zone());
       if (source.isPresent()) {
-        known(member, source.get());
-      } else if (here.exists().test(member.zone())) {
+        planExisting(member, source.get());
+      } else if (local.exists().test(member.zone())) {
         warn(member.zone() + " is a zone of this swarm's own, and stays so");
       } else {
-        steps.add(new Step(member.zone(), Optional.empty(), terms.fresh(member)));
+        steps.add(new Step(member.zone(), Optional.empty(), config.forNewMember(member)));
       }
     }
 
-    private void known(Member member, PrimarySource source) {
+    private void planExisting(Member member, PrimarySource source) {
       var owner = source.getMember().getCatalog();
-      var us = terms.catalog().toString();
+      var us = config.catalog().toString();
       if (owner.equals(us) || source.getMember().getHeir().equals(us)) {
-        keep(member, source);
+        planOwned(member, source);
       } else if (owner.isEmpty()) {
         warn(member.zone() + " comes from primaries that somebody here has named, and stays so");
-      } else if (!here.isFollowed().test(owner)) {
+      } else if (!local.isFollowed().test(owner)) {
         warn(member.zone() + " has come with " + owner + ", which is not followed any more");
-      } else if (member.heir().filter(heir -> heir.toString().equals(owner)).isEmpty()) {
+      } else if (member.newOwner().filter(heir -> heir.toString().equals(owner)).isEmpty()) {
         warn(member.zone() + " belongs to " + owner + ", which does not hand it over (coo)");
       }
     }
 
     /// RFC 9432 §5.4: a zone begins anew when its entry has another label.
-    private void keep(Member member, PrimarySource source) {
+    private void planOwned(Member member, PrimarySource source) {
       var entry = source.getMember();
       if (entry.getId().equals(member.id()) && (!entry.getLeaving() || entry.getReturning())) {
-        var next = terms.kept(member, source);
+        var next = config.forExistingMember(member, source);
         if (!entry.getLeaving() && !next.equals(source)) {
           steps.add(new Step(member.zone(), Optional.of(source), next));
         }
       } else {
         long asked = source.getAsked() + 1;
-        var next = terms.fresh(member).toBuilder().setAsked(asked).setGiven(asked);
+        var next = config.forNewMember(member).toBuilder().setAsked(asked).setGiven(asked);
         next.getMemberBuilder().setLeaving(true).setReturning(true);
-        removal(member.zone(), source, next.build());
+        addRemoval(member.zone(), source, next.build());
       }
     }
 
-    void former(DomainName zone, PrimarySource source) {
+    void planUnlisted(DomainName zone, PrimarySource source) {
       if (!source.getMember().getLeaving() || source.getMember().getReturning()) {
         var next = source.toBuilder();
         next.getMemberBuilder().setLeaving(true).setReturning(false);
-        removal(zone, source, next.build());
+        addRemoval(zone, source, next.build());
       }
     }
 
     /// One that is under way already is not counted again.
-    private void removal(DomainName zone, PrimarySource before, PrimarySource after) {
+    private void addRemoval(DomainName zone, PrimarySource before, PrimarySource after) {
       (before.getMember().getLeaving() ? steps : removals)
           .add(new Step(zone, Optional.of(before), after));
     }
@@ -144,10 +144,10 @@ record CatalogPlan(List<Step> steps, int removalsWaiting, List<String> warnings,
       }
     }
 
-    CatalogPlan plan() {
+    CatalogPlan build() {
       boolean isTooMuch =
-          removals.size() > Math.max(REMOVALS_FREE, here.ownCount() / 10)
-              && removals.size() > here.removalsAllowed();
+          removals.size() > Math.max(UNCONFIRMED_REMOVALS_MAX, local.memberCount() / 10)
+              && removals.size() > local.removalsAllowed();
       if (!isTooMuch) {
         steps.addAll(removals);
       }

@@ -2,7 +2,7 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
-import io.swarmdns.authority.catalog.CatalogContent.Sound;
+import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.NodeRRsets;
@@ -24,7 +24,7 @@ final class CatalogReader {
   static final List<String> VERSION_OWNER = List.of("version");
 
   /// The label above those of all entries.
-  static final String ENTRIES = "zones";
+  static final String ZONES_LABEL = "zones";
 
   private static final String VERSION = "2";
 
@@ -37,11 +37,11 @@ final class CatalogReader {
   private Optional<Member> last = Optional.empty();
 
   /// Nothing of the catalog may be used.
-  private static final class CatalogBroken extends Exception {
+  private static final class BrokenCatalogException extends Exception {
     private static final long serialVersionUID = 1;
 
-    CatalogBroken(String why) {
-      super(why);
+    BrokenCatalogException(String reason) {
+      super(reason);
     }
   }
 
@@ -53,7 +53,7 @@ final class CatalogReader {
   static CatalogContent read(ZoneVersion zone) {
     try {
       return new CatalogReader(zone).read();
-    } catch (CatalogBroken e) {
+    } catch (BrokenCatalogException e) {
       return new Broken(String.valueOf(e.getMessage()));
     }
   }
@@ -65,25 +65,25 @@ final class CatalogReader {
     var reader = new CatalogReader(zone);
     try {
       for (var id : ids) {
-        for (var owner : List.of(List.of(ENTRIES, id), group(id), coo(id))) {
+        for (var owner : List.of(List.of(ZONES_LABEL, id), group(id), coo(id))) {
           long node = lookup.find(zone, name(owner, zone.origin()));
           if (node != 0 && OwnerNode.rrsetCount(node) > 0) {
             reader.read(owner, node);
           }
         }
       }
-      return new Sound(reader.members);
-    } catch (CatalogBroken e) {
+      return new Valid(reader.members);
+    } catch (BrokenCatalogException e) {
       return new Broken(String.valueOf(e.getMessage()));
     }
   }
 
   private static List<String> group(String id) {
-    return List.of(ENTRIES, id, "group");
+    return List.of(ZONES_LABEL, id, "group");
   }
 
   private static List<String> coo(String id) {
-    return List.of(ENTRIES, id, "coo");
+    return List.of(ZONES_LABEL, id, "coo");
   }
 
   private static DomainName name(List<String> labels, DomainName origin) {
@@ -96,7 +96,7 @@ final class CatalogReader {
     return DomainName.ofWire(wire.toByteArray(), 0, wire.size());
   }
 
-  private CatalogContent read() throws CatalogBroken {
+  private CatalogContent read() throws BrokenCatalogException {
     var nodes = zone.nodes();
     for (long next = nodes.next(); next != 0; next = nodes.next()) {
       if (OwnerNode.rrsetCount(next) > 0) {
@@ -104,7 +104,7 @@ final class CatalogReader {
       }
     }
     return hasVersion
-        ? new Sound(members)
+        ? new Valid(members)
         : new Broken("it has no TXT record at version." + zone.origin() + ": it is no catalog");
   }
 
@@ -121,23 +121,23 @@ final class CatalogReader {
     return labels.reversed();
   }
 
-  private void read(List<String> owner, long at) throws CatalogBroken {
+  private void read(List<String> owner, long at) throws BrokenCatalogException {
     if (owner.equals(VERSION_OWNER)) {
       node.read(at);
       version();
-    } else if (owner.size() == 2 && owner.getFirst().equals(ENTRIES)) {
+    } else if (owner.size() == 2 && owner.getFirst().equals(ZONES_LABEL)) {
       node.read(at);
       member(owner.get(1));
-    } else if (owner.size() == 3 && owner.getFirst().equals(ENTRIES)) {
+    } else if (owner.size() == 3 && owner.getFirst().equals(ZONES_LABEL)) {
       node.read(at);
       property(owner.get(1), owner.get(2));
     } // RFC 9432 §4.4.2: anything else is for others
   }
 
-  private void version() throws CatalogBroken {
+  private void version() throws BrokenCatalogException {
     var texts = texts();
     if (!texts.equals(List.of(VERSION))) {
-      throw new CatalogBroken(
+      throw new BrokenCatalogException(
           "version."
               + zone.origin()
               + " must be one TXT record, \"2\", and is "
@@ -146,29 +146,29 @@ final class CatalogReader {
     hasVersion = true;
   }
 
-  private void member(String id) throws CatalogBroken {
+  private void member(String id) throws BrokenCatalogException {
     last = name(id).map(target -> new Member(target, id, List.of(), Optional.empty()));
     if (last.isPresent()) {
       put(last.get());
     }
   }
 
-  private void put(Member member) throws CatalogBroken {
+  private void put(Member member) throws BrokenCatalogException {
     var before = members.put(member.zone(), member);
     if (before != null && !before.id().equals(member.id())) {
-      throw new CatalogBroken(
+      throw new BrokenCatalogException(
           "it lists " + member.zone() + " twice, as " + before.id() + " and " + member.id());
     }
   }
 
-  private void property(String id, String property) throws CatalogBroken {
+  private void property(String id, String property) throws BrokenCatalogException {
     var member = last.filter(entry -> entry.id().equals(id));
     if (member.isEmpty()) {
       return;
     }
     var entry = member.get();
     switch (property) {
-      case "group" -> last = Optional.of(new Member(entry.zone(), id, texts(), entry.heir()));
+      case "group" -> last = Optional.of(new Member(entry.zone(), id, texts(), entry.newOwner()));
       case "coo" -> last = Optional.of(new Member(entry.zone(), id, entry.groups(), name(id)));
       default -> {} // RFC 9432 §4.4.2: what is not known is ignored
     }
@@ -176,13 +176,13 @@ final class CatalogReader {
   }
 
   /// The one name that the node's PTR record has; empty where there is none.
-  private Optional<DomainName> name(String id) throws CatalogBroken {
+  private Optional<DomainName> name(String id) throws BrokenCatalogException {
     var names = node.ofType(RrType.PTR);
     if (names == null) {
       return Optional.empty();
     }
     if (names.records().size() > 1) {
-      throw new CatalogBroken("its entry " + id + " has several PTR records where one must be");
+      throw new BrokenCatalogException("its entry " + id + " has several PTR records where one must be");
     }
     byte[] data = names.records().getFirst();
     return Optional.of(DomainName.ofWire(data, 0, data.length));

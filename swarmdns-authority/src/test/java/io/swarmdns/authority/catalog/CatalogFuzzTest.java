@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
-import io.swarmdns.authority.catalog.CatalogContent.Sound;
+import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -74,7 +74,7 @@ final class CatalogFuzzTest {
 
   @MethodSource("catalogs")
   @FuzzTest
-  void aCatalogMeansOneThing(byte[] bytes) {
+  void fullAndIncrementalReadsAgree(byte[] bytes) {
     var text = new StringBuilder("@ 0 SOA . . 1 3600 600 2147483646 0\n@ 0 NS invalid.\n");
     for (int at = 0; at + 1 < Math.min(bytes.length, 2 * RECORDS_MAX); at += 2) {
       text.append(OWNERS[(bytes[at] & 0xff) % OWNERS.length])
@@ -85,10 +85,10 @@ final class CatalogFuzzTest {
     var zone = load(text.toString());
     try {
       switch (CatalogReader.read(zone)) {
-        case Broken(String why) -> assertFalse(why.isEmpty());
-        case Sound(var members) -> {
+        case Broken(String reason) -> assertFalse(reason.isEmpty());
+        case Valid(var members) -> {
           assertEquals(members, entryByEntry(zone, members));
-          assertEquals(members, writtenAgain(members));
+          assertEquals(members, roundTrip(members));
         }
       }
     } finally {
@@ -104,18 +104,18 @@ final class CatalogFuzzTest {
 
   private static Map<DomainName, Member> members(CatalogContent read) {
     return switch (read) {
-      case Sound(var members) -> members;
-      case Broken(String why) -> throw new AssertionError("broken: " + why);
+      case Valid(var members) -> members;
+      case Broken(String reason) -> throw new AssertionError("broken: " + reason);
     };
   }
 
-  private static Map<DomainName, Member> writtenAgain(Map<DomainName, Member> members) {
-    var text = new StringBuilder(OfferedContent.empty(1));
+  private static Map<DomainName, Member> roundTrip(Map<DomainName, Member> members) {
+    var text = new StringBuilder(CatalogRecords.empty(1));
     for (var member : members.values()) {
       var entry = name(member.id()) + "zones." + CATALOG;
       text.append(entry).append(" 0 PTR ").append(member.zone()).append('\n');
       member
-          .heir()
+          .newOwner()
           .ifPresent(
               heir -> text.append("coo." + entry).append(" 0 PTR ").append(heir).append('\n'));
       for (var group : member.groups()) {

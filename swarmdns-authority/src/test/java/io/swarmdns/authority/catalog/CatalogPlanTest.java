@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.catalog.CatalogContent.Member;
-import io.swarmdns.authority.catalog.CatalogPlan.Here;
+import io.swarmdns.authority.catalog.CatalogPlan.LocalState;
 import io.swarmdns.authority.catalog.CatalogPlan.Step;
 import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.PrimarySource;
@@ -46,12 +46,12 @@ class CatalogPlanTest {
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     return CatalogPlan.of(
         members.stream().collect(Collectors.toMap(Member::zone, member -> member)),
-        new MemberTerms(
+        new MemberZoneConfig(
             CATALOG,
             PrimarySource.newBuilder().addAddresses("192.0.2.1:53").setKey("key.").build(),
             templates,
             _ -> 3),
-        new Here(
+        new LocalState(
             own,
             own.size(),
             zone -> Optional.ofNullable(sources.get(zone)),
@@ -61,7 +61,7 @@ class CatalogPlanTest {
   }
 
   /// Makes the steps as the swarm would.
-  private void make(CatalogPlan plan) {
+  private void apply(CatalogPlan plan) {
     for (var step : plan.steps()) {
       assertEquals(step.before(), Optional.ofNullable(sources.put(step.zone(), step.after())));
       zones.add(step.zone());
@@ -83,13 +83,13 @@ class CatalogPlanTest {
   }
 
   @Test
-  void whatIsAsItShouldBeStaysSo() {
-    make(plan(member("one.example", "a"), member("two.example", "b")));
+  void anUnchangedCatalogNeedsNoSteps() {
+    apply(plan(member("one.example", "a"), member("two.example", "b")));
     assertEquals(List.of(), plan(member("one.example", "a"), member("two.example", "b")).steps());
   }
 
   @Test
-  void theFirstKnownGroupSaysWhereAMemberComesFrom() {
+  void theFirstKnownGroupSelectsTheTemplate() {
     templates.put(
         "known", CatalogTemplate.newBuilder().addAddresses("192.0.2.9:53").setGroup(0).build());
     var grouped = new Member(ZONE, "a", List.of("theirs", "known"), Optional.empty());
@@ -97,7 +97,7 @@ class CatalogPlanTest {
     assertEquals(List.of("192.0.2.9:53"), source.getAddressesList());
     assertEquals("", source.getKey(), "the catalog's key is not for other servers");
     assertEquals(0, source.getGroup());
-    make(plan(grouped));
+    apply(plan(grouped));
     templates.clear();
     var next = only(plan(grouped));
     assertEquals(List.of("192.0.2.1:53"), next.getAddressesList());
@@ -105,7 +105,7 @@ class CatalogPlanTest {
   }
 
   @Test
-  void whatATemplateNamesIsAskedByTlsAsTheTemplateSays() {
+  void aTemplateDeterminesTlsAuthentication() {
     var trust = PrimarySource.Trust.newBuilder().setName("ns9.example.net").build();
     var plain = CatalogTemplate.newBuilder().addAddresses("192.0.2.9:853");
     var grouped = new Member(ZONE, "a", List.of("known"), Optional.empty());
@@ -116,33 +116,33 @@ class CatalogPlanTest {
   }
 
   @Test
-  void aFormerMemberLeavesOnce() {
-    make(plan(member("one.example", "a")));
+  void anUnlistedMemberIsRemovedOnce() {
+    apply(plan(member("one.example", "a")));
     var former = plan();
     assertTrue(only(former).getMember().getLeaving());
-    make(former);
+    apply(former);
     assertEquals(List.of(), plan().steps());
   }
 
   @Test
-  void aMemberWithAnotherLabelBeginsAnew() {
-    make(plan(member("one.example", "a")));
+  void aChangedLabelResetsTheMember() {
+    apply(plan(member("one.example", "a")));
     var source = only(plan(member("one.example", "b")));
     assertTrue(source.getMember().getLeaving() && source.getMember().getReturning());
-    make(plan(member("one.example", "b")));
+    apply(plan(member("one.example", "b")));
     assertEquals(List.of(), plan(member("one.example", "b")).steps(), "it is under way");
     assertTrue(!only(plan()).getMember().getReturning(), "and is not wanted any more");
   }
 
   @Test
-  void aMemberThatIsBackBeforeItIsDeletedComesAnew() {
-    make(plan(member("one.example", "a")));
-    make(plan());
+  void aMemberRelistedBeforeDeletionIsReset() {
+    apply(plan(member("one.example", "a")));
+    apply(plan());
     assertTrue(only(plan(member("one.example", "a"))).getMember().getReturning());
   }
 
   @Test
-  void whatIsNotTheCatalogsIsLeftAlone() {
+  void zonesOfOtherSourcesAreNotChanged() {
     zones.add(ZONE);
     assertEquals(1, plan(member("one.example", "a")).warningCount());
     sources.put(ZONE, PrimarySource.newBuilder().addAddresses("192.0.2.7:53").build());
@@ -151,7 +151,7 @@ class CatalogPlanTest {
     assertEquals(List.of(), plan().steps());
   }
 
-  private void ofOther(String id, String heir) {
+  private void addForeignMember(String id, String heir) {
     var source = PrimarySource.newBuilder().addAddresses("192.0.2.1:53").setKey("key.").setAsked(5);
     source.getMemberBuilder().setCatalog(OTHER).setId(id).setHeir(heir);
     sources.put(ZONE, source.build());
@@ -159,10 +159,10 @@ class CatalogPlanTest {
   }
 
   @Test
-  void anotherCatalogsMemberIsTakenOverWhereThatSaysSo() {
-    ofOther("a", "");
+  void changeOfOwnershipMigratesAMember() {
+    addForeignMember("a", "");
     assertEquals(List.of(), plan(member("one.example", "a")).steps());
-    ofOther("a", CATALOG.toString());
+    addForeignMember("a", CATALOG.toString());
     var same = only(plan(member("one.example", "a")));
     assertEquals(CATALOG.toString(), same.getMember().getCatalog());
     assertTrue(!same.getMember().getLeaving());
@@ -172,8 +172,8 @@ class CatalogPlanTest {
   }
 
   @Test
-  void whoHandsAMemberOverIsSilentAboutIt() {
-    ofOther("a", "");
+  void thePreviousOwnerDoesNotWarnAfterMigration() {
+    addForeignMember("a", "");
     var handedOver = new Member(ZONE, "a", List.of(), Optional.of(DomainName.parse(OTHER)));
     assertEquals(0, plan(handedOver).warningCount());
   }
@@ -183,8 +183,8 @@ class CatalogPlanTest {
   }
 
   @Test
-  void aLargePartIsDeletedOnlyWithPermission() {
-    make(plan(members(0, 200)));
+  void massRemovalRequiresConfirmation() {
+    apply(plan(members(0, 200)));
     assertEquals(20, plan(members(20, 200)).steps().size());
     var tooMany = plan(members(21, 201));
     assertEquals(21, tooMany.removalsWaiting());
@@ -197,8 +197,8 @@ class CatalogPlanTest {
   }
 
   @Test
-  void tenMayAlwaysBeDeleted() {
-    make(plan(members(0, 12)));
+  void tenRemovalsNeedNoConfirmation() {
+    apply(plan(members(0, 12)));
     assertEquals(10, plan(members(10, 12)).steps().size());
     assertEquals(11, plan(members(11, 12)).removalsWaiting());
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Member;
-import io.swarmdns.authority.catalog.CatalogContent.Sound;
+import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -48,7 +48,7 @@ class CatalogReaderTest {
   }
 
   private static String broken(String... records) {
-    return assertInstanceOf(Broken.class, read(records)).why();
+    return assertInstanceOf(Broken.class, read(records)).reason();
   }
 
   /// The example of RFC 9432 §4.4.2 and its neighbours.
@@ -56,7 +56,7 @@ class CatalogReaderTest {
   void membersHaveTheirProperties() {
     var members =
         assertInstanceOf(
-                Sound.class,
+                Valid.class,
                 read(
                     "version TXT \"2\"",
                     "a.zones PTR Example.COM.",
@@ -86,7 +86,7 @@ class CatalogReaderTest {
   }
 
   @Test
-  void aCatalogWithEntriesThatContradictIsBroken() {
+  void conflictingEntriesBreakACatalog() {
     assertTrue(
         broken("version TXT 2", "a.zones PTR one.example.", "a.zones PTR two.example.")
             .contains("several PTR records"));
@@ -96,27 +96,27 @@ class CatalogReaderTest {
   }
 
   @Test
-  void whatIsOfferedIsRead() {
+  void aProducedCatalogCanBeConsumed() {
     var zones =
         IntStream.range(0, 50).mapToObj(i -> DomainName.parse("n" + i + ".example")).toList();
     var records =
-        new OfferedEntries(_ -> true)
-            .steps(Map.of(), zones.stream()).stream()
+        new CatalogMemberDiff(_ -> true)
+            .operations(Map.of(), zones.stream()).stream()
                 .map(step ->
                     step.getSet().getOwner() + " 0 PTR " + step.getSet().getRecords(0) + "\n")
                 .collect(Collectors.joining());
-    var read = assertInstanceOf(Sound.class, content(OfferedContent.empty(7) + records)).members();
+    var read = assertInstanceOf(Valid.class, content(CatalogRecords.empty(7) + records)).members();
     assertEquals(50, read.size());
-    assertEquals(List.of(), new OfferedEntries(_ -> true).steps(read, zones.stream()));
+    assertEquals(List.of(), new CatalogMemberDiff(_ -> true).operations(read, zones.stream()));
     assertEquals(
         1,
-        new OfferedEntries(zone -> !zone.equals(zones.getFirst()))
-            .steps(read, zones.stream())
+        new CatalogMemberDiff(zone -> !zone.equals(zones.getFirst()))
+            .operations(read, zones.stream())
             .size());
     read.values()
         .forEach(entry ->
             assertEquals(
                 DomainName.parse(entry.id() + ".zones.catalog.example"),
-                OfferedContent.owner(CATALOG, entry.zone())));
+                CatalogRecords.owner(CATALOG, entry.zone())));
   }
 }

@@ -2,8 +2,8 @@ package io.swarmdns.server.daemon;
 
 import io.grpc.BindableService;
 import io.grpc.Status;
-import io.swarmdns.authority.catalog.CatalogWatch;
-import io.swarmdns.authority.catalog.Surroundings;
+import io.swarmdns.authority.catalog.CatalogScheduler;
+import io.swarmdns.authority.catalog.CatalogContext;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.jobs.ZoneTurns;
 import io.swarmdns.authority.tsig.SharedKey;
@@ -224,9 +224,9 @@ final class OtherServers {
   }
 
   /// Keeps the zones that catalogs list.
-  private static CatalogWatch catalogs(SwarmParts parts) {
-    return new CatalogWatch(
-        new Surroundings(
+  private static CatalogScheduler catalogs(SwarmParts parts) {
+    return new CatalogScheduler(
+        new CatalogContext(
             parts.everywhere(),
             parts.groups(),
             parts.settings(),

@@ -14,41 +14,41 @@ import java.util.random.RandomGenerator;
 
 /// The node that catalogs are kept at.
 ///
-/// @param everywhere group 0, which has the swarm's settings
+/// @param rootGroup group 0, which has the swarm's settings
 /// @param groups the placement groups that the node holds, by number
 /// @param settings changes the swarm's
 /// @param workers run what blocks, a virtual thread each
 /// @param timer for delays; nothing that blocks runs there
-public record Surroundings(
-    GroupParts everywhere,
+public record CatalogContext(
+    GroupParts rootGroup,
     IntFunction<Optional<GroupParts>> groups,
     SettingsDoor settings,
     ExecutorService workers,
     ScheduledExecutorService timer,
     RandomGenerator random) {
 
-  Settings swarm() {
-    return everywhere.state().settings();
+  Settings cluster() {
+    return rootGroup.state().settings();
   }
 
   ZonePlaces places() {
-    return new ZonePlaces(this::swarm, everywhere.store());
+    return new ZonePlaces(this::cluster, rootGroup.store());
   }
 
   /// A placement group, if this node leads it.
-  Optional<GroupParts> led(int number) {
+  Optional<GroupParts> groupIfLeader(int number) {
     return groups.apply(number).filter(group -> group.log().status().leads());
   }
 
   /// The placement group of a zone, if this node leads it.
-  Optional<GroupParts> leading(DomainName zone) {
+  Optional<GroupParts> zoneGroupIfLeader(DomainName zone) {
     var group = places().groupOf(zone);
-    return group.isPresent() ? led(group.getAsInt()) : Optional.empty();
+    return group.isPresent() ? groupIfLeader(group.getAsInt()) : Optional.empty();
   }
 
   /// Whether catalogs of either kind concern anybody.
   boolean hasCatalogs() {
-    return !swarm().all(Kind.FOLLOWED_CATALOG).isEmpty()
-        || !swarm().all(Kind.OFFERED_CATALOG).isEmpty();
+    return !cluster().all(Kind.FOLLOWED_CATALOG).isEmpty()
+        || !cluster().all(Kind.OFFERED_CATALOG).isEmpty();
   }
 }

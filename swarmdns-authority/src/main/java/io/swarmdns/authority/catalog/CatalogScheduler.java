@@ -16,76 +16,76 @@ import org.slf4j.LoggerFactory;
 /// Keeps what catalogs bring, and the catalogs that this swarm offers. Each is kept by the node
 /// that leads its zone's placement group, and what is done stands in the swarm's settings, so that
 /// the next leader goes on. Thread-safe.
-public final class CatalogWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(CatalogWatch.class);
-  private static final long LOOK_MILLIS = 500;
+public final class CatalogScheduler {
+  private static final Logger LOG = LoggerFactory.getLogger(CatalogScheduler.class);
+  private static final long POLL_MILLIS = 500;
 
   /// What stood in the way of a member may be gone.
-  private static final long LOOK_AT_ALL_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long FULL_SYNC_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /// After a failure, such as that nobody leads.
-  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Surroundings node;
-  private final FollowedCatalogs followed;
-  private final LeavingZones leaving;
-  private final OfferedCatalogs offered;
-  private final AtomicBoolean hasBegun = new AtomicBoolean();
-  private final AtomicBoolean isLooking = new AtomicBoolean();
+  private final CatalogContext context;
+  private final CatalogConsumer consumer;
+  private final MemberZoneRemover remover;
+  private final CatalogProducer producer;
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final AtomicBoolean polling = new AtomicBoolean();
   private final AtomicBoolean isChanged = new AtomicBoolean(true);
-  private final AtomicBoolean isOfferChanged = new AtomicBoolean();
-  private volatile long lookedAtAllNanos = System.nanoTime();
-  private volatile long failedNanos = lookedAtAllNanos - PAUSE_NANOS;
+  private final AtomicBoolean producerChanged = new AtomicBoolean();
+  private volatile long lastFullSyncNanos = System.nanoTime();
+  private volatile long failedNanos = lastFullSyncNanos - RETRY_NANOS;
 
-  public CatalogWatch(Surroundings node) {
-    this.node = node;
-    followed = new FollowedCatalogs(node);
-    leaving = new LeavingZones(node);
-    offered = new OfferedCatalogs(node);
+  public CatalogScheduler(CatalogContext context) {
+    this.context = context;
+    consumer = new CatalogConsumer(context);
+    remover = new MemberZoneRemover(context);
+    producer = new CatalogProducer(context);
   }
 
   /// Begins, and ends with the timer. Until there is a catalog no thread is woken.
   public void start() {
-    node.everywhere().state().subscribeSettings(this::hear);
-    node.everywhere()
+    context.rootGroup().state().subscribeSettings(this::onSettingChanged);
+    context.rootGroup()
         .store()
         .subscribe((zone, before, after) -> {
           if (before == null || after == null) {
-            offered.hear(zone);
+            producer.onZoneChanged(zone);
           }
         });
   }
 
-  private void lookFromNowOn() {
-    if (hasBegun.getAndSet(true)) {
+  private void startPolling() {
+    if (started.getAndSet(true)) {
       return;
     }
     try {
       var _ =
-          node.timer()
-              .scheduleWithFixedDelay(this::soon, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+          context.timer()
+              .scheduleWithFixedDelay(this::scheduleSync, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       LOG.debug("the node is closing");
     }
   }
 
-  private void hear(Settings now, Set<SettingKey> keys) {
+  private void onSettingChanged(Settings now, Set<SettingKey> keys) {
     for (var key : keys) {
       switch (key.getKind()) {
         case FOLLOWED_CATALOG, CATALOG_TEMPLATE -> isChanged.set(true);
-        case OFFERED_CATALOG -> isOfferChanged.set(true);
-        case PLACED_ZONE -> offered.hear(DomainName.parse(key.getName()));
-        case PRIMARY_SOURCE -> hear(now, key.getName());
+        case OFFERED_CATALOG -> producerChanged.set(true);
+        case PLACED_ZONE -> producer.onZoneChanged(DomainName.parse(key.getName()));
+        case PRIMARY_SOURCE -> onSettingChanged(now, key.getName());
         default -> {}
       }
     }
-    if (node.hasCatalogs() || leaving.isWaiting()) {
-      lookFromNowOn();
+    if (context.hasCatalogs() || remover.hasWork()) {
+      startPolling();
     }
   }
 
   /// Where a zone comes from has changed.
-  private void hear(Settings now, String name) {
+  private void onSettingChanged(Settings now, String name) {
     var zone = DomainName.parse(name);
     var member = now.primarySource(zone).map(PrimarySource::getMember);
     boolean isForAnother = member.filter(entry -> !entry.getHeir().isEmpty()).isPresent();
@@ -93,43 +93,43 @@ public final class CatalogWatch {
       isChanged.set(true);
     }
     if (member.filter(CatalogMember::getLeaving).isPresent()) {
-      leaving.hear(zone);
+      remover.onSourceChanged(zone);
     }
   }
 
-  private void soon() {
-    boolean pauses = System.nanoTime() - failedNanos < PAUSE_NANOS;
-    boolean isBusy = node.hasCatalogs() || leaving.isWaiting();
-    if (!pauses && isBusy && isLooking.compareAndSet(false, true)) {
+  private void scheduleSync() {
+    boolean pauses = System.nanoTime() - failedNanos < RETRY_NANOS;
+    boolean isBusy = context.hasCatalogs() || remover.hasWork();
+    if (!pauses && isBusy && polling.compareAndSet(false, true)) {
       try {
-        node.workers().execute(this::look);
+        context.workers().execute(this::sync);
       } catch (RejectedExecutionException e) {
         LOG.debug("the node is closing");
       }
     }
   }
 
-  private void look() {
+  private void sync() {
     try {
-      leaving.look();
-      followed.look(isDue());
-      offered.look(isOfferChanged.getAndSet(false));
+      remover.removeDue();
+      consumer.sync(isFullSyncDue());
+      producer.sync(producerChanged.getAndSet(false));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the node is closing
     } catch (RuntimeException e) {
       isChanged.set(true);
-      isOfferChanged.set(true);
+      producerChanged.set(true);
       failedNanos = System.nanoTime();
       LOG.warn("catalogs are not kept just now, and again in some seconds: {}", e.toString());
     } finally {
-      isLooking.set(false);
+      polling.set(false);
     }
   }
 
-  private boolean isDue() {
-    boolean isLongAgo = System.nanoTime() - lookedAtAllNanos > LOOK_AT_ALL_NANOS;
+  private boolean isFullSyncDue() {
+    boolean isLongAgo = System.nanoTime() - lastFullSyncNanos > FULL_SYNC_NANOS;
     if (isChanged.getAndSet(false) || isLongAgo) {
-      lookedAtAllNanos = System.nanoTime();
+      lastFullSyncNanos = System.nanoTime();
       return true;
     }
     return false;

@@ -20,28 +20,28 @@ import java.util.stream.Collectors;
 /// What of a catalog is compared with the swarm: all of it, or what has changed.
 ///
 /// @param members that the catalog lists
-/// @param own what it has brought
-/// @param before how it stands but for these
-record CatalogPart(
-    Map<DomainName, Member> members, Map<DomainName, PrimarySource> own, CatalogStanding before) {
+/// @param sources what it has brought
+/// @param previousStatus how it stands but for these
+record CatalogSyncScope(
+    Map<DomainName, Member> members, Map<DomainName, PrimarySource> sources, CatalogStanding previousStatus) {
 
   /// All of it.
-  static CatalogPart all(Settings swarm, DomainName catalog, Map<DomainName, Member> members) {
-    var own =
-        swarm.all(Kind.PRIMARY_SOURCE).stream()
-            .filter(setting -> isOf(setting.getPrimarySource(), catalog))
+  static CatalogSyncScope all(Settings cluster, DomainName catalog, Map<DomainName, Member> members) {
+    var sources =
+        cluster.all(Kind.PRIMARY_SOURCE).stream()
+            .filter(setting -> belongsTo(setting.getPrimarySource(), catalog))
             .collect(
                 Collectors.toMap(
                     setting -> DomainName.parse(setting.getKey().getName()),
                     Setting::getPrimarySource));
-    long count = own.values().stream().filter(source -> isMember(source, catalog)).count();
-    return new CatalogPart(
-        members, own, CatalogStanding.newBuilder().setMembers(Math.toIntExact(count)).build());
+    long count = sources.values().stream().filter(source -> isMember(source, catalog)).count();
+    return new CatalogSyncScope(
+        members, sources, CatalogStanding.newBuilder().setMembers(Math.toIntExact(count)).build());
   }
 
   /// What has changed since all was done; empty when all has to be looked at.
-  static Optional<CatalogPart> changed(
-      Settings swarm,
+  static Optional<CatalogSyncScope> changed(
+      Settings cluster,
       ZoneVersion zone,
       OwnerLookup lookup,
       List<RRsetChange> changes,
@@ -50,33 +50,33 @@ record CatalogPart(
             zone,
             lookup,
             changes,
-            name -> own(swarm, zone.origin(), name).map(source -> source.getMember().getId()))
+            name -> sources(cluster, zone.origin(), name).map(source -> source.getMember().getId()))
         .map(changed -> {
-          var own = new HashMap<DomainName, PrimarySource>();
+          var sources = new HashMap<DomainName, PrimarySource>();
           for (var name : changed.zones()) {
-            own(swarm, zone.origin(), name).ifPresent(source -> own.put(name, source));
+            sources(cluster, zone.origin(), name).ifPresent(source -> sources.put(name, source));
           }
-          return new CatalogPart(changed.members(), own, before);
+          return new CatalogSyncScope(changed.members(), sources, before);
         });
   }
 
-  private static Optional<PrimarySource> own(Settings swarm, DomainName catalog, DomainName zone) {
-    return swarm.primarySource(zone).filter(source -> isOf(source, catalog));
+  private static Optional<PrimarySource> sources(Settings cluster, DomainName catalog, DomainName zone) {
+    return cluster.primarySource(zone).filter(source -> belongsTo(source, catalog));
   }
 
-  private static boolean isOf(PrimarySource source, DomainName catalog) {
+  private static boolean belongsTo(PrimarySource source, DomainName catalog) {
     return source.getMember().getCatalog().equals(catalog.toString());
   }
 
   /// Whether the catalog has brought the zone, and it stays.
   private static boolean isMember(PrimarySource source, DomainName catalog) {
     var entry = source.getMember();
-    return isOf(source, catalog) && (!entry.getLeaving() || entry.getReturning());
+    return belongsTo(source, catalog) && (!entry.getLeaving() || entry.getReturning());
   }
 
   /// How the catalog stands after a plan.
-  CatalogStanding.Builder after(DomainName catalog, CatalogPlan plan) {
-    int members = before.getMembers();
+  CatalogStanding.Builder statusAfter(DomainName catalog, CatalogPlan plan) {
+    int members = previousStatus.getMembers();
     for (Step step : plan.steps()) {
       members += isMember(step.after(), catalog) ? 1 : 0;
       members -= step.before().filter(source -> isMember(source, catalog)).isPresent() ? 1 : 0;
@@ -84,7 +84,7 @@ record CatalogPart(
     return CatalogStanding.newBuilder()
         .setMembers(members)
         .setRemovalsWaiting(plan.removalsWaiting())
-        .addAllWarnings(plan.warnings(before.getWarningsList()))
-        .setWarningCount(before.getWarningCount() + plan.warningCount());
+        .addAllWarnings(plan.warnings(previousStatus.getWarningsList()))
+        .setWarningCount(previousStatus.getWarningCount() + plan.warningCount());
   }
 }

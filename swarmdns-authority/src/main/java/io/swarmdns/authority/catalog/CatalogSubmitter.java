@@ -19,39 +19,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Edits catalogs that this swarm offers, as `catalog` in their histories. Blocks.
-record OfferedEdits(Surroundings node) {
-  private static final Logger LOG = LoggerFactory.getLogger(OfferedEdits.class);
+record CatalogSubmitter(CatalogContext context) {
+  private static final Logger LOG = LoggerFactory.getLogger(CatalogSubmitter.class);
 
   /// Who edits them.
   private static final String AUTHOR = "catalog";
 
   /// Entries changed by one edit.
-  private static final int TOGETHER_MAX = 2_000;
+  private static final int BATCH_MAX = 2_000;
 
   /// Makes a catalog, which lists nothing yet.
-  void begin(GroupParts group, DomainName catalog) throws InterruptedException {
-    var text = ZoneText.newBuilder().setText(OfferedContent.empty(now()));
+  void create(GroupParts group, DomainName catalog) throws InterruptedException {
+    var text = ZoneText.newBuilder().setText(CatalogRecords.empty(timeSerial()));
     var _ = submit(group, edit(catalog).setCreate(text), "a new catalog");
   }
 
   /// The time, so that secondaries that knew a catalog of the name before take this one.
-  private static int now() {
+  private static int timeSerial() {
     return (int) (System.currentTimeMillis() / 1_000);
   }
 
   /// Makes a catalog one that lists nothing yet.
-  void beginAnew(GroupParts group, ZoneVersion zone) throws InterruptedException {
+  void reset(GroupParts group, ZoneVersion zone) throws InterruptedException {
     int next = SerialArithmetic.next(zone.serial());
-    int serial = SerialArithmetic.isAbove(now(), next) ? now() : next;
-    var text = ZoneText.newBuilder().setText(OfferedContent.empty(serial));
+    int serial = SerialArithmetic.isAbove(timeSerial(), next) ? timeSerial() : next;
+    var text = ZoneText.newBuilder().setText(CatalogRecords.empty(serial));
     var _ = submit(group, edit(zone.origin()).setReplace(text), "it was no catalog");
   }
 
   /// @return whether all is done
-  boolean make(GroupParts group, DomainName catalog, List<Operation> steps)
+  boolean apply(GroupParts group, DomainName catalog, List<Operation> steps)
       throws InterruptedException {
-    for (int from = 0; from < steps.size(); from += TOGETHER_MAX) {
-      var some = steps.subList(from, Math.min(steps.size(), from + TOGETHER_MAX));
+    for (int from = 0; from < steps.size(); from += BATCH_MAX) {
+      var some = steps.subList(from, Math.min(steps.size(), from + BATCH_MAX));
       var edit = edit(catalog).setOperations(Operations.newBuilder().addAllOperations(some));
       if (!submit(group, edit, comment(some))) {
         return false;
@@ -72,7 +72,7 @@ record OfferedEdits(Surroundings node) {
   private boolean submit(GroupParts group, ZoneEdit.Builder edit, String comment)
       throws InterruptedException {
     var outcome =
-        new ZoneNames(group, node.everywhere(), node.settings())
+        new ZoneNames(group, context.rootGroup(), context.settings())
             .submit(
                 SubmitRequest.newBuilder()
                     .setAuthor(AUTHOR)
@@ -81,7 +81,7 @@ record OfferedEdits(Surroundings node) {
                     .setLive(true)
                     .setChangeset(
                         Changeset.newBuilder()
-                            .setRequestId(EditRequest.newId(node.random()))
+                            .setRequestId(EditRequest.newId(context.random()))
                             .setComment(comment)
                             .addZones(edit))
                     .build());
@@ -89,12 +89,12 @@ record OfferedEdits(Surroundings node) {
       case EditOutcome.Committed _ -> true;
       case EditOutcome.NotMade(var refused) -> failed(edit, Refusals.text(refused));
       case EditOutcome.NotLeader _ -> failed(edit, "nobody leads now");
-      case EditOutcome.Unknown(var why) -> failed(edit, why);
+      case EditOutcome.Unknown(var reason) -> failed(edit, reason);
     };
   }
 
-  private static boolean failed(ZoneEdit.Builder edit, String why) {
-    LOG.warn("catalog {} is not up to date yet: {}", edit.getOrigin(), why);
+  private static boolean failed(ZoneEdit.Builder edit, String reason) {
+    LOG.warn("catalog {} is not up to date yet: {}", edit.getOrigin(), reason);
     return false;
   }
 }

@@ -15,16 +15,16 @@ import java.util.function.ToIntFunction;
 /// @param source the catalog's own
 /// @param templates by the names of the groups
 /// @param placement the placement group for a zone that nobody says otherwise for
-record MemberTerms(
+record MemberZoneConfig(
     DomainName catalog,
     PrimarySource source,
     Map<String, CatalogTemplate> templates,
     ToIntFunction<DomainName> placement) {
 
   /// What a member has whose zone is not here yet.
-  PrimarySource fresh(Member member) {
+  PrimarySource forNewMember(Member member) {
     var template = template(member);
-    return origin(template)
+    return primaries(template)
         .setGroup(
             template
                 .filter(CatalogTemplate::hasGroup)
@@ -37,9 +37,9 @@ record MemberTerms(
   }
 
   /// What a member has that is here, and stays.
-  PrimarySource kept(Member member, PrimarySource before) {
+  PrimarySource forExistingMember(Member member, PrimarySource before) {
     var next =
-        origin(template(member))
+        primaries(template(member))
             .setGroup(before.getGroup())
             .setAsked(before.getAsked())
             .setGiven(before.getGiven())
@@ -57,7 +57,7 @@ record MemberTerms(
     return member.groups().stream().filter(templates::containsKey).map(templates::get).findFirst();
   }
 
-  private PrimarySource.Builder origin(Optional<CatalogTemplate> template) {
+  private PrimarySource.Builder primaries(Optional<CatalogTemplate> template) {
     var origin = PrimarySource.newBuilder();
     var other = template.filter(known -> known.getAddressesCount() > 0);
     if (other.isPresent()) {
@@ -78,7 +78,7 @@ record MemberTerms(
     return CatalogMember.newBuilder()
         .setCatalog(catalog.toString())
         .setId(member.id())
-        .setHeir(member.heir().map(DomainName::toString).orElse(""))
+        .setHeir(member.newOwner().map(DomainName::toString).orElse(""))
         .build();
   }
 }

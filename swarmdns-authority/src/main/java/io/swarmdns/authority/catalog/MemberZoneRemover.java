@@ -27,75 +27,75 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Deletes zones that their catalogs do not list any more, in the placement groups that this node
-/// leads. [#look] blocks, and belongs to one thread at a time.
-final class LeavingZones {
-  private static final Logger LOG = LoggerFactory.getLogger(LeavingZones.class);
+/// leads. [#removeDue] blocks, and belongs to one thread at a time.
+final class MemberZoneRemover {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberZoneRemover.class);
 
   /// Zones deleted by one edit.
-  private static final int TOGETHER_MAX = 100;
+  private static final int BATCH_MAX = 100;
 
-  private final Surroundings node;
+  private final CatalogContext context;
 
   /// Zones that may have to be deleted.
-  private final Set<DomainName> heard = ConcurrentHashMap.newKeySet();
+  private final Set<DomainName> candidates = ConcurrentHashMap.newKeySet();
 
-  LeavingZones(Surroundings node) {
-    this.node = node;
+  MemberZoneRemover(CatalogContext context) {
+    this.context = context;
   }
 
   /// Where a zone comes from has changed. Thread-safe.
-  void hear(DomainName zone) {
-    heard.add(zone);
+  void onSourceChanged(DomainName zone) {
+    candidates.add(zone);
   }
 
   /// Whether there is anything to do, here or at another node.
-  boolean isWaiting() {
-    return !heard.isEmpty();
+  boolean hasWork() {
+    return !candidates.isEmpty();
   }
 
-  void look() throws InterruptedException {
+  void removeDue() throws InterruptedException {
     var byGroup = new HashMap<Integer, List<DomainName>>();
-    for (var zone : Set.copyOf(heard)) {
-      heard.remove(zone);
-      leaving(zone)
+    for (var zone : Set.copyOf(candidates)) {
+      candidates.remove(zone);
+      leavingSource(zone)
           .ifPresent(source -> {
-            heard.add(zone); // until it is gone, whoever leads its group by then
-            int group = node.places().groupOf(zone).orElse(source.getGroup());
+            candidates.add(zone); // until it is gone, whoever leads its group by then
+            int group = context.places().groupOf(zone).orElse(source.getGroup());
             byGroup.computeIfAbsent(group, _ -> new ArrayList<>()).add(zone);
           });
     }
     for (var group : byGroup.entrySet()) {
       var zones = group.getValue();
-      for (int from = 0; from < zones.size(); from += TOGETHER_MAX) {
-        delete(group.getKey(), zones.subList(from, Math.min(zones.size(), from + TOGETHER_MAX)));
+      for (int from = 0; from < zones.size(); from += BATCH_MAX) {
+        delete(group.getKey(), zones.subList(from, Math.min(zones.size(), from + BATCH_MAX)));
       }
     }
   }
 
-  private Optional<PrimarySource> leaving(DomainName zone) {
-    return node.swarm().primarySource(zone).filter(source -> source.getMember().getLeaving());
+  private Optional<PrimarySource> leavingSource(DomainName zone) {
+    return context.cluster().primarySource(zone).filter(source -> source.getMember().getLeaving());
   }
 
   private void delete(int number, List<DomainName> zones) throws InterruptedException {
-    var group = node.led(number);
-    if (group.isPresent() && isDeleted(group.get(), zones)) {
-      node.settings().change("catalog", now -> ended(now, zones));
+    var group = context.groupIfLeader(number);
+    if (group.isPresent() && tryDelete(group.get(), zones)) {
+      context.settings().change("catalog", now -> clearSources(now, zones));
     }
   }
 
-  private boolean isDeleted(GroupParts group, Collection<DomainName> zones)
+  private boolean tryDelete(GroupParts group, Collection<DomainName> zones)
       throws InterruptedException {
     var byCatalog = new HashMap<String, Set<DomainName>>();
     for (var zone : zones) {
       if (group.store().current().get(zone) != null) {
-        var catalog = leaving(zone).map(source -> source.getMember().getCatalog()).orElse("");
+        var catalog = leavingSource(zone).map(source -> source.getMember().getCatalog()).orElse("");
         byCatalog.computeIfAbsent(catalog, _ -> new HashSet<>()).add(zone);
       }
     }
     boolean all = true;
     for (Map.Entry<String, Set<DomainName>> each : byCatalog.entrySet()) {
       var outcome =
-          new ZoneNames(group, node.everywhere(), node.settings())
+          new ZoneNames(group, context.rootGroup(), context.settings())
               .submit(deletion("catalog " + each.getKey(), each.getValue()));
       if (!(outcome instanceof EditOutcome.Committed)) {
         all = false;
@@ -103,7 +103,7 @@ final class LeavingZones {
             "{} zones that {} does not list any more cannot be deleted yet: {}",
             each.getValue().size(),
             each.getKey(),
-            outcome instanceof EditOutcome.NotMade(var why) ? Refusals.text(why) : outcome);
+            outcome instanceof EditOutcome.NotMade(var reason) ? Refusals.text(reason) : outcome);
       }
     }
     return all;
@@ -112,7 +112,7 @@ final class LeavingZones {
   private SubmitRequest deletion(String author, Collection<DomainName> zones) {
     var change =
         Changeset.newBuilder()
-            .setRequestId(EditRequest.newId(node.random()))
+            .setRequestId(EditRequest.newId(context.random()))
             .setComment("the catalog does not list it any more");
     zones.forEach(
         zone -> change.addZones(ZoneEdit.newBuilder().setOrigin(zone.toString()).setRemove(true)));
@@ -125,7 +125,7 @@ final class LeavingZones {
   }
 
   /// The zones are gone: they come from nowhere any more, or anew.
-  private static Optional<SettingsChange.Builder> ended(
+  private static Optional<SettingsChange.Builder> clearSources(
       Settings now, Collection<DomainName> zones) {
     var change = SettingsChange.newBuilder();
     for (var zone : zones) {
@@ -135,7 +135,7 @@ final class LeavingZones {
           .ifPresent(setting -> {
             change.addExpected(setting);
             if (setting.getPrimarySource().getMember().getReturning()) {
-              change.addSet(returned(setting));
+              change.addSet(resetMember(setting));
             } else {
               change.addRemove(setting.getKey());
             }
@@ -146,7 +146,7 @@ final class LeavingZones {
     return change.getExpectedCount() == 0 ? Optional.empty() : Optional.of(change);
   }
 
-  private static Setting returned(Setting setting) {
+  private static Setting resetMember(Setting setting) {
     var next = setting.toBuilder();
     next.getPrimarySourceBuilder().getMemberBuilder().clearLeaving().clearReturning();
     return next.build();

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// What people are told of catalogs in more than one place.
-public final class CatalogTexts {
-  private CatalogTexts() {}
+public final class CatalogWarnings {
+  private CatalogWarnings() {}
 
   /// What is wrong with the catalogs that are followed.
-  public static List<String> problems(Settings swarm) {
-    return swarm.all(Kind.CATALOG_STANDING).stream()
+  public static List<String> problems(Settings cluster) {
+    return cluster.all(Kind.CATALOG_STANDING).stream()
         .flatMap(
             setting -> problem(setting.getKey().getName(), setting.getCatalogStanding()).stream())
         .toList();

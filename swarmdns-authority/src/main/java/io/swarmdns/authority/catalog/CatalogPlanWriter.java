@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /// Makes the steps of plans, many in one entry of the log. Blocks.
-record SourceSteps(SettingsDoor settings) {
+record CatalogPlanWriter(SettingsDoor settings) {
   /// Zones in one change of settings.
-  static final int TOGETHER_MAX = 500;
+  static final int BATCH_MAX = 500;
 
   /// Steps that do not fit any more are left out: the next plan knows better.
   ///
   /// @return whether none was left out
-  boolean make(String author, List<Step> steps) throws InterruptedException {
-    for (int from = 0; from < steps.size(); from += TOGETHER_MAX) {
-      var some = steps.subList(from, Math.min(steps.size(), from + TOGETHER_MAX));
+  boolean apply(String author, List<Step> steps) throws InterruptedException {
+    for (int from = 0; from < steps.size(); from += BATCH_MAX) {
+      var some = steps.subList(from, Math.min(steps.size(), from + BATCH_MAX));
       settings.change(author, now -> change(now, some));
     }
     var now = settings.state().settings();
@@ -53,7 +53,7 @@ record SourceSteps(SettingsDoor settings) {
   }
 
   /// What somebody has allowed a catalog to delete is deleted.
-  void endAllowance(DomainName catalog) throws InterruptedException {
+  void clearRemovalAllowance(DomainName catalog) throws InterruptedException {
     settings.change(
         "catalog " + catalog,
         now ->

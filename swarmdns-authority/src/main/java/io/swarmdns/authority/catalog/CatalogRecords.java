@@ -10,10 +10,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /// The records of a catalog that this swarm makes (RFC 9432 §4). Nobody uses their TTLs.
-final class OfferedContent {
+final class CatalogRecords {
   private static final int ID_BYTES = 16;
 
-  private OfferedContent() {}
+  private CatalogRecords() {}
 
   /// A catalog of no zones.
   static String empty(int serial) {
@@ -46,7 +46,7 @@ final class OfferedContent {
     return DomainName.ofWire(wire, 0, wire.length);
   }
 
-  static Operation listed(DomainName zone) {
+  static Operation addMember(DomainName zone) {
     return Operation.newBuilder()
         .setSet(
             RRsetText.newBuilder()
@@ -58,7 +58,7 @@ final class OfferedContent {
   }
 
   /// @param id the label of the entry
-  static Operation unlisted(String id) {
+  static Operation removeMember(String id) {
     return Operation.newBuilder().setRemoveName(id + ".zones").build();
   }
 }

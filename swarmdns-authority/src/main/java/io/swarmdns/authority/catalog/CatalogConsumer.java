@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
-import io.swarmdns.authority.catalog.CatalogContent.Sound;
+import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.placement.GroupPlacement;
@@ -23,66 +23,66 @@ import org.slf4j.LoggerFactory;
 
 /// Does what the catalogs say that are followed, for those whose zones this node leads, and writes
 /// down how they stand. Blocks; belongs to one thread at a time.
-final class FollowedCatalogs {
-  private static final Logger LOG = LoggerFactory.getLogger(FollowedCatalogs.class);
+final class CatalogConsumer {
+  private static final Logger LOG = LoggerFactory.getLogger(CatalogConsumer.class);
 
   /// Zones listed by a catalog at most: each needs up to three of the swarm's settings.
   private static final int MEMBERS_MAX = Settings.COUNT_MAX / 4;
 
-  private final Surroundings node;
-  private final SourceSteps steps;
+  private final CatalogContext context;
+  private final CatalogPlanWriter writer;
 
   /// How catalogs stood by the last version that was looked at.
-  private final Map<DomainName, CatalogStanding> known = new HashMap<>();
+  private final Map<DomainName, CatalogStanding> statuses = new HashMap<>();
 
-  FollowedCatalogs(Surroundings node) {
-    this.node = node;
-    steps = new SourceSteps(node.settings());
+  CatalogConsumer(CatalogContext context) {
+    this.context = context;
+    writer = new CatalogPlanWriter(context.settings());
   }
 
   /// @param all whether those are looked at, too, that have no new version
-  void look(boolean all) throws InterruptedException {
+  void sync(boolean all) throws InterruptedException {
     if (all) {
-      known.clear();
+      statuses.clear();
     }
-    for (var followed : node.swarm().all(Kind.FOLLOWED_CATALOG)) {
+    for (var followed : context.cluster().all(Kind.FOLLOWED_CATALOG)) {
       var catalog = DomainName.parse(followed.getKey().getName());
-      var group = node.leading(catalog);
+      var group = context.zoneGroupIfLeader(catalog);
       if (group.isPresent()) {
-        look(catalog, group.get(), followed.getFollowedCatalog().getRemovalsAllowed());
+        sync(catalog, group.get(), followed.getFollowedCatalog().getRemovalsAllowed());
       } else {
-        known.remove(catalog);
+        statuses.remove(catalog);
       }
     }
   }
 
-  private void look(DomainName catalog, GroupParts group, int removalsAllowed)
+  private void sync(DomainName catalog, GroupParts group, int removalsAllowed)
       throws InterruptedException {
     try (var held = group.store().lease(catalog).orElse(null)) {
-      var before = Optional.ofNullable(known.get(catalog));
+      var before = Optional.ofNullable(statuses.get(catalog));
       if (held == null
           || before.filter(last -> last.getSerial() == held.get().serial()).isPresent()) {
         return;
       }
-      known.remove(catalog); // until all is done once more, whatever gets in between
+      statuses.remove(catalog); // until all is done once more, whatever gets in between
       int serial = held.get().serial();
-      var part = changed(group, held.get(), before);
+      var part = incrementalScope(group, held.get(), before);
       if (part.isPresent()) {
-        follow(catalog, part.get(), serial, removalsAllowed);
+        apply(catalog, part.get(), serial, removalsAllowed);
         return;
       }
       switch (CatalogReader.read(held.get())) {
-        case Broken(var why) -> fail(catalog, serial, why);
-        case Sound(var members) when members.size() > MEMBERS_MAX ->
-            fail(catalog, serial, "it lists more than " + MEMBERS_MAX + " zones");
-        case Sound(var members) ->
-            follow(
-                catalog, CatalogPart.all(node.swarm(), catalog, members), serial, removalsAllowed);
+        case Broken(var reason) -> markBroken(catalog, serial, reason);
+        case Valid(var members) when members.size() > MEMBERS_MAX ->
+            markBroken(catalog, serial, "it lists more than " + MEMBERS_MAX + " zones");
+        case Valid(var members) ->
+            apply(
+                catalog, CatalogSyncScope.all(context.cluster(), catalog, members), serial, removalsAllowed);
       }
     }
   }
 
-  private Optional<CatalogPart> changed(
+  private Optional<CatalogSyncScope> incrementalScope(
       GroupParts group, ZoneVersion zone, Optional<CatalogStanding> before)
       throws InterruptedException {
     var last =
@@ -94,21 +94,21 @@ final class FollowedCatalogs {
         .state()
         .changesBetween(zone.origin(), last.get().getSerial(), zone.serial())
         .flatMap(changes ->
-            CatalogPart.changed(
-                node.swarm(), zone, new OwnerLookup(group.store().hasher()), changes, last.get()));
+            CatalogSyncScope.changed(
+                context.cluster(), zone, new OwnerLookup(group.store().hasher()), changes, last.get()));
   }
 
-  private void fail(DomainName catalog, int serial, String why) throws InterruptedException {
-    var members = CatalogPart.all(node.swarm(), catalog, Map.of()).before();
-    tell(catalog, members.toBuilder().setSerial(serial).setProblem(why).build());
+  private void markBroken(DomainName catalog, int serial, String reason) throws InterruptedException {
+    var members = CatalogSyncScope.all(context.cluster(), catalog, Map.of()).previousStatus();
+    saveStatus(catalog, members.toBuilder().setSerial(serial).setProblem(reason).build());
   }
 
-  private void follow(DomainName catalog, CatalogPart part, int serial, int removalsAllowed)
+  private void apply(DomainName catalog, CatalogSyncScope part, int serial, int removalsAllowed)
       throws InterruptedException {
-    var swarm = node.swarm();
-    var source = swarm.primarySource(catalog);
+    var cluster = context.cluster();
+    var source = cluster.primarySource(catalog);
     if (source.isEmpty()) {
-      fail(
+      markBroken(
           catalog,
           serial,
           "it comes from no primary, and so nobody knows where its members come from: swarmctl"
@@ -120,38 +120,38 @@ final class FollowedCatalogs {
     var plan =
         CatalogPlan.of(
             part.members(),
-            new MemberTerms(
+            new MemberZoneConfig(
                 catalog,
                 source.get(),
-                templates(swarm),
-                zone -> GroupPlacement.groupFor(swarm, zone.toString())),
-            new CatalogPlan.Here(
-                part.own(),
-                part.before().getMembers(),
-                swarm::primarySource,
-                zone -> node.places().groupOf(zone).isPresent(),
-                name -> swarm.get(Kind.FOLLOWED_CATALOG, name).isPresent(),
+                templates(cluster),
+                zone -> GroupPlacement.groupFor(cluster, zone.toString())),
+            new CatalogPlan.LocalState(
+                part.sources(),
+                part.previousStatus().getMembers(),
+                cluster::primarySource,
+                zone -> context.places().groupOf(zone).isPresent(),
+                name -> cluster.get(Kind.FOLLOWED_CATALOG, name).isPresent(),
                 removalsAllowed));
-    boolean isMade = steps.make("catalog " + catalog, plan.steps());
+    boolean isMade = writer.apply("catalog " + catalog, plan.steps());
     if (removalsAllowed > 0 && plan.removalsWaiting() == 0) {
-      steps.endAllowance(catalog);
+      writer.clearRemovalAllowance(catalog);
     }
-    tell(catalog, part.after(catalog, plan).setSerial(serial).build());
+    saveStatus(catalog, part.statusAfter(catalog, plan).setSerial(serial).build());
     if (!isMade) {
-      known.remove(catalog); // and once more
+      statuses.remove(catalog); // and once more
     }
   }
 
-  private static Map<String, CatalogTemplate> templates(Settings swarm) {
-    return swarm.all(Kind.CATALOG_TEMPLATE).stream()
+  private static Map<String, CatalogTemplate> templates(Settings cluster) {
+    return cluster.all(Kind.CATALOG_TEMPLATE).stream()
         .collect(
             Collectors.toMap(setting -> setting.getKey().getName(), Setting::getCatalogTemplate));
   }
 
-  private void tell(DomainName catalog, CatalogStanding standing) throws InterruptedException {
-    known.put(catalog, standing);
+  private void saveStatus(DomainName catalog, CatalogStanding standing) throws InterruptedException {
+    statuses.put(catalog, standing);
     var key = Settings.key(Kind.CATALOG_STANDING, catalog.toString());
-    var before = node.swarm().get(Kind.CATALOG_STANDING, catalog.toString());
+    var before = context.cluster().get(Kind.CATALOG_STANDING, catalog.toString());
     var told = before.map(Setting::getCatalogStanding).orElse(CatalogStanding.getDefaultInstance());
     if (before.isPresent() && told.equals(standing)) {
       return;
@@ -159,12 +159,12 @@ final class FollowedCatalogs {
     log(catalog, told, standing);
     var setting = Setting.newBuilder().setKey(key).setCatalogStanding(standing);
     var outcome =
-        node.settings()
+        context.settings()
             .attempt(
                 "catalog " + catalog,
                 _ -> Optional.of(SettingsChange.newBuilder().addSet(setting)));
     if (outcome instanceof SettingsDoor.Outcome.NotMade) {
-      known.remove(catalog); // and once more
+      statuses.remove(catalog); // and once more
     }
   }
 
@@ -173,7 +173,7 @@ final class FollowedCatalogs {
       LOG.error("catalog {} changes nothing here: {}", catalog, now.getProblem());
     }
     if (now.getRemovalsWaiting() > 0 && now.getRemovalsWaiting() != before.getRemovalsWaiting()) {
-      LOG.error("{}", CatalogTexts.removalsWaiting(catalog.toString(), now));
+      LOG.error("{}", CatalogWarnings.removalsWaiting(catalog.toString(), now));
     }
     if (now.getWarningCount() > 0 && !now.getWarningsList().equals(before.getWarningsList())) {
       LOG.warn(

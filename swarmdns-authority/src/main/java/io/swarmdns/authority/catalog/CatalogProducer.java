@@ -1,6 +1,6 @@
 package io.swarmdns.authority.catalog;
 
-import io.swarmdns.authority.catalog.CatalogContent.Sound;
+import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.edit.Scope;
 import io.swarmdns.authority.placement.GroupPlacement;
@@ -19,98 +19,98 @@ import java.util.function.Predicate;
 
 /// Keeps the catalogs up to date that this swarm offers, those whose zones this node leads. Who
 /// begins to lead one compares all of it; from then on only zones are looked at that come or go.
-/// [#look] blocks, and belongs to one thread at a time.
-final class OfferedCatalogs {
-  private final Surroundings node;
-  private final OfferedEdits edits;
+/// [#sync] blocks, and belongs to one thread at a time.
+final class CatalogProducer {
+  private final CatalogContext context;
+  private final CatalogSubmitter submitter;
 
   /// Zones that came or went.
-  private final Set<DomainName> heard = ConcurrentHashMap.newKeySet();
+  private final Set<DomainName> changedZones = ConcurrentHashMap.newKeySet();
 
   /// Catalogs that were right when the last of `heard` was taken out.
-  private final Set<DomainName> right = new HashSet<>();
+  private final Set<DomainName> upToDate = new HashSet<>();
 
-  OfferedCatalogs(Surroundings node) {
-    this.node = node;
-    edits = new OfferedEdits(node);
+  CatalogProducer(CatalogContext context) {
+    this.context = context;
+    submitter = new CatalogSubmitter(context);
   }
 
   /// A zone may have come or gone. Thread-safe.
-  void hear(DomainName zone) {
-    if (!node.swarm().all(Kind.OFFERED_CATALOG).isEmpty()) {
-      heard.add(zone);
+  void onZoneChanged(DomainName zone) {
+    if (!context.cluster().all(Kind.OFFERED_CATALOG).isEmpty()) {
+      changedZones.add(zone);
     }
   }
 
   /// @param all whether what the catalogs should list may have changed
-  void look(boolean all) throws InterruptedException {
+  void sync(boolean all) throws InterruptedException {
     if (all) {
-      right.clear();
+      upToDate.clear();
     }
-    var changed = Set.copyOf(heard);
-    heard.removeAll(changed);
-    for (var setting : node.swarm().all(Kind.OFFERED_CATALOG)) {
+    var changed = Set.copyOf(changedZones);
+    changedZones.removeAll(changed);
+    for (var setting : context.cluster().all(Kind.OFFERED_CATALOG)) {
       var catalog = DomainName.parse(setting.getKey().getName());
-      var group = node.led(group(catalog));
-      boolean wasRight = right.remove(catalog); // until it is so again, whatever gets in between
+      var group = context.groupIfLeader(group(catalog));
+      boolean wasUpToDate = upToDate.remove(catalog); // until it is so again, whatever gets in between
       if (group.isPresent()
-          && (wasRight && changed.isEmpty()
-              || keep(catalog, group.get(), wanted(setting), wasRight ? changed : Set.of()))) {
-        right.add(catalog);
+          && (wasUpToDate && changed.isEmpty()
+              || reconcile(catalog, group.get(), memberFilter(setting), wasUpToDate ? changed : Set.of()))) {
+        upToDate.add(catalog);
       }
     }
   }
 
   private int group(DomainName catalog) {
-    return node.places()
+    return context.places()
         .groupOf(catalog)
-        .orElseGet(() -> GroupPlacement.groupFor(node.swarm(), catalog.toString()));
+        .orElseGet(() -> GroupPlacement.groupFor(context.cluster(), catalog.toString()));
   }
 
   /// Whether a catalog should list a zone.
-  private Predicate<DomainName> wanted(Setting setting) {
+  private Predicate<DomainName> memberFilter(Setting setting) {
     var zones = setting.getOfferedCatalog().getZonesList().stream().map(DomainName::parse).toList();
     var scope = new Scope(zones.isEmpty(), zones);
-    var swarm = node.swarm();
-    var places = node.places();
+    var cluster = context.cluster();
+    var places = context.places();
     return zone ->
         scope.allows(zone)
             && places.groupOf(zone).isPresent()
-            && swarm.placedZone(zone).getMaker().isEmpty()
-            && swarm.get(Kind.OFFERED_CATALOG, zone.toString()).isEmpty()
-            && swarm.get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty();
+            && cluster.placedZone(zone).getMaker().isEmpty()
+            && cluster.get(Kind.OFFERED_CATALOG, zone.toString()).isEmpty()
+            && cluster.get(Kind.FOLLOWED_CATALOG, zone.toString()).isEmpty();
   }
 
   /// Makes a catalog right.
   ///
   /// @param changed the zones that may differ; none: all of them
   /// @return whether it is right
-  private boolean keep(
+  private boolean reconcile(
       DomainName catalog, GroupParts group, Predicate<DomainName> isWanted, Set<DomainName> changed)
       throws InterruptedException {
     List<Operation> steps;
     try (var held = group.store().lease(catalog).orElse(null)) {
       if (held == null) {
-        edits.begin(group, catalog);
+        submitter.create(group, catalog);
         return false;
       }
-      var entries = new OfferedEntries(isWanted);
+      var entries = new CatalogMemberDiff(isWanted);
       if (!changed.isEmpty()) {
-        steps = entries.steps(changed, zone -> isListed(group, held.get(), zone));
-      } else if (CatalogReader.read(held.get()) instanceof Sound(var listed)) {
-        steps = entries.steps(listed, node.places().names());
+        steps = entries.operations(changed, zone -> isListed(group, held.get(), zone));
+      } else if (CatalogReader.read(held.get()) instanceof Valid(var listed)) {
+        steps = entries.operations(listed, context.places().names());
       } else {
-        edits.beginAnew(group, held.get());
+        submitter.reset(group, held.get());
         return false;
       }
     }
-    return edits.make(group, catalog, steps);
+    return submitter.apply(group, catalog, steps);
   }
 
   private static boolean isListed(GroupParts group, ZoneVersion catalog, DomainName zone) {
     long entry =
         new OwnerLookup(group.store().hasher())
-            .find(catalog, OfferedContent.owner(catalog.origin(), zone));
+            .find(catalog, CatalogRecords.owner(catalog.origin(), zone));
     return entry != 0 && OwnerNode.rrsetCount(entry) > 0;
   }
 }

@@ -6,12 +6,12 @@ import io.swarmdns.proto.CatalogStanding;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CatalogTextsTest {
+class CatalogWarningsTest {
   @ParameterizedTest
   @CsvSource({"1000, false", "1001, true"})
-  void itIsSaidBeforeThatNotAllCanBeHadBack(int waiting, boolean isSaid) {
+  void theWarningMentionsTheUndeleteLimit(int waiting, boolean isSaid) {
     var standing = CatalogStanding.newBuilder().setMembers(5_000).setRemovalsWaiting(waiting);
-    var text = CatalogTexts.removalsWaiting("catalog.example.", standing.build());
+    var text = CatalogWarnings.removalsWaiting("catalog.example.", standing.build());
     assertEquals(isSaid, text.contains("only the last 1000 back"), text);
   }
 }
