@@ -5,7 +5,7 @@ import io.swarmdns.authority.jobs.ZoneTurns;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.xfrin.PrimaryWatch;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.proto.PrimaryStatus;
@@ -57,8 +57,8 @@ final class SecondaryTestNodes {
             node.workers,
             context.timer()),
         context.settings(),
-        new PrimaryLine(
-            TransferLimits.USUAL, new SystemSockets(List.of()), context.clock(), context.random()),
+        new DnsClient(
+            TransferLimits.DEFAULT, new SystemSockets(List.of()), context.clock(), context.random()),
         new ZoneTurns());
   }
 

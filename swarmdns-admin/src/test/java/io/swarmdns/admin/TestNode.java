@@ -31,8 +31,8 @@ import io.swarmdns.authority.dnssec.KeyVault;
 import io.swarmdns.authority.dnssec.NameServerKeys;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DelegationCheck;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.gossip.channel.Caller;
@@ -230,8 +230,8 @@ public final class TestNode implements AutoCloseable {
             new NameServerKeys(
                 state::settings,
                 Map::of,
-                new DelegationCheck(
-                    new PrimaryLine(
+                new RRsetClient(
+                    new DnsClient(
                         TransferLimits.SMALL, new SystemSockets(List.of()), clock, random))),
             () -> clocks,
             new LocalNodeInfo(

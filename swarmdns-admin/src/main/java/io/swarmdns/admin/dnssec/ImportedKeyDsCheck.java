@@ -5,7 +5,7 @@ import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.dnssec.TakenKeys;
 import io.swarmdns.authority.dnssec.TrustedKeys;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /// that the parent's servers have where these are named.
 ///
 /// @param cluster the swarm's settings
-public record ImportedKeyDsCheck(Supplier<Settings> cluster, DelegationCheck parents) {
+public record ImportedKeyDsCheck(Supplier<Settings> cluster, RRsetClient parents) {
   /// @return what could not be checked, as sentences
   List<String> check(DomainName zone, TakenKeys taken, SignZoneRequest request) {
     var keys = TrustedKeys.of(zone, taken);

@@ -88,7 +88,7 @@ public record PrimaryServerHandler(ZonePlaces places, SettingsDoor settings) {
 
   /// @param isByTls decides the port of those that are given without one
   static List<String> addresses(List<String> texts, boolean isByTls) {
-    int port = isByTls ? ServerAddress.TLS_PORT : ServerAddress.USUAL_PORT;
+    int port = isByTls ? ServerAddress.TLS_PORT : ServerAddress.DNS_PORT;
     if (texts.isEmpty() || texts.size() > ADDRESSES_MAX) {
       throw Arguments.invalid("a zone comes from 1 to " + ADDRESSES_MAX + " primaries");
     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /// Where a server answers, as people and settings write it: `192.0.2.53:53`, `[2001:db8::53]:53`.
 public record ServerAddress(InetAddress ip, int port) {
   /// Where servers answer unless somebody says otherwise.
-  public static final int USUAL_PORT = 53;
+  public static final int DNS_PORT = 53;
 
   private static final int PORT_MAX = 65_535;
   private static final Pattern IPV4 =
@@ -25,17 +25,17 @@ public record ServerAddress(InetAddress ip, int port) {
   ///
   /// @throws IllegalArgumentException when it is none, with what is wrong
   public static ServerAddress parse(String text) {
-    return parse(text, USUAL_PORT);
+    return parse(text, DNS_PORT);
   }
 
-  /// @param otherwise the port, where the text has none
-  public static ServerAddress parse(String text, int otherwise) {
+  /// @param defaultPort the port, where the text has none
+  public static ServerAddress parse(String text, int defaultPort) {
     for (var form : new Pattern[] {IPV4, IPV6, IPV6_AND_PORT}) {
       var parts = form.matcher(text);
       if (parts.matches()) {
         var port = parts.groupCount() < 2 ? null : parts.group(2);
         return new ServerAddress(
-            ip(parts.group(1)), port == null ? otherwise : Integer.parseInt(port));
+            ip(parts.group(1)), port == null ? defaultPort : Integer.parseInt(port));
       }
     }
     throw notAnAddress();
@@ -68,8 +68,8 @@ public record ServerAddress(InetAddress ip, int port) {
   }
 
   /// As people read it: with the port only where that is an unusual one.
-  public String shown() {
-    return port == USUAL_PORT ? AddressText.of(ip) : toString();
+  public String shortText() {
+    return port == DNS_PORT ? AddressText.of(ip) : toString();
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Sockets of the operating system.
 ///
 /// @param sources where messages leave from; of a family that has none, the system chooses
-public record SystemSockets(List<InetAddress> sources) implements Sockets {
+public record SystemSockets(List<InetAddress> sources) implements ClientSockets {
   public SystemSockets {
     sources = List.copyOf(sources);
   }
@@ -27,7 +27,7 @@ public record SystemSockets(List<InetAddress> sources) implements Sockets {
   }
 
   @Override
-  public DatagramSocket datagrams(ServerAddress to) throws IOException {
+  public DatagramSocket openUdp(ServerAddress to) throws IOException {
     var source = source(to);
     var socket = source.isPresent() ? bound(source.get()) : new DatagramSocket();
     try {
@@ -43,7 +43,7 @@ public record SystemSockets(List<InetAddress> sources) implements Sockets {
     try {
       return new DatagramSocket(source);
     } catch (SocketException e) {
-      throw notOurs(source, e);
+      throw notLocalAddress(source, e);
     }
   }
 
@@ -67,11 +67,11 @@ public record SystemSockets(List<InetAddress> sources) implements Sockets {
     try {
       socket.bind(source);
     } catch (SocketException e) {
-      throw notOurs(source, e);
+      throw notLocalAddress(source, e);
     }
   }
 
-  private static IOException notOurs(InetSocketAddress source, SocketException e) {
+  private static IOException notLocalAddress(InetSocketAddress source, SocketException e) {
     return new IOException(
         AddressText.of(source.getAddress())
             + " of transfers.source-addresses is not this machine's ("

@@ -4,17 +4,17 @@ package io.swarmdns.authority.client;
 public class TransferFailed extends Exception {
   private static final long serialVersionUID = 1L;
 
-  public TransferFailed(String why) {
-    super(why);
+  public TransferFailed(String reason) {
+    super(reason);
   }
 
   /// Whether nothing has come at all.
-  public final boolean isSilence() {
-    return this instanceof NoAnswer;
+  public final boolean isNoResponse() {
+    return this instanceof NoResponseException;
   }
 
   /// The reason as it is shown.
-  public final String why() {
+  public final String reason() {
     return String.valueOf(getMessage());
   }
 }

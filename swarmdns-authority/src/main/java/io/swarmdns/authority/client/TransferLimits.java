@@ -6,11 +6,11 @@ import java.time.Duration;
 ///
 /// @param records of a zone at most
 /// @param bytes of all messages of a transfer at most
-/// @param answer how long a primary may take for an answer, and to go on within a transfer
-/// @param transfer how long a whole transfer may take
-public record TransferLimits(long records, long bytes, Duration answer, Duration transfer) {
+/// @param responseTimeout how long a primary may take for an answer, and to go on within a transfer
+/// @param transferTimeout how long a whole transfer may take
+public record TransferLimits(long records, long bytes, Duration responseTimeout, Duration transferTimeout) {
   /// Some 50 million records are what the log takes of one zone.
-  public static final TransferLimits USUAL =
+  public static final TransferLimits DEFAULT =
       new TransferLimits(50_000_000, 8L << 30, Duration.ofSeconds(30), Duration.ofHours(1));
 
   /// For an answer of a few records that somebody waits for.

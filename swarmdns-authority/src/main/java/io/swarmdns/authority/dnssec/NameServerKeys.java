@@ -4,7 +4,7 @@ import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.notify.Audience;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.KeysAtServer;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 /// @param nodes where living nodes answer, by name
 /// @param line to all of them
 public record NameServerKeys(
-    Supplier<Settings> swarm, Supplier<Map<String, ServerAddress>> nodes, DelegationCheck line) {
+    Supplier<Settings> swarm, Supplier<Map<String, ServerAddress>> nodes, RRsetClient line) {
 
   /// What a server must have.
   ///
@@ -102,12 +102,12 @@ public record NameServerKeys(
       String name, ServerAddress server, Optional<SharedKey> key, Wanted wanted) {
     var said = KeysAtServer.newBuilder().setServer(name);
     try {
-      var soa = line.ask(server, key, wanted.zone(), RrType.SOA).records();
+      var soa = line.query(server, key, wanted.zone(), RrType.SOA).records();
       if (soa.isEmpty()) {
         return said.setProblem("does not have the zone").build();
       }
-      var keys = line.ask(server, key, wanted.zone(), RrType.DNSKEY).records();
-      var forParent = line.ask(server, key, wanted.zone(), RrType.CDS).records();
+      var keys = line.query(server, key, wanted.zone(), RrType.DNSKEY).records();
+      var forParent = line.query(server, key, wanted.zone(), RrType.CDS).records();
       keys.forEach(each -> said.addKeys(KeyData.tag(each)));
       forParent.forEach(each -> said.addForParent(KeyData.namedTag(each)));
       boolean isOld =
@@ -116,7 +116,7 @@ public record NameServerKeys(
       said.setLags(isOld || !isSame(keys, wanted.keys()) || !isSame(forParent, wanted.forParent()));
     } catch (TransferFailed e) {
       // Who refuses misleads nobody; who is silent here may answer others.
-      said.setProblem(e.why()).setLags(e.isSilence() && !nodes.get().containsKey(name));
+      said.setProblem(e.reason()).setLags(e.isNoResponse() && !nodes.get().containsKey(name));
     }
     return said.build();
   }

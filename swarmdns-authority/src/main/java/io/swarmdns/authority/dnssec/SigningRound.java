@@ -8,7 +8,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Resigning;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -55,7 +55,7 @@ record SigningRound(
     SettingsDoor settings,
     SwarmSigner signer,
     KeyMaker keys,
-    DelegationCheck parents,
+    RRsetClient parents,
     KeySpread spread,
     LateDigests digests,
     SignalledKeys signals,
@@ -244,7 +244,7 @@ record SigningRound(
     int ttl = 0;
     try {
       for (var address : policy.getParentsList()) {
-        var delegation = parents.ask(ServerAddress.parse(address), origin);
+        var delegation = parents.query(ServerAddress.parse(address), origin);
         said.add(delegation.records().stream().map(KeyData::namedTag).collect(Collectors.toSet()));
         ttl = Math.max(ttl, delegation.ttlSeconds());
       }

@@ -5,7 +5,7 @@ import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.jobs.ZoneTurns;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.jobs.DueZones;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -74,7 +74,7 @@ public final class SigningWatch {
       SettingsDoor settings,
       SwarmSigner signer,
       KeyMaker keys,
-      DelegationCheck parents,
+      RRsetClient parents,
       ZoneTurns turns,
       NameServerKeys servers) {
     this.around = around;

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.name.DomainName;
@@ -31,12 +31,12 @@ public record TrustedKeys(DomainName zone, List<byte[]> keys) {
   ///
   /// @return what could not be found out, as sentences
   /// @throws IllegalArgumentException when the parent leads to other keys
-  public List<String> check(DelegationCheck parents, List<ServerAddress> servers) {
+  public List<String> check(RRsetClient parents, List<ServerAddress> servers) {
     var said = new ArrayList<byte[]>();
     var silent = new ArrayList<String>();
     for (var server : servers) {
       try {
-        said.addAll(parents.ask(server, zone).records());
+        said.addAll(parents.query(server, zone).records());
       } catch (TransferFailed e) {
         silent.add("not checked whether the parent leads to these keys: " + e.getMessage());
       }

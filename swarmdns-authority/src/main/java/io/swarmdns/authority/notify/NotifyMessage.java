@@ -1,6 +1,6 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.client.QuestionMessage;
+import io.swarmdns.authority.client.QueryBuilder;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
@@ -26,11 +26,11 @@ final class NotifyMessage {
   /// @param serial that the secondary will find at every node
   static byte[] notify(int id, DomainName zone, RRsetData soa, int serial) {
     byte[] data = Soa.withSerial(soa, serial).records().getFirst();
-    return QuestionMessage.begin(id, NOTIFY | AUTHORITATIVE, zone, RrType.SOA, 12 + data.length)
-        .putShort(QuestionMessage.ANSWERS_AT, (short) 1)
-        .putShort((short) QuestionMessage.NAME)
+    return QueryBuilder.begin(id, NOTIFY | AUTHORITATIVE, zone, RrType.SOA, 12 + data.length)
+        .putShort(QueryBuilder.ANCOUNT_OFFSET, (short) 1)
+        .putShort((short) QueryBuilder.QNAME_POINTER)
         .putShort((short) RrType.SOA)
-        .putShort((short) QuestionMessage.CLASS_IN)
+        .putShort((short) QueryBuilder.CLASS_IN)
         .putInt(soa.ttlSeconds())
         .putShort((short) data.length)
         .put(data)

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.client.QuestionMessage;
+import io.swarmdns.authority.client.QueryBuilder;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.client.Sockets;
-import io.swarmdns.authority.client.StreamedMessage;
+import io.swarmdns.authority.client.ClientSockets;
+import io.swarmdns.authority.client.TcpFraming;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.tsig.SignedConversation;
 import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
@@ -27,7 +27,7 @@ import java.util.function.Function;
 /// @param keys of the swarm, by name
 public record SecondaryLine(
     Function<DomainName, Optional<SharedKey>> keys,
-    Sockets sockets,
+    ClientSockets sockets,
     InstantSource clock,
     SecureRandom random) {
   private static final int ANSWER_MAX_MILLIS = 3_000;
@@ -41,7 +41,7 @@ public record SecondaryLine(
     byte[] message =
         switch (step) {
           case TELL -> NotifyMessage.notify(id, zone, soa, serial);
-          case ASK -> QuestionMessage.soa(id, zone);
+          case ASK -> QueryBuilder.soa(id, zone);
         };
     var name = server.terms().key();
     var key = name.flatMap(keys);
@@ -60,8 +60,8 @@ public record SecondaryLine(
     byte[] sent = conversation.map(it -> it.sign(message, seconds())).orElse(message);
     try (var socket = sockets.connect(to, Duration.ofMillis(ANSWER_MAX_MILLIS))) {
       socket.setSoTimeout(ANSWER_MAX_MILLIS);
-      StreamedMessage.send(socket, sent);
-      byte[] answer = StreamedMessage.receive(socket);
+      TcpFraming.send(socket, sent);
+      byte[] answer = TcpFraming.receive(socket);
       return NotifyMessage.read(
           message, conversation.isPresent() ? conversation.get().open(answer, seconds()) : answer);
     } catch (IOException | BadSignature e) {
@@ -72,7 +72,7 @@ public record SecondaryLine(
   private Reply exchange(
       ServerAddress to, byte[] message, Optional<SignedConversation> conversation) {
     byte[] sent = conversation.map(it -> it.sign(message, seconds())).orElse(message);
-    try (var socket = sockets.datagrams(to)) {
+    try (var socket = sockets.openUdp(to)) {
       socket.send(new DatagramPacket(sent, sent.length));
       return await(socket, message, conversation);
     } catch (PortUnreachableException e) {

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.update;
 
-import io.swarmdns.authority.client.Primary;
-import io.swarmdns.authority.client.PrimaryLine;
-import io.swarmdns.authority.client.PrimaryTrust;
+import io.swarmdns.authority.client.PrimaryServer;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.XotAuthentication;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.client.StreamedMessage;
+import io.swarmdns.authority.client.TcpFraming;
 import io.swarmdns.proto.PrimarySource;
 import io.swarmdns.zone.message.RecordReader;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// Brings updates to the server that a zone comes from (RFC 2136 §6), and its answers back. Neither
 /// is changed on the way, so both sides' signatures stay good. Blocks.
-public record ForwardedUpdate(PrimaryLine line) {
+public record ForwardedUpdate(DnsClient line) {
   /// Asks the zone's first primary, which takes updates; the others may only have copies.
   ///
   /// @param message as its client sent it
@@ -22,11 +22,11 @@ public record ForwardedUpdate(PrimaryLine line) {
       return Optional.empty();
     }
     var primary =
-        new Primary(
-            ServerAddress.parse(source.getAddresses(0)), Optional.empty(), PrimaryTrust.of(source));
-    try (var socket = line.sendFromHere(primary, message)) {
-      socket.setSoTimeout(Math.toIntExact(line.limits().answer().toMillis()));
-      byte[] answer = StreamedMessage.receive(socket);
+        new PrimaryServer(
+            ServerAddress.parse(source.getAddresses(0)), Optional.empty(), XotAuthentication.of(source));
+    try (var socket = line.sendDirect(primary, message)) {
+      socket.setSoTimeout(Math.toIntExact(line.limits().responseTimeout().toMillis()));
+      byte[] answer = TcpFraming.receive(socket);
       boolean isAnswer =
           answer.length >= RecordReader.HEADER_BYTES
               && answer[0] == message[0]

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// Makes a zone come from a server that tells of it by NOTIFY, where that server may do so and has
 /// the agreed name server among the zone's. It is asked by TCP, so a forged NOTIFY brings nothing
 /// that it does not have. Blocks.
-public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, DelegationCheck servers) {
+public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, RRsetClient servers) {
 
   private static final Logger LOG = LoggerFactory.getLogger(AutoPrimaries.class);
 
@@ -51,7 +51,7 @@ public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, Delegation
   private boolean namesUs(AutoPrimary primary, DomainName zone) {
     try {
       return servers
-          .ask(ServerAddress.parse(primary.getAddress()), Optional.empty(), zone, RrType.NS)
+          .query(ServerAddress.parse(primary.getAddress()), Optional.empty(), zone, RrType.NS)
           .records()
           .stream()
           .anyMatch(

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.NoAnswer;
-import io.swarmdns.authority.client.Primary;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.NoResponseException;
+import io.swarmdns.authority.client.PrimaryServer;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferFailed;
 import io.grpc.Channel;
 import io.swarmdns.authority.client.ServerAddress;
@@ -28,56 +28,56 @@ final class Detours {
   private static final long KEPT_MILLIS = Duration.ofHours(1).toMillis();
 
   /// @param primary with the way on which it has answered
-  record Reached(Primary primary, SoaCheck.Answer answer) {}
+  record Reached(PrimaryServer primary, SoaCheck.Answer answer) {}
 
   private record Detour(String node, long untilMillis) {}
 
   private final Supplier<Map<String, Channel>> nodes;
   private final ExecutorService workers;
-  private final PrimaryLine line;
+  private final DnsClient line;
   private final Map<ServerAddress, Detour> taken = new ConcurrentHashMap<>();
 
   /// @param nodes the other living nodes that may ask, by name
-  Detours(Supplier<Map<String, Channel>> nodes, ExecutorService workers, PrimaryLine line) {
+  Detours(Supplier<Map<String, Channel>> nodes, ExecutorService workers, DnsClient line) {
     this.nodes = nodes;
     this.workers = workers;
     this.line = line;
   }
 
   /// The primary with the way that has led to it last.
-  Primary usual(Primary primary) {
+  PrimaryServer usual(PrimaryServer primary) {
     return Optional.ofNullable(taken.get(primary.address()))
         .filter(detour -> line.clock().millis() < detour.untilMillis())
         .map(detour -> nodes.get().get(detour.node()))
-        .map(primary::through)
+        .map(primary::via)
         .orElse(primary);
   }
 
   /// Asks which version of a zone the primary has.
   ///
-  /// @throws NoAnswer when no node gets an answer
-  Reached ask(Primary primary, DomainName origin) throws TransferFailed, InterruptedException {
+  /// @throws NoResponseException when no node gets an answer
+  Reached ask(PrimaryServer primary, DomainName origin) throws TransferFailed, InterruptedException {
     var usual = usual(primary);
     try {
       return reach(usual, origin);
-    } catch (NoAnswer e) {
+    } catch (NoResponseException e) {
       taken.remove(primary.address());
-      return usual.detour().isPresent() ? ask(primary, origin) : search(primary, origin, e);
+      return usual.proxy().isPresent() ? ask(primary, origin) : search(primary, origin, e);
     }
   }
 
-  private Reached reach(Primary primary, DomainName origin) throws TransferFailed {
+  private Reached reach(PrimaryServer primary, DomainName origin) throws TransferFailed {
     return new Reached(primary, new SoaCheck(line).ask(primary, origin));
   }
 
   /// All at once: a primary that is down keeps each of them waiting.
-  private Reached search(Primary primary, DomainName origin, NoAnswer silence)
-      throws NoAnswer, InterruptedException {
+  private Reached search(PrimaryServer primary, DomainName origin, NoResponseException silence)
+      throws NoResponseException, InterruptedException {
     var attempts = new ArrayList<Callable<Map.Entry<String, Reached>>>();
     nodes
         .get()
         .forEach((node, channel) ->
-            attempts.add(() -> Map.entry(node, reach(primary.through(channel), origin))));
+            attempts.add(() -> Map.entry(node, reach(primary.via(channel), origin))));
     if (attempts.isEmpty()) {
       throw silence;
     }
@@ -85,7 +85,7 @@ final class Detours {
       var first = workers.invokeAny(attempts);
       var detour = new Detour(first.getKey(), line.clock().millis() + KEPT_MILLIS);
       if (taken.put(primary.address(), detour) == null) {
-        LOG.warn("{}; {} reaches it, and asks for this node", silence.why(), detour.node());
+        LOG.warn("{}; {} reaches it, and asks for this node", silence.reason(), detour.node());
       }
       return first.getValue();
     } catch (ExecutionException _) {

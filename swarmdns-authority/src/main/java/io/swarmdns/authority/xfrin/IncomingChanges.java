@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.AnswerReader;
+import io.swarmdns.authority.client.DnsResponseReader;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -46,17 +46,17 @@ final class IncomingChanges {
     final Map<Integer, Map<ByteBuffer, Data>> now = new TreeMap<>();
   }
 
-  void add(AnswerReader record) throws TransferFailed {
+  void add(DnsResponseReader record) throws TransferFailed {
     records(record).put(key(record), new Data(record.dataCopy(), record.ttlSeconds()));
   }
 
-  void remove(AnswerReader record) throws TransferFailed {
+  void remove(DnsResponseReader record) throws TransferFailed {
     if (records(record).remove(key(record)) == null) {
       throw new TransferFailed(record.text() + " is to be removed, and is not there");
     }
   }
 
-  private Map<ByteBuffer, Data> records(AnswerReader record) throws TransferFailed {
+  private Map<ByteBuffer, Data> records(DnsResponseReader record) throws TransferFailed {
     var owner = record.ownerName();
     if (!owner.isAtOrBelow(base.origin())) {
       throw new TransferFailed(record.text() + " is not of this zone");
@@ -67,7 +67,7 @@ final class IncomingChanges {
         .computeIfAbsent(record.type(), _ -> new LinkedHashMap<>());
   }
 
-  private static ByteBuffer key(AnswerReader record) {
+  private static ByteBuffer key(DnsResponseReader record) {
     return key(record.type(), record.dataCopy());
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.AnswerReader;
+import io.swarmdns.authority.client.DnsResponseReader;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -39,7 +39,7 @@ final class IncomingZone implements AutoCloseable {
   }
 
   /// Takes the record that the reader has read last.
-  void add(AnswerReader record) throws TransferFailed {
+  void add(DnsResponseReader record) throws TransferFailed {
     if (++records > recordsMax) {
       throw new TransferFailed("the zone has more than " + recordsMax + " records");
     }

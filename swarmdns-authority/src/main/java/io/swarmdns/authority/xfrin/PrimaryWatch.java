@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.jobs.DueZones;
 import io.grpc.Channel;
 import io.swarmdns.authority.submit.GroupParts;
@@ -53,7 +53,7 @@ public final class PrimaryWatch {
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private final Surroundings around;
-  private final PrimaryLine line;
+  private final DnsClient line;
   private final SettingsDoor settings;
   private final SourcedZones zones;
   private final ContactBook book;
@@ -100,7 +100,7 @@ public final class PrimaryWatch {
   /// @param settings changes the swarm's
   /// @param zoneTurns with others who edit zones by themselves
   public PrimaryWatch(
-      Surroundings around, SettingsDoor settings, PrimaryLine line, ZoneTurns zoneTurns) {
+      Surroundings around, SettingsDoor settings, DnsClient line, ZoneTurns zoneTurns) {
     this.around = around;
     this.settings = settings;
     this.line = line;

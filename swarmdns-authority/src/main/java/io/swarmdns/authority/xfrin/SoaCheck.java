@@ -1,11 +1,11 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.AnswerReader;
-import io.swarmdns.authority.client.NoAnswer;
-import io.swarmdns.authority.client.Primary;
-import io.swarmdns.authority.client.PrimaryLine;
-import io.swarmdns.authority.client.PrimaryLink;
-import io.swarmdns.authority.client.Question;
+import io.swarmdns.authority.client.DnsResponseReader;
+import io.swarmdns.authority.client.NoResponseException;
+import io.swarmdns.authority.client.PrimaryServer;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.DnsTcpExchange;
+import io.swarmdns.authority.client.OutboundQuery;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.authority.tsig.SignedConversation;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Asks a primary which version of a zone it has: by UDP, and by TCP when that comes to nothing, or
 /// when it must prove who it is. Blocks.
-record SoaCheck(PrimaryLine line) {
+record SoaCheck(DnsClient line) {
   /// How long to wait for an answer before the question is sent again.
   private static final List<Duration> WAITS =
       List.of(Duration.ofMillis(800), Duration.ofMillis(1_600), Duration.ofMillis(3_200));
@@ -38,28 +38,28 @@ record SoaCheck(PrimaryLine line) {
   record Answer(int serial, SoaSigning signing) {}
 
   /// Asks for the version at the primary.
-  Answer ask(Primary primary, DomainName origin) throws TransferFailed {
+  Answer ask(PrimaryServer primary, DomainName origin) throws TransferFailed {
     try {
-      return ask(primary, new Question.SignedSoa(origin));
-    } catch (NoAnswer e) {
+      return ask(primary, new OutboundQuery.SignedSoa(origin));
+    } catch (NoResponseException e) {
       throw e;
     } catch (TransferFailed e) { // it may not know EDNS (RFC 6891 §7)
-      return ask(primary, new Question.Soa(origin));
+      return ask(primary, new OutboundQuery.Soa(origin));
     }
   }
 
   /// The same with one short attempt, where another primary has answered already.
-  Answer askOnce(Primary primary, DomainName origin) throws TransferFailed {
-    var question = new Question.Soa(origin);
-    return primary.takesDatagrams()
+  Answer askOnce(PrimaryServer primary, DomainName origin) throws TransferFailed {
+    var question = new OutboundQuery.Soa(origin);
+    return primary.usesUdp()
         ? byUdp(primary, question, WAITS.getFirst())
-            .orElseThrow(() -> new NoAnswer(primary + " does not answer"))
-        : new SoaCheck(line.within(TransferLimits.SMALL)).byTcp(primary, question);
+            .orElseThrow(() -> new NoResponseException(primary + " does not answer"))
+        : new SoaCheck(line.withLimits(TransferLimits.SMALL)).byTcp(primary, question);
   }
 
-  private Answer ask(Primary primary, Question question) throws TransferFailed {
+  private Answer ask(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
     TransferFailed byUdp = null;
-    for (var wait : primary.takesDatagrams() ? WAITS : List.<Duration>of()) {
+    for (var wait : primary.usesUdp() ? WAITS : List.<Duration>of()) {
       try {
         var answer = byUdp(primary, question, wait);
         if (answer.isPresent()) {
@@ -72,28 +72,28 @@ record SoaCheck(PrimaryLine line) {
     }
     try {
       return byTcp(primary, question);
-    } catch (NoAnswer e) {
+    } catch (NoResponseException e) {
       throw byUdp == null ? e : byUdp;
     }
   }
 
-  private Answer byTcp(Primary primary, Question question) throws TransferFailed {
-    var reader = new AnswerReader();
-    try (var link = new PrimaryLink(primary, question, line)) {
+  private Answer byTcp(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
+    var reader = new DnsResponseReader();
+    try (var link = new DnsTcpExchange(primary, question, line)) {
       link.next(reader);
-      link.end();
+      link.requireSignedEnd();
       return answer(primary, question, reader);
     }
   }
 
   /// Empty when there was no answer, or none that could be used.
-  private Optional<Answer> byUdp(Primary primary, Question question, Duration wait)
+  private Optional<Answer> byUdp(PrimaryServer primary, OutboundQuery question, Duration wait)
       throws TransferFailed {
     int id = line.newId();
     var conversation = primary.key().map(SignedConversation::new);
     byte[] plain = question.message(id);
     byte[] query = conversation.map(key -> key.sign(plain, line.nowSeconds())).orElse(plain);
-    try (var socket = line.datagrams(primary)) {
+    try (var socket = line.openUdp(primary)) {
       socket.send(new DatagramPacket(query, query.length));
       var answer = answer(socket, id, wait);
       return answer == null ? Optional.empty() : read(primary, question, id, conversation, answer);
@@ -115,7 +115,7 @@ record SoaCheck(PrimaryLine line) {
         return null;
       }
       byte[] message = Arrays.copyOf(packet.getData(), packet.getLength());
-      if (message.length >= AnswerReader.HEADER_BYTES
+      if (message.length >= DnsResponseReader.HEADER_BYTES
           && ((message[0] & 0xff) << 8 | message[1] & 0xff) == id) {
         return message;
       }
@@ -124,15 +124,15 @@ record SoaCheck(PrimaryLine line) {
   }
 
   private Optional<Answer> read(
-      Primary primary,
-      Question question,
+      PrimaryServer primary,
+      OutboundQuery question,
       int id,
       Optional<SignedConversation> conversation,
       byte[] message)
       throws TransferFailed {
-    var reader = new AnswerReader();
+    var reader = new DnsResponseReader();
     try {
-      reader.beginAnswer(
+      reader.beginResponse(
           conversation.isEmpty() ? message : conversation.get().open(message, line.nowSeconds()));
     } catch (BadSignature e) {
       return Optional.empty(); // by TCP it is told, and nobody can have made it up
@@ -140,11 +140,11 @@ record SoaCheck(PrimaryLine line) {
     if (reader.isTruncated()) {
       return Optional.empty();
     }
-    PrimaryLink.check(primary, question, reader, id);
+    DnsTcpExchange.validateResponse(primary, question, reader, id);
     return Optional.of(answer(primary, question, reader));
   }
 
-  private static Answer answer(Primary primary, Question question, AnswerReader reader)
+  private static Answer answer(PrimaryServer primary, OutboundQuery question, DnsResponseReader reader)
       throws TransferFailed {
     var serial = OptionalInt.empty();
     var signatures = new ArrayList<byte[]>();

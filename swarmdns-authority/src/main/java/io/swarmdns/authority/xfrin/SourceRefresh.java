@@ -1,8 +1,8 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.Primary;
-import io.swarmdns.authority.client.PrimaryLine;
-import io.swarmdns.authority.client.PrimaryTrust;
+import io.swarmdns.authority.client.PrimaryServer;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.XotAuthentication;
 import io.swarmdns.authority.submit.PrimaryDoor;
 import io.swarmdns.authority.jobs.ZoneTurns;
 import io.swarmdns.authority.tsig.SharedKey;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param counts how often each outcome has come
 record SourceRefresh(
-    PrimaryLine line,
+    DnsClient line,
     Detours ways,
     SilentPrimaries silent,
     ZoneTurns turns,
@@ -37,7 +37,7 @@ record SourceRefresh(
   /// Zones that are on their way at the same time.
   private static final int TRANSFERS_MAX = 32;
 
-  SourceRefresh(PrimaryLine line, Detours ways, SilentPrimaries silent, ZoneTurns turns) {
+  SourceRefresh(DnsClient line, Detours ways, SilentPrimaries silent, ZoneTurns turns) {
     this(line, ways, silent, turns, new Semaphore(TRANSFERS_MAX), new ConcurrentHashMap<>());
   }
 
@@ -109,9 +109,9 @@ record SourceRefresh(
     return contact.hasSerial() ? OptionalInt.of(contact.getSerial()) : OptionalInt.empty();
   }
 
-  private static List<Primary> primaries(PrimarySource source, Optional<SharedKey> key) {
+  private static List<PrimaryServer> primaries(PrimarySource source, Optional<SharedKey> key) {
     return source.getAddressesList().stream()
-        .map(address -> new Primary(ServerAddress.parse(address), key, PrimaryTrust.of(source)))
+        .map(address -> new PrimaryServer(ServerAddress.parse(address), key, XotAuthentication.of(source)))
         .toList();
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.client.ServerAddress;
@@ -22,7 +22,7 @@ record SourcedZones(
     Supplier<Settings> swarm,
     ZonePlaces places,
     IntFunction<Optional<GroupParts>> groups,
-    PrimaryLine line) {
+    DnsClient line) {
   /// How often it is written down, at most, that nothing is new; in any case before a quarter of
   /// the zone's EXPIRE is over.
   private static final Duration TELL = Duration.ofMinutes(10);

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.AnswerReader;
-import io.swarmdns.authority.client.Primary;
-import io.swarmdns.authority.client.PrimaryLine;
-import io.swarmdns.authority.client.PrimaryLink;
-import io.swarmdns.authority.client.Question;
+import io.swarmdns.authority.client.DnsResponseReader;
+import io.swarmdns.authority.client.PrimaryServer;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.DnsTcpExchange;
+import io.swarmdns.authority.client.OutboundQuery;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Gets a zone from a primary, or what has changed in it. Blocks.
-record Transfer(NameHash hasher, PrimaryLine line) {
+record Transfer(NameHash hasher, DnsClient line) {
 
   /// What a primary has sent.
   sealed interface Received {
@@ -34,8 +34,8 @@ record Transfer(NameHash hasher, PrimaryLine line) {
   }
 
   /// Asks for the whole zone (RFC 5936).
-  Received.Whole whole(Primary primary, DomainName origin) throws TransferFailed {
-    try (var records = new Records(primary, new Question.Whole(origin))) {
+  Received.Whole whole(PrimaryServer primary, DomainName origin) throws TransferFailed {
+    try (var records = new Records(primary, new OutboundQuery.Axfr(origin))) {
       records.advance();
       return records.whole();
     }
@@ -45,8 +45,8 @@ record Transfer(NameHash hasher, PrimaryLine line) {
   ///
   /// @param base what is there, held by a lease meanwhile
   /// @param serial that the primary has for it
-  Received since(Primary primary, ZoneVersion base, int serial) throws TransferFailed {
-    try (var records = new Records(primary, new Question.Since(base.origin(), serial))) {
+  Received since(PrimaryServer primary, ZoneVersion base, int serial) throws TransferFailed {
+    try (var records = new Records(primary, new OutboundQuery.Ixfr(base.origin(), serial))) {
       if (!SerialArithmetic.isAbove(records.serial(), serial)) {
         return new Received.Nothing();
       }
@@ -61,14 +61,14 @@ record Transfer(NameHash hasher, PrimaryLine line) {
   /// that the primary has.
   private final class Records implements AutoCloseable {
     private final DomainName origin;
-    private final AnswerReader reader = new AnswerReader();
-    private final PrimaryLink link;
+    private final DnsResponseReader reader = new DnsResponseReader();
+    private final DnsTcpExchange link;
     private final byte[] soa;
     private final int ttlOfSoa;
 
-    Records(Primary primary, Question question) throws TransferFailed {
+    Records(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
       origin = question.origin();
-      link = new PrimaryLink(primary, question, line);
+      link = new DnsTcpExchange(primary, question, line);
       try {
         advance();
         if (!isSoa()) {
@@ -138,7 +138,7 @@ record Transfer(NameHash hasher, PrimaryLine line) {
       if (reader.next()) {
         throw new TransferFailed("the answer goes on behind the end of the zone");
       }
-      link.end();
+      link.requireSignedEnd();
     }
 
     @Override

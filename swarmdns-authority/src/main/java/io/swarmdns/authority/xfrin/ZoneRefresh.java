@@ -1,7 +1,7 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.NoAnswer;
-import io.swarmdns.authority.client.Primary;
+import io.swarmdns.authority.client.NoResponseException;
+import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.submit.PrimaryDoor;
 import io.swarmdns.authority.submit.Refusals;
@@ -35,7 +35,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     ///
     /// @param warning what is odd about it; empty: nothing is known
     /// @param serial that the primary has for it
-    record Current(Primary by, int serial, Fetched fetched, String warning) implements Outcome {}
+    record Current(PrimaryServer by, int serial, Fetched fetched, String warning) implements Outcome {}
 
     /// No primary could be asked, or none had anything that could be taken.
     record Failed(String why) implements Outcome {}
@@ -50,7 +50,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
   /// @param received run when the zone has come and no primary is needed any more
   record Order(
       DomainName origin,
-      List<Primary> primaries,
+      List<PrimaryServer> primaries,
       boolean anyVersion,
       boolean needsDigest,
       PrimaryDoor door,
@@ -78,7 +78,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
   }
 
   /// A primary that has nothing new may lag behind those that come after it.
-  private List<Primary> aheadOf(Outcome.Current current, Order order) {
+  private List<PrimaryServer> aheadOf(Outcome.Current current, Order order) {
     return order.primaries().stream()
         .dropWhile(primary -> !primary.address().equals(current.by().address()))
         .skip(1)
@@ -87,11 +87,11 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
         .toList();
   }
 
-  private boolean isAhead(Primary primary, DomainName origin, int taken) {
+  private boolean isAhead(PrimaryServer primary, DomainName origin, int taken) {
     try {
       int there = new SoaCheck(transfer.line()).askOnce(ways.usual(primary), origin).serial();
       return SerialArithmetic.isAbove(there, taken);
-    } catch (NoAnswer _) {
+    } catch (NoResponseException _) {
       silent.passOver(primary.address());
       return false;
     } catch (TransferFailed _) {
@@ -99,7 +99,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     }
   }
 
-  private Outcome firstAnswer(Order order, List<Primary> primaries) throws InterruptedException {
+  private Outcome firstAnswer(Order order, List<PrimaryServer> primaries) throws InterruptedException {
     var failures = new ArrayList<String>();
     for (var primary : primaries) {
       var silence = silent.silence(primary.address());
@@ -111,7 +111,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
       try {
         return ask(order, primary, lease.map(Lease::get));
       } catch (TransferFailed e) {
-        failures.add(e.why());
+        failures.add(e.reason());
       } finally {
         lease.ifPresent(Lease::close);
       }
@@ -119,7 +119,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     return new Outcome.Failed(String.join("; ", failures));
   }
 
-  private Outcome ask(Order order, Primary primary, Optional<ZoneVersion> here)
+  private Outcome ask(Order order, PrimaryServer primary, Optional<ZoneVersion> here)
       throws TransferFailed, InterruptedException {
     var reached = version(order, primary);
     var there = reached.answer();
@@ -140,7 +140,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     }
   }
 
-  private Outcome fetch(Order order, Primary primary, Optional<ZoneVersion> here, int serial)
+  private Outcome fetch(Order order, PrimaryServer primary, Optional<ZoneVersion> here, int serial)
       throws TransferFailed, InterruptedException {
     var taken = order.taken(here);
     boolean isDigestOfOther = order.needsDigest() && order.own().isPresent();
@@ -155,14 +155,14 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     return replace(order, primary, here, whole);
   }
 
-  private Detours.Reached version(Order order, Primary primary)
+  private Detours.Reached version(Order order, PrimaryServer primary)
       throws TransferFailed, InterruptedException {
     try {
       var answer = ways.ask(primary, order.origin());
       silent.heard(primary.address());
       return answer;
-    } catch (NoAnswer e) {
-      silent.silent(primary.address(), e.why());
+    } catch (NoResponseException e) {
+      silent.silent(primary.address(), e.reason());
       throw e;
     } catch (TransferFailed e) {
       silent.heard(primary.address());
@@ -170,14 +170,14 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     }
   }
 
-  private static void refuseOlder(Order order, Primary primary, int serial, int taken)
+  private static void refuseOlder(Order order, PrimaryServer primary, int serial, int taken)
       throws TransferFailed {
     if (serial != taken && !SerialArithmetic.isAbove(serial, taken)) {
       throw older(order.origin(), primary, serial, taken);
     }
   }
 
-  private static TransferFailed older(DomainName origin, Primary primary, int serial, int taken) {
+  private static TransferFailed older(DomainName origin, PrimaryServer primary, int serial, int taken) {
     return new TransferFailed(
         primary
             + " has serial "
@@ -189,13 +189,13 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
   }
 
   /// Empty when the whole zone has to be asked for.
-  private Optional<Outcome> since(Order order, Primary primary, ZoneVersion here, int taken)
+  private Optional<Outcome> since(Order order, PrimaryServer primary, ZoneVersion here, int taken)
       throws TransferFailed, InterruptedException {
     Received received;
     try {
       received = transfer.since(primary, here, taken);
     } catch (TransferFailed e) {
-      LOG.debug("{}: the whole zone is asked for: {}", order.origin(), e.why());
+      LOG.debug("{}: the whole zone is asked for: {}", order.origin(), e.reason());
       return Optional.empty();
     }
     return switch (received) {
@@ -221,7 +221,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
   }
 
   private static Outcome replace(
-      Order order, Primary primary, Optional<ZoneVersion> here, Received.Whole whole)
+      Order order, PrimaryServer primary, Optional<ZoneVersion> here, Received.Whole whole)
       throws TransferFailed, InterruptedException {
     var next = whole.version();
     int serial = next.serial();
@@ -259,7 +259,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
         : here.serial() == next.serial() && here.digest().equals(next.digest());
   }
 
-  private static String author(Primary primary) {
+  private static String author(PrimaryServer primary) {
     return "primary " + primary;
   }
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DelegationCheck;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.KeysAtServer;
@@ -70,11 +70,11 @@ class NameServerKeysTest {
                     .setSecondary(Secondary.getDefaultInstance())
                     .build()));
     var line =
-        new PrimaryLine(
+        new DnsClient(
             TransferLimits.SMALL, new SystemSockets(List.of()), clock, new SecureRandom());
     var servers =
         new NameServerKeys(
-            () -> settings, Map::<String, ServerAddress>of, new DelegationCheck(line));
+            () -> settings, Map::<String, ServerAddress>of, new RRsetClient(line));
     byte[] bytes = here.getBytes(StandardCharsets.US_ASCII);
     var source = new TextSource("text", bytes.length, () -> new ByteArrayInputStream(bytes));
     var zone =

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.client.Sockets;
+import io.swarmdns.authority.client.ClientSockets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.xbill.DNS.Type;
 /// A parent's server that answers with the DS records of the moment.
 ///
 /// @param records their data
-record ParentServer(Supplier<List<byte[]>> records, int ttlSeconds) implements Sockets {
+record ParentServer(Supplier<List<byte[]>> records, int ttlSeconds) implements ClientSockets {
   @Override
   public DatagramSocket datagrams(ServerAddress to) throws IOException {
     throw new IOException("the parent is asked by TCP");

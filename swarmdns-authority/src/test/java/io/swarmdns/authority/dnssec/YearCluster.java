@@ -5,12 +5,12 @@ import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
-import io.swarmdns.authority.client.Sockets;
+import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.sim.SimRandom;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.jobs.DueZones;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
@@ -52,7 +52,7 @@ final class YearCluster {
   private SigningRound leader;
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
 
-  YearCluster(RandomGenerator numbers, Sockets parents) {
+  YearCluster(RandomGenerator numbers, ClientSockets parents) {
     random = new SimRandom(numbers);
     InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
     var hasher = new NameHash(numbers.nextLong());
@@ -61,7 +61,7 @@ final class YearCluster {
     var vault = new KeyVault(() -> Optional.of(new byte[32]), random);
     var keys = new KeyMaker(group.state()::settings, vault, clock, random);
     var delegations =
-        new DelegationCheck(new PrimaryLine(TransferLimits.USUAL, parents, clock, random));
+        new RRsetClient(new DnsClient(TransferLimits.DEFAULT, parents, clock, random));
     people = new SignedZones(settings, keys);
     leaders =
         () -> {

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.client.QuestionMessage;
+import io.swarmdns.authority.client.QueryBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,7 +61,7 @@ class NotifyMessageTest {
         Optional.of(new Reply.Refused("answers NOTAUTH")),
         NotifyMessage.read(notify, answer(notify, Rcode.NOTAUTH).toWire()));
 
-    byte[] query = QuestionMessage.soa(7, ZONE);
+    byte[] query = QueryBuilder.soa(7, ZONE);
     var has = answer(query, 0);
     has.addRecord(new Message(notify).getSection(Section.ANSWER).getFirst(), Section.ANSWER);
     assertEquals(Optional.of(new Reply.Has(42)), NotifyMessage.read(query, has.toWire()));
@@ -72,9 +72,9 @@ class NotifyMessageTest {
 
   @Test
   void whatFitsNoQuestionIsNoAnswer() throws IOException {
-    byte[] query = QuestionMessage.soa(7, ZONE);
+    byte[] query = QueryBuilder.soa(7, ZONE);
     assertEquals(Optional.empty(), NotifyMessage.read(query, query), "a question");
-    byte[] another = answer(QuestionMessage.soa(8, ZONE), 0).toWire();
+    byte[] another = answer(QueryBuilder.soa(8, ZONE), 0).toWire();
     assertEquals(Optional.empty(), NotifyMessage.read(query, another), "another id");
     byte[] good = answer(query, 0).toWire();
     var random = new Random(5);

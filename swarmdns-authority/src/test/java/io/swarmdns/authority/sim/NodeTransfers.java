@@ -17,7 +17,7 @@ import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.notify.SecondaryLine;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.xfrout.ZoneTransfers;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.xfrin.PrimaryWatch;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.gossip.log.ReplicatedLog;
@@ -95,7 +95,7 @@ final class NodeTransfers {
                   throw new UnknownHostException(name);
                 },
                 _ -> false,
-                ServerAddress.USUAL_PORT),
+                ServerAddress.DNS_PORT),
             clock,
             () -> process.nowMicros() / MICROS_A_MILLI,
             timer,
@@ -111,7 +111,7 @@ final class NodeTransfers {
                 threads,
                 timer),
             new SettingsDoor(leader, state, new AppliedLog(log, threads), random),
-            new PrimaryLine(TransferLimits.USUAL, sockets, clock, random),
+            new DnsClient(TransferLimits.DEFAULT, sockets, clock, random),
             new ZoneTurns());
     primaries.start();
     answers = new ZoneTransfers(hasher, state::changesBetween);

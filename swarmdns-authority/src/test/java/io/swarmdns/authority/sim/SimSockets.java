@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.client.Sockets;
+import io.swarmdns.authority.client.ClientSockets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param servers by address
 record SimSockets(
     SimProcess process, SimThreads threads, Function<ServerAddress, OtherServer> servers)
-    implements Sockets {
+    implements ClientSockets {
   private static final int WAY_MICROS_MAX = 40_000;
 
   /// One datagram of so many gets lost on its way, or its answer.

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.AnswerReader;
-import io.swarmdns.authority.client.Question;
+import io.swarmdns.authority.client.DnsResponseReader;
+import io.swarmdns.authority.client.OutboundQuery;
 import io.swarmdns.authority.client.TransferFailed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -87,7 +87,7 @@ final class AnswerReaderFuzzTest {
   private static List<byte[]> sent(ZoneVersion zone) {
     var query =
         new TransferQuery(
-            new Question.Whole(ZONE).message(1),
+            new OutboundQuery.Axfr(ZONE).message(1),
             ZONE,
             OptionalInt.empty(),
             false,
@@ -120,8 +120,8 @@ final class AnswerReaderFuzzTest {
   }
 
   private static void read(byte[] bytes, List<Read> records) throws TransferFailed {
-    var reader = new AnswerReader();
-    reader.beginAnswer(bytes);
+    var reader = new DnsResponseReader();
+    reader.beginResponse(bytes);
     while (reader.next()) {
       var owner = HexFormat.of().formatHex(reader.owner(), 0, reader.ownerLength());
       var data = HexFormat.of().formatHex(reader.dataCopy());
@@ -133,7 +133,7 @@ final class AnswerReaderFuzzTest {
   private static byte[] message(List<Read> records) {
     var out = new ByteArrayOutputStream();
     out.writeBytes(
-        ByteBuffer.allocate(AnswerReader.HEADER_BYTES).putShort(6, (short) records.size()).array());
+        ByteBuffer.allocate(DnsResponseReader.HEADER_BYTES).putShort(6, (short) records.size()).array());
     for (var record : records) {
       byte[] data = HexFormat.of().parseHex(record.data());
       out.writeBytes(HexFormat.of().parseHex(record.owner()));
@@ -171,11 +171,11 @@ final class AnswerReaderFuzzTest {
 
   /// Empty when the answer does not begin with a SOA, or is refused.
   private static Optional<ZoneVersion> zone(List<byte[]> messages) {
-    var reader = new AnswerReader();
+    var reader = new DnsResponseReader();
     try (var zone = new IncomingZone(ZONE, HASHER, RECORDS_MAX)) {
       boolean hasBegun = false;
       for (var message : messages) {
-        reader.beginAnswer(message);
+        reader.beginResponse(message);
         while (reader.next()) {
           if (hasBegun) {
             zone.add(reader);

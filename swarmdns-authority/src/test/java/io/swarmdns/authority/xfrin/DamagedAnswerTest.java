@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.AnswerReader;
+import io.swarmdns.authority.client.DnsResponseReader;
 import io.swarmdns.authority.client.TransferFailed;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,9 +70,9 @@ class DamagedAnswerTest {
   }
 
   private static boolean isRead(byte[] bytes) {
-    var reader = new AnswerReader();
+    var reader = new DnsResponseReader();
     try (var zone = new IncomingZone(ZONE, new NameHash(3), 1_000)) {
-      reader.beginAnswer(bytes);
+      reader.beginResponse(bytes);
       while (reader.next()) {
         zone.add(reader);
       }

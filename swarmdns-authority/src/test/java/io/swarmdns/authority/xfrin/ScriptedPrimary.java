@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.Primary;
+import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.tsig.SignedConversation;
 import io.swarmdns.authority.tsig.SignedConversation.Received;
@@ -48,8 +48,8 @@ final class ScriptedPrimary implements AutoCloseable {
         });
   }
 
-  Primary as(Optional<SharedKey> key) {
-    return new Primary(
+  PrimaryServer as(Optional<SharedKey> key) {
+    return new PrimaryServer(
         new ServerAddress(listening.getInetAddress(), listening.getLocalPort()),
         key,
         Optional.empty());

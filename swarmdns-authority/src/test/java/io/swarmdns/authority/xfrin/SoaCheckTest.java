@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -45,8 +45,8 @@ class SoaCheckTest {
             Optional.empty(), answer -> answer.send("example. 60 IN SOA . . 7 1 1 1 1"))) {
       var asked = primary.as(Optional.empty());
       var line =
-          new PrimaryLine(
-              TransferLimits.USUAL,
+          new DnsClient(
+              TransferLimits.DEFAULT,
               new SystemSockets(List.of()),
               InstantSource.system(),
               new Random(1));

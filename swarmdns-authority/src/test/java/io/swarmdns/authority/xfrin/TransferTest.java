@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.client.TransferLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -45,7 +45,7 @@ class TransferTest {
     var limits = new TransferLimits(100, 100_000, patience, patience.multipliedBy(2));
     return new Transfer(
         HASHER,
-        new PrimaryLine(
+        new DnsClient(
             limits, new SystemSockets(List.of()), InstantSource.system(), new Random(1)));
   }
 
@@ -63,7 +63,7 @@ class TransferTest {
 
   private void assertRefused(String why, Script script) {
     var failure = assertThrows(TransferFailed.class, () -> whole(script));
-    assertTrue(failure.why().contains(why), failure.why());
+    assertTrue(failure.reason().contains(why), failure.reason());
   }
 
   private static int records(Received.Whole received) {
@@ -205,7 +205,7 @@ class TransferTest {
       var failure =
           assertThrows(
               TransferFailed.class, () -> whole(key, key, answer -> signed(answer, wrong)));
-      assertTrue(failure.why().contains("secrets of"), failure.why());
+      assertTrue(failure.reason().contains("secrets of"), failure.reason());
     }
   }
 
@@ -234,12 +234,12 @@ class TransferTest {
                       answer.send(SOA, NS);
                       answer.sendRaw(answer.message(WWW, SOA).toWire(Message.MAXLENGTH));
                     }));
-    assertTrue(failure.why().contains("not signed the end"), failure.why());
+    assertTrue(failure.reason().contains("not signed the end"), failure.reason());
     var unsigned =
         assertThrows(
             TransferFailed.class,
             () -> whole(key, Optional.empty(), answer -> answer.send(SOA, NS, SOA)));
-    assertTrue(unsigned.why().contains("not signed"), unsigned.why());
+    assertTrue(unsigned.reason().contains("not signed"), unsigned.reason());
   }
 
   private Received since(Script script) throws Exception {

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.leader.NodeRights;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.DetourBytes;
 import io.swarmdns.proto.DetourQuestion;
@@ -19,9 +19,9 @@ public final class DetourService extends PrimaryDetourGrpc.PrimaryDetourImplBase
   private static final int PIECE_BYTES = 64 << 10;
 
   private final Supplier<Settings> settings;
-  private final PrimaryLine line;
+  private final DnsClient line;
 
-  public DetourService(Supplier<Settings> settings, PrimaryLine line) {
+  public DetourService(Supplier<Settings> settings, DnsClient line) {
     this.settings = settings;
     this.line = line;
   }
@@ -42,7 +42,7 @@ public final class DetourService extends PrimaryDetourGrpc.PrimaryDetourImplBase
   private void passOn(DetourQuestion question, Outlet<DetourBytes> outlet) {
     try (var answer = line.send(question)) {
       outlet.whenGone(answer::close);
-      int waitMillis = Math.toIntExact(line.limits().answer().toMillis());
+      int waitMillis = Math.toIntExact(line.limits().responseTimeout().toMillis());
       byte[] piece = new byte[PIECE_BYTES];
       int count;
       while ((count = answer.read(piece, 0, piece.length, waitMillis)) >= 0) {

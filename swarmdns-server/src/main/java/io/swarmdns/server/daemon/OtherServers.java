@@ -11,7 +11,7 @@ import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.notify.SecondaryLine;
 import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.client.Sockets;
+import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.dnssec.NameServerKeys;
 import io.swarmdns.authority.dnssec.SigningWatch;
@@ -19,9 +19,9 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrout.DifferenceSource;
 import io.swarmdns.authority.xfrout.ZoneTransfers;
 import io.swarmdns.authority.xfrin.AutoPrimaries;
-import io.swarmdns.authority.client.DelegationCheck;
+import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.update.ForwardedUpdate;
-import io.swarmdns.authority.client.PrimaryLine;
+import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.xfrin.PrimaryNews;
 import io.swarmdns.authority.xfrin.PrimaryWatch;
 import io.swarmdns.authority.client.TransferLimits;
@@ -57,7 +57,7 @@ final class OtherServers {
   private final SwarmNode member;
   private final ServedZones served;
   private final QueryServer queries;
-  private final Sockets sockets;
+  private final ClientSockets sockets;
   private final ZoneTurns turns = new ZoneTurns();
   private volatile @Nullable RequestDesk desk;
   private volatile Optional<PrimaryWatch> primaries = Optional.empty();
@@ -82,8 +82,8 @@ final class OtherServers {
         new RequestService(this::settings, this::desk),
         new DetourService(
             this::settings,
-            new PrimaryLine(
-                TransferLimits.USUAL, sockets, InstantSource.system(), new SecureRandom())),
+            new DnsClient(
+                TransferLimits.DEFAULT, sockets, InstantSource.system(), new SecureRandom())),
         new PrimaryNews(zone -> primaries.ifPresent(watch -> watch.changedAtPrimary(zone))));
   }
 
@@ -175,7 +175,7 @@ final class OtherServers {
         parts.state(),
         parts.groups(),
         new Secondaries.Network(
-            line, InetAddress::getAllByName, new OwnServers(parts), ServerAddress.USUAL_PORT),
+            line, InetAddress::getAllByName, new OwnServers(parts), ServerAddress.DNS_PORT),
         parts.clock(),
         parts.timer(),
         parts.workers());
@@ -201,13 +201,13 @@ final class OtherServers {
     return new NameServerKeys(this::settings, new OwnServers(parts)::living, smallQuestions(parts));
   }
 
-  private DelegationCheck smallQuestions(SwarmParts parts) {
-    return new DelegationCheck(
-        new PrimaryLine(TransferLimits.SMALL, sockets, parts.clock(), parts.random()));
+  private RRsetClient smallQuestions(SwarmParts parts) {
+    return new RRsetClient(
+        new DnsClient(TransferLimits.SMALL, sockets, parts.clock(), parts.random()));
   }
 
-  private PrimaryLine line(SwarmParts parts) {
-    return new PrimaryLine(TransferLimits.USUAL, sockets, parts.clock(), parts.random());
+  private DnsClient line(SwarmParts parts) {
+    return new DnsClient(TransferLimits.DEFAULT, sockets, parts.clock(), parts.random());
   }
 
   /// Keeps zones signed.
@@ -218,7 +218,7 @@ final class OtherServers {
         parts.settings(),
         parts.signer(),
         parts.zoneKeys(),
-        new DelegationCheck(line(parts)),
+        new RRsetClient(line(parts)),
         turns,
         keysAtServers(parts));
   }

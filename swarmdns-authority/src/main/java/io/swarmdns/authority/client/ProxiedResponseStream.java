@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// An answer that another node gets from a primary and passes on.
-final class DetourAnswer implements AnswerStream {
+final class ProxiedResponseStream implements DnsResponseStream {
   private final BlockingClientCall<?, DetourBytes> call;
   private ByteBuffer unread = ByteBuffer.allocate(0);
 
-  DetourAnswer(Channel node, Primary primary, byte[] query) {
+  ProxiedResponseStream(Channel node, PrimaryServer primary, byte[] query) {
     var question =
         DetourQuestion.newBuilder()
             .setAddress(primary.address().toString())
             .setMessage(ByteString.copyFrom(query));
-    primary.trust().map(PrimaryTrust::message).ifPresent(question::setTrust);
+    primary.tlsAuth().map(XotAuthentication::message).ifPresent(question::setTrust);
     call = PrimaryDetourGrpc.newBlockingV2Stub(node).ask(question.build());
   }
 

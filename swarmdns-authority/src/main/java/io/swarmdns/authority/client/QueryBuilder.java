@@ -5,21 +5,21 @@ import io.swarmdns.zone.name.RrType;
 import java.nio.ByteBuffer;
 
 /// Messages that ask another server something about a zone, or tell it.
-public final class QuestionMessage {
+public final class QueryBuilder {
   /// Where the number of records in each section stands.
-  public static final int ANSWERS_AT = 6;
+  public static final int ANCOUNT_OFFSET = 6;
 
-  public static final int AUTHORITIES_AT = 8;
-  public static final int ADDITIONALS_AT = 10;
+  public static final int NSCOUNT_OFFSET = 8;
+  public static final int ARCOUNT_OFFSET = 10;
 
   /// The question's name, for records behind it.
-  public static final int NAME = 0xc00c;
+  public static final int QNAME_POINTER = 0xc00c;
 
   public static final int CLASS_IN = 1;
 
   private static final int HEADER_BYTES = 12;
 
-  private QuestionMessage() {}
+  private QueryBuilder() {}
 
   /// Asks for a zone's SOA.
   public static byte[] soa(int id, DomainName zone) {

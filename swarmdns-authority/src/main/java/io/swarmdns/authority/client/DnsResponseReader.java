@@ -5,13 +5,13 @@ import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 
 /// Reads the answers of primaries.
-public final class AnswerReader extends RecordReader {
+public final class DnsResponseReader extends RecordReader {
   private int left;
 
   /// Begins with another message, in front of the first record of its answer.
   ///
   /// @param bytes not changed until the next call
-  public void beginAnswer(byte[] bytes) throws TransferFailed {
+  public void beginResponse(byte[] bytes) throws TransferFailed {
     try {
       begin(bytes);
       left = number(6);
@@ -27,7 +27,7 @@ public final class AnswerReader extends RecordReader {
     return number(0);
   }
 
-  boolean isAnswer() {
+  boolean isResponse() {
     return (number(2) & 0x8000) != 0;
   }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.Socket;
 
 /// An answer on this node's own connection to a primary.
-record SocketAnswer(Socket socket) implements AnswerStream {
+record SocketResponseStream(Socket socket) implements DnsResponseStream {
   @Override
   public int read(byte[] to, int from, int length, int waitMillis) throws IOException {
     socket.setSoTimeout(waitMillis);

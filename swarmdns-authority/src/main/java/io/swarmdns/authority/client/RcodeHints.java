@@ -3,8 +3,8 @@ package io.swarmdns.authority.client;
 import io.swarmdns.zone.name.Rcode;
 
 /// What a primary's refusal means, and what to do.
-final class Rcodes {
-  private Rcodes() {}
+final class RcodeHints {
+  private RcodeHints() {}
 
   static String text(int rcode) {
     return switch (rcode) {

@@ -6,9 +6,9 @@ import java.net.Socket;
 import java.time.Duration;
 
 /// Opens the ways to other servers, each for one question.
-public interface Sockets {
+public interface ClientSockets {
   /// A socket that talks with this server alone.
-  DatagramSocket datagrams(ServerAddress to) throws IOException;
+  DatagramSocket openUdp(ServerAddress to) throws IOException;
 
   /// A connection.
   ///

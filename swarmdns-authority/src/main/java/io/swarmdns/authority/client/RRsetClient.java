@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Optional;
 
 /// Asks name servers which keys a zone has, and those of its parent which they lead to. Blocks.
-public record DelegationCheck(PrimaryLine line) {
+public record RRsetClient(DnsClient client) {
   /// What one server has.
   ///
   /// @param records their data
-  public record Delegation(List<byte[]> records, int ttlSeconds) {}
+  public record Result(List<byte[]> records, int ttlSeconds) {}
 
   /// What a server has; fails when it does not say.
-  public Delegation ask(ServerAddress server, DomainName zone) throws TransferFailed {
-    return ask(server, Optional.empty(), zone, RrType.DS);
+  public Result query(ServerAddress server, DomainName zone) throws TransferFailed {
+    return query(server, Optional.empty(), zone, RrType.DS);
   }
 
   /// Records with a zone's name; those of a zone that a server does not have are none.
   ///
   /// @param key signs the question; empty: nothing does
-  public Delegation ask(ServerAddress server, Optional<SharedKey> key, DomainName zone, int type)
+  public Result query(ServerAddress server, Optional<SharedKey> key, DomainName zone, int type)
       throws TransferFailed {
-    var question = new Question.Records(zone, type);
-    var primary = new Primary(server, key, Optional.empty());
-    var reader = new AnswerReader();
-    try (var link = new PrimaryLink(primary, question, line)) {
+    var question = new OutboundQuery.Records(zone, type);
+    var primary = new PrimaryServer(server, key, Optional.empty());
+    var reader = new DnsResponseReader();
+    try (var link = new DnsTcpExchange(primary, question, client)) {
       link.next(reader);
     }
     var records = new ArrayList<byte[]>();
@@ -38,6 +38,6 @@ public record DelegationCheck(PrimaryLine line) {
         ttl = reader.ttlSeconds();
       }
     }
-    return new Delegation(List.copyOf(records), ttl);
+    return new Result(List.copyOf(records), ttl);
   }
 }

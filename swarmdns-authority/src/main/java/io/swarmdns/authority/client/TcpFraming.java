@@ -6,8 +6,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 
 /// Messages as they go by TCP, each with its length in front (RFC 1035 §4.2.2).
-public final class StreamedMessage {
-  private StreamedMessage() {}
+public final class TcpFraming {
+  private TcpFraming() {}
 
   public static void send(Socket to, byte[] message) throws IOException {
     var out = ByteBuffer.allocate(2 + message.length).putShort((short) message.length).put(message);

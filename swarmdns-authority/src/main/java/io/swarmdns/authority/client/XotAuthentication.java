@@ -22,19 +22,19 @@ import javax.net.ssl.X509TrustManager;
 /// @param name empty: the key counts
 /// @param pin SHA-256 of the public key
 @SuppressWarnings("ArrayRecordComponent") public // nobody compares them
-record PrimaryTrust(String name, byte[] pin) {
+record XotAuthentication(String name, byte[] pin) {
   private static final String[] VERSIONS = {"TLSv1.3"};
 
   /// RFC 9103 §7.1: transfers are DNS over TLS.
   private static final String[] PROTOCOLS = {"dot"};
 
   /// Empty for primaries that are asked without TLS.
-  public static Optional<PrimaryTrust> of(PrimarySource source) {
+  public static Optional<XotAuthentication> of(PrimarySource source) {
     return source.hasTrust() ? Optional.of(of(source.getTrust())) : Optional.empty();
   }
 
-  static PrimaryTrust of(PrimarySource.Trust trust) {
-    return new PrimaryTrust(trust.getName(), trust.getPin().toByteArray());
+  static XotAuthentication of(PrimarySource.Trust trust) {
+    return new XotAuthentication(trust.getName(), trust.getPin().toByteArray());
   }
 
   PrimarySource.Trust message() {
@@ -45,7 +45,7 @@ record PrimaryTrust(String name, byte[] pin) {
   ///
   /// @param plain connected; closed with the result
   /// @throws IOException when it is somebody else, or speaks no TLS
-  Socket secure(Socket plain, Duration wait) throws IOException {
+  Socket handshake(Socket plain, Duration wait) throws IOException {
     String host = name.isEmpty() ? plain.getInetAddress().getHostAddress() : name;
     var secured =
         (SSLSocket) context().getSocketFactory().createSocket(plain, host, plain.getPort(), true);
@@ -64,7 +64,7 @@ record PrimaryTrust(String name, byte[] pin) {
   private SSLContext context() throws IOException {
     try {
       var context = SSLContext.getInstance("TLS");
-      context.init(null, name.isEmpty() ? new TrustManager[] {new Pinned(pin)} : null, null);
+      context.init(null, name.isEmpty() ? new TrustManager[] {new PinnedTrustManager(pin)} : null, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("this Java has no TLS: " + e.getMessage(), e);
@@ -72,7 +72,7 @@ record PrimaryTrust(String name, byte[] pin) {
   }
 
   /// Trusts the owner of one key, whatever the certificate says.
-  private record Pinned(byte[] pin) implements X509TrustManager {
+  private record PinnedTrustManager(byte[] pin) implements X509TrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String method)
         throws CertificateException {

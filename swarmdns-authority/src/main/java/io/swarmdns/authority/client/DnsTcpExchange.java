@@ -17,42 +17,42 @@ import javax.net.ssl.SSLException;
 /// A connection to a primary for one question and its answer, which may be any number of messages.
 /// Each must be whole within a bounded time, however slowly its bytes come, and so must all
 /// together. Blocks; belongs to one thread.
-public final class PrimaryLink implements AutoCloseable {
+public final class DnsTcpExchange implements AutoCloseable {
   /// Waits are in whole milliseconds, and may end before the time is over.
-  private static final Duration EARLY_MAX = Duration.ofMillis(10);
+  private static final Duration TIMER_SLACK = Duration.ofMillis(10);
 
-  private final Primary primary;
-  private final PrimaryLine line;
+  private final PrimaryServer primary;
+  private final DnsClient client;
   private final TransferLimits limits;
-  private final long beganNanos = System.nanoTime();
-  private final AnswerStream stream;
-  private final Optional<SignedConversation> conversation;
+  private final long startNanos = System.nanoTime();
+  private final DnsResponseStream stream;
+  private final Optional<SignedConversation> tsig;
   private final int id;
-  private final Question question;
+  private final OutboundQuery question;
   private long bytes;
 
   /// Connects, and asks.
-  public PrimaryLink(Primary primary, Question question, PrimaryLine line) throws TransferFailed {
+  public DnsTcpExchange(PrimaryServer primary, OutboundQuery question, DnsClient client) throws TransferFailed {
     this.primary = primary;
     this.question = question;
-    this.line = line;
-    limits = line.limits();
-    id = line.newId();
-    conversation = primary.key().map(SignedConversation::new);
+    this.client = client;
+    limits = client.limits();
+    id = client.newId();
+    tsig = primary.key().map(SignedConversation::new);
     byte[] plain = question.message(id);
     byte[] query =
-        conversation.map(signing -> signing.sign(plain, line.nowSeconds())).orElse(plain);
+        tsig.map(signing -> signing.sign(plain, client.nowSeconds())).orElse(plain);
     try {
-      stream = line.send(primary, query);
+      stream = client.send(primary, query);
     } catch (SocketTimeoutException e) {
-      throw new NoAnswer(primary + " does not answer");
+      throw new NoResponseException(primary + " does not answer");
     } catch (IOException e) {
       throw failed(e);
     }
   }
 
   /// The next message, its signature checked and taken off.
-  public byte[] next(AnswerReader reader) throws TransferFailed {
+  public byte[] next(DnsResponseReader reader) throws TransferFailed {
     byte[] message;
     try {
       message = read();
@@ -64,18 +64,18 @@ public final class PrimaryLink implements AutoCloseable {
       throw new TransferFailed(
           primary + " sends more than " + (limits.bytes() >> 20) + " MiB for one zone");
     }
-    byte[] plain = opened(message);
-    reader.beginAnswer(plain);
-    check(primary, question, reader, id);
+    byte[] plain = verifyTsig(message);
+    reader.beginResponse(plain);
+    validateResponse(primary, question, reader, id);
     return plain;
   }
 
-  private byte[] opened(byte[] message) throws TransferFailed {
-    if (conversation.isEmpty()) {
+  private byte[] verifyTsig(byte[] message) throws TransferFailed {
+    if (tsig.isEmpty()) {
       return message;
     }
     try {
-      return conversation.get().open(message, line.nowSeconds());
+      return tsig.get().open(message, client.nowSeconds());
     } catch (BadSignature e) {
       throw new TransferFailed(
           primary + " answers with a signature that counts for nothing: " + e.getMessage());
@@ -83,39 +83,39 @@ public final class PrimaryLink implements AutoCloseable {
   }
 
   /// Holds that a message answers a question.
-  public static void check(Primary primary, Question question, AnswerReader answer, int id)
+  public static void validateResponse(PrimaryServer primary, OutboundQuery question, DnsResponseReader answer, int id)
       throws TransferFailed {
-    if (!answer.isAnswer() || answer.id() != id) {
+    if (!answer.isResponse() || answer.id() != id) {
       throw new TransferFailed(primary + " answers another question than it was asked");
     }
-    boolean isNone = question instanceof Question.Records && answer.rcode() == Rcode.NXDOMAIN;
+    boolean isNone = question instanceof OutboundQuery.Records && answer.rcode() == Rcode.NXDOMAIN;
     if (answer.rcode() != 0 && !isNone) {
       throw new TransferFailed(
-          primary + " does not give " + question.text() + ": " + Rcodes.text(answer.rcode()));
+          primary + " does not give " + question.text() + ": " + RcodeHints.text(answer.rcode()));
     }
   }
 
   /// Holds that the end of the answer is signed, if any of it had to be.
-  public void end() throws TransferFailed {
-    if (conversation.isPresent() && !conversation.get().isComplete()) {
+  public void requireSignedEnd() throws TransferFailed {
+    if (tsig.isPresent() && !tsig.get().isComplete()) {
       throw new TransferFailed(primary + " has not signed the end of the zone");
     }
   }
 
   private byte[] read() throws IOException {
     long messageNanos = System.nanoTime();
-    var in = new DataInputStream(new Bounded(messageNanos));
+    var in = new DataInputStream(new DeadlineInput(messageNanos));
     byte[] message = new byte[in.readUnsignedShort()];
     in.readFully(message);
     return message;
   }
 
   /// Reads as long as there is time for the message, and for all of them.
-  private final class Bounded extends InputStream {
+  private final class DeadlineInput extends InputStream {
 
     private final long messageNanos;
 
-    Bounded(long messageNanos) {
+    DeadlineInput(long messageNanos) {
 
       this.messageNanos = messageNanos;
     }
@@ -128,8 +128,8 @@ public final class PrimaryLink implements AutoCloseable {
 
     @Override
     public int read(byte[] to, int from, int length) throws IOException {
-      var left = left(limits.answer(), messageNanos);
-      var leftInAll = left(limits.transfer(), beganNanos);
+      var left = left(limits.responseTimeout(), messageNanos);
+      var leftInAll = left(limits.transferTimeout(), startNanos);
       long waitMillis = Math.max(1, Math.min(left.toMillis(), leftInAll.toMillis()));
       return stream.read(to, from, length, Math.toIntExact(waitMillis));
     }
@@ -144,31 +144,31 @@ public final class PrimaryLink implements AutoCloseable {
   }
 
   private TransferFailed failed(IOException e) {
-    var why = why(e);
+    var reason = describe(e);
     // Filters refuse a connection, close it, or let it wait.
     boolean isSilent =
         e instanceof SocketTimeoutException
             || e instanceof SocketException
             || e instanceof EOFException;
-    return isSilent && bytes == 0 ? new NoAnswer(why) : new TransferFailed(why);
+    return isSilent && bytes == 0 ? new NoResponseException(reason) : new TransferFailed(reason);
   }
 
-  private String why(IOException e) {
+  private String describe(IOException e) {
     return switch (e) {
       case SocketTimeoutException _ ->
-          System.nanoTime() - beganNanos > limits.transfer().minus(EARLY_MAX).toNanos()
-              ? primary + " has not sent the whole zone within " + text(limits.transfer())
-              : primary + " has been silent for " + text(limits.answer());
+          System.nanoTime() - startNanos > limits.transferTimeout().minus(TIMER_SLACK).toNanos()
+              ? primary + " has not sent the whole zone within " + text(limits.transferTimeout())
+              : primary + " has been silent for " + text(limits.responseTimeout());
       case EOFException _ ->
           primary + " has closed the connection " + (bytes == 0 ? "unasked" : "too early");
       case ConnectException _ -> primary + " takes no TCP connections: " + e.getMessage();
-      case SSLException failure -> primary + " does not prove by TLS who it is: " + reason(failure);
+      case SSLException failure -> primary + " does not prove by TLS who it is: " + tlsReason(failure);
       default -> primary + ": " + e.getMessage();
     };
   }
 
   /// Java's own words for the usual reason are no help.
-  private static String reason(SSLException e) {
+  private static String tlsReason(SSLException e) {
     var said = String.valueOf(e.getMessage());
     return said.contains("PKIX path building failed")
         ? "no authority that is known here has signed its certificate; see --tls-pin"

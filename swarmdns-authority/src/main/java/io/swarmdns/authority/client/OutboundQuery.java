@@ -5,7 +5,7 @@ import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.text.RecordTypes;
 
 /// What a primary is asked about a zone.
-public sealed interface Question {
+public sealed interface OutboundQuery {
   DomainName origin();
 
   /// The message, not signed yet.
@@ -15,10 +15,10 @@ public sealed interface Question {
   String text();
 
   /// Which version the primary has.
-  record Soa(DomainName origin) implements Question {
+  record Soa(DomainName origin) implements OutboundQuery {
     @Override
     public byte[] message(int id) {
-      return QuestionMessage.soa(id, origin);
+      return QueryBuilder.soa(id, origin);
     }
 
     @Override
@@ -28,20 +28,20 @@ public sealed interface Question {
   }
 
   /// Which version it has, and how that is signed (RFC 3225).
-  record SignedSoa(DomainName origin) implements Question {
+  record SignedSoa(DomainName origin) implements OutboundQuery {
     private static final int OPT_BYTES = 11;
     private static final int DNSSEC_OK = 1 << 15;
 
     /// What gets through everywhere in one piece.
-    private static final int ANSWER_BYTES = 1232;
+    private static final int UDP_PAYLOAD_BYTES = 1232;
 
     @Override
     public byte[] message(int id) {
-      return QuestionMessage.begin(id, 0, origin, RrType.SOA, OPT_BYTES)
-          .putShort(QuestionMessage.ADDITIONALS_AT, (short) 1)
+      return QueryBuilder.begin(id, 0, origin, RrType.SOA, OPT_BYTES)
+          .putShort(QueryBuilder.ARCOUNT_OFFSET, (short) 1)
           .put((byte) 0)
           .putShort((short) RrType.OPT)
-          .putShort((short) ANSWER_BYTES)
+          .putShort((short) UDP_PAYLOAD_BYTES)
           .putInt(DNSSEC_OK)
           .putShort((short) 0)
           .array();
@@ -54,10 +54,10 @@ public sealed interface Question {
   }
 
   /// Records with the zone's name, which its parent may have instead.
-  record Records(DomainName origin, int type) implements Question {
+  record Records(DomainName origin, int type) implements OutboundQuery {
     @Override
     public byte[] message(int id) {
-      return QuestionMessage.begin(id, 0, origin, type, 0).array();
+      return QueryBuilder.begin(id, 0, origin, type, 0).array();
     }
 
     @Override
@@ -67,10 +67,10 @@ public sealed interface Question {
   }
 
   /// The whole zone (RFC 5936).
-  record Whole(DomainName origin) implements Question {
+  record Axfr(DomainName origin) implements OutboundQuery {
     @Override
     public byte[] message(int id) {
-      return QuestionMessage.begin(id, 0, origin, RrType.AXFR, 0).array();
+      return QueryBuilder.begin(id, 0, origin, RrType.AXFR, 0).array();
     }
 
     @Override
@@ -80,17 +80,17 @@ public sealed interface Question {
   }
 
   /// What has changed since the version with a serial (RFC 1995).
-  record Since(DomainName origin, int serial) implements Question {
+  record Ixfr(DomainName origin, int serial) implements OutboundQuery {
     private static final int SOA_BYTES = 22;
 
     @Override
     public byte[] message(int id) {
       // RFC 1995 §3: a SOA in the authority section, of which the serial counts.
-      return QuestionMessage.begin(id, 0, origin, RrType.IXFR, 12 + SOA_BYTES)
-          .putShort(QuestionMessage.AUTHORITIES_AT, (short) 1)
-          .putShort((short) QuestionMessage.NAME)
+      return QueryBuilder.begin(id, 0, origin, RrType.IXFR, 12 + SOA_BYTES)
+          .putShort(QueryBuilder.NSCOUNT_OFFSET, (short) 1)
+          .putShort((short) QueryBuilder.QNAME_POINTER)
           .putShort((short) RrType.SOA)
-          .putShort((short) QuestionMessage.CLASS_IN)
+          .putShort((short) QueryBuilder.CLASS_IN)
           .putInt(0)
           .putShort((short) SOA_BYTES)
           .putShort((short) 0)

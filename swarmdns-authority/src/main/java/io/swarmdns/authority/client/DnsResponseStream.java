@@ -3,7 +3,7 @@ package io.swarmdns.authority.client;
 import java.io.IOException;
 
 /// The bytes with which a primary answers one question. Blocks.
-public interface AnswerStream extends AutoCloseable {
+public interface DnsResponseStream extends AutoCloseable {
   /// @return how many bytes were read; -1 at the end
   /// @throws java.net.SocketTimeoutException when none come in time
   int read(byte[] to, int from, int length, int waitMillis) throws IOException;
