@@ -61,8 +61,8 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.notify.Step;
-import io.swarmdns.authority.dnssec.SharedZones;
-import io.swarmdns.authority.dnssec.SignedZones;
+import io.swarmdns.authority.dnssec.ExternalKeyOperations;
+import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.gossip.identity.EnrolmentDesk;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.AdminGrpc;
@@ -295,17 +295,17 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     restore = new BackupRestoreHandler(context, settings);
     audit = new AuditHandler(AuditReader.of(context.dataDirectory()), remoteGroups);
     enrolment = new TokenEnrolment(context.state(), settings, table::gossipAddresses, context.clock());
-    var signed = new SignedZones(settings, context.zoneKeys());
+    var signed = new DnssecOperations(settings, context.zoneKeys());
     signing =
         new DnssecHandler(
             places,
             settings,
             signed,
             HsmReport.of(context),
-            new ImportedKeyDsCheck(context.state()::settings, context.nameServers().line()),
+            new ImportedKeyDsCheck(context.state()::settings, context.nameServers().client()),
             context.nameServers(),
             context.groups());
-    externalKeys = new ExternalKeyHandler(settings, signing, new SharedZones(signed));
+    externalKeys = new ExternalKeyHandler(settings, signing, new ExternalKeyOperations(signed));
     tsigKeys = new TsigKeyHandler(context.state()::settings, settings, context.random(), context.clock());
     apiKeys = new ApiKeyHandler(new ApiKeys(settings, context.random(), context.clock()), context.nodeInfo());
     metadata = new MetadataHandler(settings, places);

@@ -26,9 +26,9 @@ import io.swarmdns.authority.live.ProgressBoard;
 import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.notify.SecondaryLine;
 import io.swarmdns.authority.client.SystemSockets;
-import io.swarmdns.authority.dnssec.KeyMaker;
-import io.swarmdns.authority.dnssec.KeyVault;
-import io.swarmdns.authority.dnssec.NameServerKeys;
+import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
+import io.swarmdns.authority.dnssec.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.RRsetClient;
@@ -114,7 +114,7 @@ public final class TestNode implements AutoCloseable {
   public final OneNodeLog log;
   public final LeaderClient leader;
   public final AdminService service;
-  final KeyMaker zoneKeys;
+  final ZoneKeyGenerator zoneKeys;
   public final AdminContext context;
   final SwarmAuthority authority;
 
@@ -193,12 +193,12 @@ public final class TestNode implements AutoCloseable {
     groups.put(0, rootGroup);
     vault = new DirectoryVault(directory.resolve("backup"));
     zoneKeys =
-        new KeyMaker(
+        new ZoneKeyGenerator(
             state::settings,
-            new KeyVault(
+            new ZoneKeySealer(
                 () ->
                     hasIssuerKey
-                        ? Optional.of(authority.issuing().secret(KeyVault.PURPOSE))
+                        ? Optional.of(authority.issuing().secret(ZoneKeySealer.PURPOSE))
                         : Optional.empty(),
                 random),
             clock,
@@ -227,7 +227,7 @@ public final class TestNode implements AutoCloseable {
               }
             },
             zoneKeys,
-            new NameServerKeys(
+            new DnskeyCheck(
                 state::settings,
                 Map::of,
                 new RRsetClient(

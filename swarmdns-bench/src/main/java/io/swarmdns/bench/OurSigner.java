@@ -96,7 +96,7 @@ final class OurSigner {
         new OurSigner(
             BenchZone.named(arguments[0]),
             HexFormat.of().parseHex(arguments[3]),
-            ZoneKeys.signatures(algorithm, hidden));
+            ZoneKeys.privateSigner(algorithm, hidden));
     signer.measure(Path.of(arguments[1]), Double.parseDouble(arguments[5]));
   }
 

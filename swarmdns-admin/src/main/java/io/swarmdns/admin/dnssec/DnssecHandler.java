@@ -9,11 +9,11 @@ import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.dnssec.NameServerKeys;
-import io.swarmdns.authority.dnssec.SignedZones;
-import io.swarmdns.authority.dnssec.SignedZones.Which;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.dnssec.DnssecOperations;
+import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
 import io.swarmdns.authority.dnssec.SigningReport;
-import io.swarmdns.authority.dnssec.TakenKeys;
+import io.swarmdns.authority.dnssec.ImportedKeys;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -49,10 +49,10 @@ import org.slf4j.LoggerFactory;
 public record DnssecHandler(
     ZonePlaces places,
     SettingsDoor settings,
-    SignedZones zones,
+    DnssecOperations zones,
     HsmReport hsm,
     ImportedKeyDsCheck dsCheck,
-    NameServerKeys nameServers,
+    DnskeyCheck nameServers,
     IntFunction<Optional<GroupParts>> groups) {
   private static final Logger LOG = LoggerFactory.getLogger(DnssecHandler.class);
   private static final int POLICY_NAME_MAX = 100;
@@ -104,7 +104,7 @@ public record DnssecHandler(
 
   /// The keys that a signed zone has; none for one that is not signed yet. Whoever trusts these
   /// would refuse the zone with others.
-  private Optional<TakenKeys> importedKeys(DomainName origin, SignZoneRequest request) {
+  private Optional<ImportedKeys> importedKeys(DomainName origin, SignZoneRequest request) {
     if (clusterSettings().signedZone(origin).isPresent()) {
       return Optional.empty();
     }
@@ -114,7 +114,7 @@ public record DnssecHandler(
           SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
         }
         return Optional.of(
-            TakenKeys.of(
+            ImportedKeys.of(
                 zone.get(), request.getKeysList(), request.getOfflineKsk(), hsm.hsm()));
       }
       if (zone.get().isSigned()) {
@@ -164,7 +164,7 @@ public record DnssecHandler(
   public ZoneSigning endSigning(Actor actor, EndSigningRequest request) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
-    return showIfSigned(origin, zones.end(actor.author(), origin, request.getAtOnce()));
+    return showIfSigned(origin, zones.unsign(actor.author(), origin, request.getAtOnce()));
   }
 
   public ZoneSigning rollKeys(Actor actor, RollKeysRequest request) throws InterruptedException {
@@ -172,14 +172,14 @@ public record DnssecHandler(
     actor.requireZone(origin);
     if (request.getKeep()) {
       SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
-      return showIfSigned(origin, zones.keep(actor.author(), origin));
+      return showIfSigned(origin, zones.keepExposedKeys(actor.author(), origin));
     }
     requireOnlineKsk(origin, request);
     var which =
         switch (request.getWhich()) {
-          case ALL, UNRECOGNIZED -> Which.ALL;
-          case ZONE -> Which.ZONE;
-          case ENTRY -> Which.ENTRY;
+          case ALL, UNRECOGNIZED -> KeyRole.ALL;
+          case ZONE -> KeyRole.ZSK;
+          case ENTRY -> KeyRole.KSK;
         };
     try {
       return showIfSigned(origin, zones.roll(actor.author(), origin, which, request.getAtOnce()));
@@ -206,7 +206,7 @@ public record DnssecHandler(
               + " signatures; see swarmctl dnssec status "
               + origin);
     }
-    return showIfSigned(origin, zones.confirm(actor.author(), origin));
+    return showIfSigned(origin, zones.confirmDs(actor.author(), origin));
   }
 
   public ZoneKeyPairs exportKeys(Actor actor, DomainName origin) {
@@ -223,7 +223,7 @@ public record DnssecHandler(
               + "; others can use them there");
     }
     LOG.info("the private keys of {} are shown to {}", origin, actor.author());
-    return ZoneKeyPairs.newBuilder().addAllKeys(zones.open(origin)).build();
+    return ZoneKeyPairs.newBuilder().addAllKeys(zones.exportKeys(origin)).build();
   }
 
   ZoneSigning showIfSigned(DomainName origin, boolean isSigned) {
@@ -243,7 +243,7 @@ public record DnssecHandler(
     }
     try (var zone = lease.get()) {
       return signing.toBuilder()
-          .addAllServers(nameServers.whileChanging(zone.get(), history(origin)))
+          .addAllServers(nameServers.duringRollover(zone.get(), history(origin)))
           .build();
     }
   }

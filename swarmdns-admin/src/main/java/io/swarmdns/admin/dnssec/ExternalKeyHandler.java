@@ -3,7 +3,7 @@ package io.swarmdns.admin.dnssec;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.dnssec.SharedZones;
+import io.swarmdns.authority.dnssec.ExternalKeyOperations;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.SignatureRequest;
@@ -15,7 +15,7 @@ import java.time.Duration;
 
 /// Zones that the swarm signs with somebody else: with a KSK that is kept outside, or with the keys
 /// of other operators.
-public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, SharedZones zones) {
+public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, ExternalKeyOperations zones) {
   private static final int DAYS_DEFAULT = 180;
   private static final int DAYS_MAX = 1_100;
 
@@ -41,7 +41,7 @@ public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, S
     }
     try (var zone = signing.requireLease(origin)) {
       var written =
-          zones.request(actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
+          zones.createKskRequest(actor.author(), zone.get(), Duration.ofDays(days), request.getOnline());
       return SignatureText.newBuilder()
           .setOrigin(origin.toString())
           .setText(RequestText.write(written))
@@ -56,7 +56,7 @@ public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, S
   public ZoneSigning importSignatures(Actor actor, SignatureText response) throws InterruptedException {
     var origin = requireSigned(actor, response.getOrigin());
     return applyAndShow(
-        origin, "the response ", () -> zones.take(actor.author(), origin, response.getText()));
+        origin, "the response ", () -> zones.importKskResponse(actor.author(), origin, response.getText()));
   }
 
   public ZoneSigning changeForeignKeys(Actor actor, ForeignKeysChange change) throws InterruptedException {
@@ -64,7 +64,7 @@ public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, S
     return applyAndShow(
         origin,
         "",
-        () -> zones.change(actor.author(), origin, change.getAddList(), change.getRemoveList()));
+        () -> zones.changeForeignKeys(actor.author(), origin, change.getAddList(), change.getRemoveList()));
   }
 
   private ZoneSigning applyAndShow(DomainName origin, String subject, Change change)

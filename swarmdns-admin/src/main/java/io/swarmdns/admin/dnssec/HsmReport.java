@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.GossipView;
 import io.swarmdns.authority.dnssec.hsm.SigningDevice;
-import io.swarmdns.authority.dnssec.DeviceKeys;
+import io.swarmdns.authority.dnssec.HsmZoneKeys;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Role;
@@ -27,7 +27,7 @@ public record HsmReport(
         context.node(),
         context.state()::settings,
         context.gossip(),
-        context.zoneKeys().vault().device());
+        context.zoneKeys().sealer().hsm());
   }
 
   /// What other living nodes, and this one, say of themselves.
@@ -53,7 +53,7 @@ public record HsmReport(
     }
     return cluster
         .signedZone(zone)
-        .flatMap(each -> DeviceKeys.trouble(each, hsm))
+        .flatMap(each -> HsmZoneKeys.warning(each, hsm))
         .map(reason ->
             signing.toBuilder()
                 .setNext("cannot be signed, no primary can use its keys: " + reason)

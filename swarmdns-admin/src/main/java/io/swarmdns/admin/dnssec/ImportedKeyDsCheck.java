@@ -2,8 +2,8 @@ package io.swarmdns.admin.dnssec;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.dnssec.TakenKeys;
-import io.swarmdns.authority.dnssec.TrustedKeys;
+import io.swarmdns.authority.dnssec.ImportedKeys;
+import io.swarmdns.authority.dnssec.ParentDsCheck;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.proto.SignZoneRequest;
@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 /// @param cluster the swarm's settings
 public record ImportedKeyDsCheck(Supplier<Settings> cluster, RRsetClient parents) {
   /// @return what could not be checked, as sentences
-  List<String> check(DomainName zone, TakenKeys taken, SignZoneRequest request) {
-    var keys = TrustedKeys.of(zone, taken);
+  List<String> check(DomainName zone, ImportedKeys taken, SignZoneRequest request) {
+    var keys = ParentDsCheck.of(zone, taken);
     try {
       if (request.getDelegationCount() > 0) {
         keys.check(parseDsRecords(zone, request.getDelegationList()));

@@ -6,8 +6,8 @@ import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressBoard;
 import io.swarmdns.authority.notify.Secondaries;
-import io.swarmdns.authority.dnssec.KeyMaker;
-import io.swarmdns.authority.dnssec.NameServerKeys;
+import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.identity.NodeClocks;
 import io.swarmdns.gossip.identity.SwarmAuthority;
@@ -58,8 +58,8 @@ public record AdminContext(
     Supplier<List<PeerTrail>> pheromones,
     Supplier<Optional<SwarmAuthority>> authority,
     IssuerStore issuerStore,
-    KeyMaker zoneKeys,
-    NameServerKeys nameServers,
+    ZoneKeyGenerator zoneKeys,
+    DnskeyCheck nameServers,
     Supplier<NodeClocks> clocks,
     LocalNodeInfo nodeInfo,
     ZoneTextLoader loader,

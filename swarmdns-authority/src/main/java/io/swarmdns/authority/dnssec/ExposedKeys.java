@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 
 /// Keys of zones that somebody may have from the disk of a primary that was removed: until they are
 /// replaced, or somebody says that they may stay.
-record ExposedKeys(Settings swarm) {
+record ExposedKeys(Settings cluster) {
   /// What people should know of a zone, as sentences.
   List<String> warnings(DomainName zone, SignedZone setting) {
-    return swarm.all(Kind.REVOCATION).stream()
+    return cluster.all(Kind.REVOCATION).stream()
         .map(Setting::getRevocation)
         .filter(removed -> removed.getHadZoneKeys())
         .filter(removed -> removed.getRevokedMillis() > setting.getKeptMillis())

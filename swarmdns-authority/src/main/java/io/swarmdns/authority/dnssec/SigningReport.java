@@ -18,18 +18,18 @@ import java.util.List;
 import java.util.Optional;
 
 /// How zones are signed, for people. Needs no access to their keys.
-public record SigningReport(Settings swarm) {
+public record SigningReport(Settings cluster) {
   /// @param zone held meanwhile; empty: this node does not have it
   /// @return empty when the swarm does not sign the zone
   public Optional<ZoneSigning> of(DomainName origin, Optional<ZoneVersion> zone) {
-    return swarm.signedZone(origin).map(signed -> of(origin, signed, zone));
+    return cluster.signedZone(origin).map(signed -> of(origin, signed, zone));
   }
 
   /// What somebody has to do soon, lest zones fail.
   public List<String> problems(Instant now) {
-    return swarm.all(Kind.SIGNED_ZONE).stream()
+    return cluster.all(Kind.SIGNED_ZONE).stream()
         .flatMap(setting ->
-            OfflineSteps.problem(
+            OfflineKskSteps.problem(
                 DomainName.parse(setting.getKey().getName()), setting.getSignedZone(), now)
                 .stream())
         .toList();
@@ -41,11 +41,11 @@ public record SigningReport(Settings swarm) {
             .setOrigin(origin.toString())
             .setPolicy(signed.getPolicy())
             .setEnding(signed.getEnding() || signed.getStripping())
-            .addAllWarnings(new ExposedKeys(swarm).warnings(origin, signed));
+            .addAllWarnings(new ExposedKeys(cluster).warnings(origin, signed));
     for (var key : signed.getKeysList()) {
       var info = info(origin, key);
       report.addKeys(info);
-      if (ZoneKeys.isForParent(key) && !signed.getEnding()) {
+      if (ZoneKeys.needsDs(key) && !signed.getEnding()) {
         report.addDelegation(info.getDs());
       }
     }
@@ -60,15 +60,15 @@ public record SigningReport(Settings swarm) {
       }
     }
     int ttl = ends.map(SignatureEnds::ttlSeconds).orElse(0);
-    OfflineSteps.unsigned(signed)
-        .or(() -> NextStep.of(signed, swarm.signingPolicy(signed), ttl))
-        .or(() -> OfflineSteps.next(signed))
+    OfflineKskSteps.awaitingSignature(signed)
+        .or(() -> RolloverStep.of(signed, cluster.signingPolicy(signed), ttl))
+        .or(() -> OfflineKskSteps.next(signed))
         .ifPresent(step -> report.setNext(step.text()).setNextMillis(step.atMillis()));
     return report.build();
   }
 
   private static ZoneKeyInfo info(DomainName origin, SigningKey key) {
-    return info(origin, ZoneKeys.data(key))
+    return info(origin, ZoneKeys.dnskeyRdata(key))
         .setZone(key.getZone().getStage())
         .setEntry(key.getEntry().getStage())
         .setCreatedMillis(key.getCreatedMillis())

@@ -17,7 +17,7 @@ import java.util.Set;
 
 /// The keys of zones as the swarm's settings have them. Stateless.
 public final class ZoneKeys {
-  private static final Set<Stage> SHOWN =
+  private static final Set<Stage> PUBLISHED =
       Set.of(Stage.COMING, Stage.WANTED, Stage.ACTIVE, Stage.REPLACED);
   private static final Set<Stage> SIGNING = Set.of(Stage.EARLY, Stage.ACTIVE, Stage.LATE);
 
@@ -27,16 +27,16 @@ public final class ZoneKeys {
   static SigningKey seal(
       DomainName zone,
       SigningAlgorithm algorithm,
-      byte[] shown,
-      PrivateKey hidden,
-      KeyVault vault,
+      byte[] publicKey,
+      PrivateKey privateKey,
+      ZoneKeySealer vault,
       byte[] secret,
       long nowMillis) {
-    var data = ByteString.copyFrom(shown);
+    var data = ByteString.copyFrom(publicKey);
     return SigningKey.newBuilder()
         .setAlgorithm(algorithm.number())
         .setPublicKey(data)
-        .setSealed(vault.seal(secret, context(zone, data), hidden.getEncoded()))
+        .setSealed(vault.seal(secret, context(zone, data), privateKey.getEncoded()))
         .setCreatedMillis(nowMillis)
         .build();
   }
@@ -44,21 +44,21 @@ public final class ZoneKeys {
   /// A key that others have made.
   ///
   /// @throws IllegalArgumentException when it cannot be used
-  static SigningKey taken(
-      DomainName zone, ZoneKeyPair pair, KeyVault vault, byte[] secret, long nowMillis) {
+  static SigningKey importKey(
+      DomainName zone, ZoneKeyPair pair, ZoneKeySealer vault, byte[] secret, long nowMillis) {
     var algorithm =
         SigningAlgorithm.of(pair.getAlgorithm())
             .orElseThrow(() ->
                 new IllegalArgumentException(
                     "no zone is signed by algorithm " + pair.getAlgorithm()));
     if (!pair.getDeviceKey().isEmpty()) {
-      return DeviceKeys.named(
+      return HsmZoneKeys.reference(
           pair.getDeviceKey(), algorithm, pair.getPublicKey().toByteArray(), nowMillis);
     }
     try {
-      var hidden = algorithm.privateKey(pair.getPrivateKey().toByteArray());
+      var privateKey = algorithm.privateKey(pair.getPrivateKey().toByteArray());
       return seal(
-          zone, algorithm, pair.getPublicKey().toByteArray(), hidden, vault, secret, nowMillis);
+          zone, algorithm, pair.getPublicKey().toByteArray(), privateKey, vault, secret, nowMillis);
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException("a private key cannot be read: " + e.getMessage(), e);
     }
@@ -73,7 +73,7 @@ public final class ZoneKeys {
   /// @throws IllegalStateException when it does not open
   static PrivateKey open(DomainName zone, SigningKey key, byte[] secret) {
     byte[] encoded =
-        KeyVault.open(
+        ZoneKeySealer.open(
                 secret,
                 context(zone, key.getPublicKey()).toByteArray(),
                 key.getSealed().toByteArray())
@@ -86,17 +86,17 @@ public final class ZoneKeys {
   }
 
   /// The key at work.
-  static ZoneKey signing(DomainName zone, SigningKey key, byte[] secret, SigningDevice device) {
+  static ZoneKey signer(DomainName zone, SigningKey key, byte[] secret, SigningDevice hsm) {
     return new ZoneKey(
-        data(key),
-        DeviceKeys.isOne(key)
-            ? DeviceKeys.signatures(key, device)
-            : signatures(algorithm(key), open(zone, key, secret)));
+        dnskeyRdata(key),
+        HsmZoneKeys.isInHsm(key)
+            ? HsmZoneKeys.signer(key, hsm)
+            : privateSigner(algorithm(key), open(zone, key, secret)));
   }
 
   /// What signs with a key, as fast as this system has it.
-  public static ZoneKey.PrivateHalf signatures(SigningAlgorithm algorithm, PrivateKey key) {
-    return OpenSslSignatures.of(algorithm, key).orElseGet(() -> new JavaSignatures(algorithm, key));
+  public static ZoneKey.PrivateHalf privateSigner(SigningAlgorithm algorithm, PrivateKey key) {
+    return OpenSslSigner.of(algorithm, key).orElseGet(() -> new JavaSignatures(algorithm, key));
   }
 
   static SigningAlgorithm algorithm(SigningKey key) {
@@ -106,34 +106,34 @@ public final class ZoneKeys {
   }
 
   /// Of its DNSKEY record.
-  static byte[] data(SigningKey key) {
+  static byte[] dnskeyRdata(SigningKey key) {
     int flags = KeyData.ZONE_KEY | (key.hasEntry() ? KeyData.ENTRY_POINT : 0);
     return KeyData.of(flags, key.getAlgorithm(), key.getPublicKey().toByteArray());
   }
 
   static int tag(SigningKey key) {
-    return KeyData.tag(data(key));
+    return KeyData.tag(dnskeyRdata(key));
   }
 
-  private static boolean isAt(boolean has, Duty duty, Set<Stage> stages) {
+  private static boolean isInState(boolean has, Duty duty, Set<Stage> stages) {
     return has && stages.contains(duty.getStage());
   }
 
   /// Whether the zone has its DNSKEY record.
-  static boolean isShown(SigningKey key) {
-    return isAt(key.hasZone(), key.getZone(), SHOWN) || isAt(key.hasEntry(), key.getEntry(), SHOWN);
+  static boolean isPublished(SigningKey key) {
+    return isInState(key.hasZone(), key.getZone(), PUBLISHED) || isInState(key.hasEntry(), key.getEntry(), PUBLISHED);
   }
 
   static boolean signsZone(SigningKey key) {
-    return isAt(key.hasZone(), key.getZone(), SIGNING);
+    return isInState(key.hasZone(), key.getZone(), SIGNING);
   }
 
   static boolean signsKeys(SigningKey key) {
-    return isAt(key.hasEntry(), key.getEntry(), SHOWN);
+    return isInState(key.hasEntry(), key.getEntry(), PUBLISHED);
   }
 
   /// Whether the parent is to lead to it.
-  static boolean isForParent(SigningKey key) {
-    return isAt(key.hasEntry(), key.getEntry(), Set.of(Stage.WANTED, Stage.ACTIVE));
+  static boolean needsDs(SigningKey key) {
+    return isInState(key.hasEntry(), key.getEntry(), Set.of(Stage.WANTED, Stage.ACTIVE));
   }
 }

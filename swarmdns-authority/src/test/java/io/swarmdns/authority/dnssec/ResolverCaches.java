@@ -1,9 +1,9 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.Served.Answer;
-import io.swarmdns.authority.dnssec.Served.Place;
-import io.swarmdns.authority.dnssec.Served.ShownKey;
+import io.swarmdns.authority.dnssec.ServedSnapshot.Answer;
+import io.swarmdns.authority.dnssec.ServedSnapshot.RRsetId;
+import io.swarmdns.authority.dnssec.ServedSnapshot.PublishedKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.RRsetData;
@@ -22,14 +22,14 @@ import java.util.Set;
 final class ResolverCaches {
   private static final long STILL_SERVED = Long.MAX_VALUE;
 
-  private final DomainName zone;
+  private final DomainName onZoneChanged;
   private final long lagMillis;
   private final long parentLagMillis;
   private final long parentTtlMillis;
   private final List<Delegation> delegations = new ArrayList<>();
   private final List<KeySet> keySets = new ArrayList<>();
   private final Map<Signers, Signed> data = new HashMap<>();
-  private Served served = Served.NOTHING;
+  private ServedSnapshot served = ServedSnapshot.NOTHING;
   private long checks;
 
   /// DS records.
@@ -37,7 +37,7 @@ final class ResolverCaches {
     final Set<ByteString> records;
     final long fromMillis;
     long untilMillis = STILL_SERVED;
-    boolean isExcused;
+    boolean isExempt;
 
     Delegation(Set<ByteString> records, long fromMillis) {
       this.records = records;
@@ -47,38 +47,38 @@ final class ResolverCaches {
 
   /// DNSKEY records with their signers; none: that there are none.
   private static final class KeySet {
-    final Set<ShownKey> shown;
-    final Set<ShownKey> signers;
+    final Set<PublishedKey> published;
+    final Set<PublishedKey> signers;
     final long ttlMillis;
     final long fromMillis;
     long untilMillis = STILL_SERVED;
-    boolean isExcused;
+    boolean isExempt;
 
-    KeySet(Set<ShownKey> shown, Set<ShownKey> signers, long ttlMillis, long fromMillis) {
-      this.shown = shown;
+    KeySet(Set<PublishedKey> published, Set<PublishedKey> signers, long ttlMillis, long fromMillis) {
+      this.published = published;
       this.signers = signers;
       this.ttlMillis = ttlMillis;
       this.fromMillis = fromMillis;
     }
 
     boolean isSame(KeySet other) {
-      return shown.equals(other.shown)
+      return published.equals(other.published)
           && signers.equals(other.signers)
           && ttlMillis == other.ttlMillis;
     }
   }
 
-  /// @param areForParent whether they have signed what only a parent reads: it is content with one
+  /// @param signCds whether they have signed what only a parent reads: it is content with one
   ///   signature (RFC 7344 §4.1)
-  private record Signers(Set<ShownKey> keys, boolean areForParent) {
-    static Signers of(Place place, Answer answer) {
+  private record Signers(Set<PublishedKey> keys, boolean signCds) {
+    static Signers of(RRsetId place, Answer answer) {
       return new Signers(
           answer.signers(), place.type() == RrType.CDS || place.type() == RrType.CDNSKEY);
     }
 
-    boolean prove(Set<ShownKey> shown, int algorithm) {
+    boolean validate(Set<PublishedKey> shown, int algorithm) {
       return keys.stream()
-          .anyMatch(key -> (areForParent || key.algorithm() == algorithm) && shown.contains(key));
+          .anyMatch(key -> (signCds || key.algorithm() == algorithm) && shown.contains(key));
     }
   }
 
@@ -90,8 +90,8 @@ final class ResolverCaches {
   }
 
   /// @param lagMillis how late a server of the zone is at most
-  ResolverCaches(DomainName zone, long lagMillis, long parentLagMillis, long parentTtlMillis) {
-    this.zone = zone;
+  ResolverCaches(DomainName onZoneChanged, long lagMillis, long parentLagMillis, long parentTtlMillis) {
+    this.onZoneChanged = onZoneChanged;
     this.lagMillis = lagMillis;
     this.parentLagMillis = parentLagMillis;
     this.parentTtlMillis = parentTtlMillis;
@@ -103,7 +103,7 @@ final class ResolverCaches {
   }
 
   /// The parent's servers get other DS records.
-  void parent(Set<ByteString> records, long nowMillis) {
+  void onParentChanged(Set<ByteString> records, long nowMillis) {
     var before = delegations.getLast();
     if (!before.records.equals(records)) {
       before.untilMillis = nowMillis + parentLagMillis + parentTtlMillis;
@@ -112,13 +112,13 @@ final class ResolverCaches {
   }
 
   /// The zone's servers get another version.
-  void zone(Served next, long nowMillis) {
+  void onZoneChanged(ServedSnapshot next, long nowMillis) {
     var before = served;
     before
         .answers()
         .forEach((place, answer) -> {
           if (!next.has(place, answer) && place.type() != RrType.DNSKEY) {
-            ends(Signers.of(place, answer), answer, nowMillis);
+            onWithdrawn(Signers.of(place, answer), answer, nowMillis);
           }
         });
     next.answers()
@@ -130,11 +130,11 @@ final class ResolverCaches {
           }
         });
     served = next;
-    showKeys(nowMillis);
+    updateDnskeys(nowMillis);
     check(nowMillis);
   }
 
-  private void ends(Signers signers, Answer answer, long nowMillis) {
+  private void onWithdrawn(Signers signers, Answer answer, long nowMillis) {
     var signed = data.get(signers);
     if (signed != null) {
       signed.served--;
@@ -144,15 +144,15 @@ final class ResolverCaches {
     }
   }
 
-  private void showKeys(long nowMillis) {
-    var answer = served.answers().get(new Place(zone, RrType.DNSKEY));
+  private void updateDnskeys(long nowMillis) {
+    var answer = served.answers().get(new RRsetId(onZoneChanged, RrType.DNSKEY));
     KeySet next;
     if (answer == null) {
-      var soa = served.answers().get(new Place(zone, RrType.SOA));
+      var soa = served.answers().get(new RRsetId(onZoneChanged, RrType.SOA));
       next = new KeySet(Set.of(), Set.of(), 1_000L * negativeTtl(soa), nowMillis);
     } else {
-      var shown = new HashSet<ShownKey>();
-      answer.rrset().records().forEach(key -> shown.add(ShownKey.of(zone, key)));
+      var shown = new HashSet<PublishedKey>();
+      answer.rrset().records().forEach(key -> shown.add(PublishedKey.of(onZoneChanged, key)));
       next = new KeySet(shown, answer.signers(), 1_000L * answer.rrset().ttlSeconds(), nowMillis);
     }
     if (!keySets.isEmpty()) {
@@ -170,13 +170,13 @@ final class ResolverCaches {
   }
 
   /// Somebody has wanted the next keys at once, whatever resolvers have of the former ones.
-  void excuseKeys() {
-    keySets.forEach(keys -> keys.isExcused = true);
+  void exemptKeys() {
+    keySets.forEach(keys -> keys.isExempt = true);
   }
 
   /// Somebody has ended the signing at once, whatever the parent has.
-  void excuseDelegations() {
-    delegations.forEach(delegation -> delegation.isExcused = true);
+  void exemptDelegations() {
+    delegations.forEach(delegation -> delegation.isExempt = true);
   }
 
   void check(long nowMillis) {
@@ -186,7 +186,7 @@ final class ResolverCaches {
     delegations.removeIf(
         each -> each.untilMillis != STILL_SERVED && each.untilMillis + longestMillis < nowMillis);
     for (var keys : keySets) {
-      if (!keys.isExcused) {
+      if (!keys.isExempt) {
         if (isTrusted(keys, nowMillis)) {
           data.forEach((signers, signed) -> checkData(keys, signers, signed, nowMillis));
         }
@@ -202,7 +202,7 @@ final class ResolverCaches {
       boolean meets =
           Math.max(delegation.fromMillis, keys.fromMillis)
               <= Math.min(delegation.untilMillis, keys.untilMillis);
-      if (meets && !delegation.isExcused && !delegation.records.isEmpty()) {
+      if (meets && !delegation.isExempt && !delegation.records.isEmpty()) {
         if (nowMillis <= delegation.untilMillis) {
           checkKeys(delegation, keys, nowMillis);
         }
@@ -222,12 +222,12 @@ final class ResolverCaches {
           .filter(each -> each.byteAt(2) == algorithm)
           .noneMatch(each ->
               keys.signers.stream()
-                  .anyMatch(key -> key.delegation().equals(each) && keys.shown.contains(key)))) {
+                  .anyMatch(key -> key.ds().equals(each) && keys.published.contains(key)))) {
         throw new AssertionError(
             "bogus: the parent's DS %s leads to none of the keys %s, signed by %s (keys since %s, until %s)"
                 .formatted(
                     tags(delegation.records),
-                    keys.shown,
+                    keys.published,
                     keys.signers,
                     ago(keys.fromMillis, nowMillis),
                     ago(keys.untilMillis, nowMillis)));
@@ -237,15 +237,15 @@ final class ResolverCaches {
 
   private void checkData(KeySet keys, Signers signers, Signed signed, long nowMillis) {
     checks++;
-    for (var key : keys.shown) {
-      if (!signers.prove(keys.shown, key.algorithm())) {
+    for (var key : keys.published) {
+      if (!signers.validate(keys.published, key.algorithm())) {
         throw new AssertionError(
             "bogus: %s is signed by %s (until %s), and the keys are %s (since %s, until %s)"
                 .formatted(
                     signed.example,
                     signers.keys,
                     signed.served > 0 ? "now" : ago(signed.untilMillis, nowMillis),
-                    keys.shown,
+                    keys.published,
                     ago(keys.fromMillis, nowMillis),
                     ago(keys.untilMillis, nowMillis)));
       }
@@ -264,7 +264,7 @@ final class ResolverCaches {
 
   /// What the RRset at a place is by now, for a parent that reads it.
   java.util.Optional<RRsetData> at(int type) {
-    return java.util.Optional.ofNullable(served.answers().get(new Place(zone, type)))
+    return java.util.Optional.ofNullable(served.answers().get(new RRsetId(onZoneChanged, type)))
         .map(Answer::rrset);
   }
 }

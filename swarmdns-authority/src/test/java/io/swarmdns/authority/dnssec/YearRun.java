@@ -19,7 +19,7 @@ public final class YearRun {
   public static void main(String[] args) throws InterruptedException {
     long first = Long.parseLong(args[0]);
     if (args.length == 1) {
-      System.out.println(SigningYear.run(first, System.out::println));
+      System.out.println(RolloverSimulation.run(first, System.out::println));
       return;
     }
     var run = new YearRun();
@@ -32,7 +32,7 @@ public final class YearRun {
   void all(long first, long last) throws InterruptedException {
     for (long seed = first; seed <= last && failures.size() < FAILURES_MAX; seed++) {
       try {
-        var result = SigningYear.run(seed, _ -> {});
+        var result = RolloverSimulation.run(seed, _ -> {});
         years++;
         keys += result.keys();
         checks += result.checks();

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.dnssec.KeyVault;
+import io.swarmdns.authority.dnssec.ZoneKeySealer;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.keys.BackupIdentity;
@@ -97,8 +97,8 @@ public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
     }
     return parts
         .zoneKeys()
-        .vault()
-        .newest(newest)
+        .sealer()
+        .newestSecret(newest)
         .map(secret -> {
           var next = newest.orElseThrow().toBuilder();
           next.getKeySealBuilder().clearRecipients();
@@ -110,7 +110,7 @@ public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
 
   /// The seal, or one that whoever had the former issuing key cannot read.
   private Optional<Setting> newest(Settings now, Setting seal) {
-    var vault = parts.zoneKeys().vault();
+    var vault = parts.zoneKeys().sealer();
     if (now.issuer().isEmpty() || now.featureLevel() < FeatureLevel.SIGNING_TOGETHER) {
       return Optional.of(seal);
     }
@@ -122,7 +122,7 @@ public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
       return Optional.of(seal);
     }
     LOG.info("private keys of zones are sealed by another secret, as the issuing key is another");
-    return vault.renewed(seal);
+    return vault.rotate(seal);
   }
 
   /// Whether all living primaries have the issuing key of now.
@@ -146,13 +146,13 @@ public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
   ///
   /// @param identity who restores the swarm
   /// @param vault the next swarm's
-  public static Setting inherited(Setting setting, BackupIdentity identity, KeyVault vault) {
+  public static Setting inherited(Setting setting, BackupIdentity identity, ZoneKeySealer vault) {
     if (!setting.hasKeySeal()) {
       return setting;
     }
     return identity
         .unwrap(setting.getKeySeal().getRecipientsList(), CONTEXT)
-        .flatMap(vault::sealed)
+        .flatMap(vault::sealSecret)
         .map(next -> {
           var both = next.toBuilder();
           both.getKeySealBuilder()

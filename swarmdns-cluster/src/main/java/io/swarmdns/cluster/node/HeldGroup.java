@@ -7,7 +7,7 @@ import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.Roster;
-import io.swarmdns.authority.dnssec.SwarmSigner;
+import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.SwarmAuthority;
@@ -88,7 +88,7 @@ final class HeldGroup implements AutoCloseable {
       ServedZones served,
       Supplier<Settings> settings,
       AuditLines audit,
-      SwarmSigner signer,
+      ClusterSigner signer,
       PlacementGroup.Shared shared) {
     /// Whether the swarm counts this node as one of its own.
     boolean belongs() {

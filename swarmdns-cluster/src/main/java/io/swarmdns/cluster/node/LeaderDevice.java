@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.dnssec.DeviceReach;
+import io.swarmdns.authority.dnssec.HsmMonitor;
 import io.swarmdns.authority.state.Settings;
 import java.util.function.Supplier;
 
@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 ///
 /// @param settings the swarm's
 record LeaderDevice(
-    DeviceReach reach, HeldGroups groups, Peers peers, Supplier<Settings> settings) {
+    HsmMonitor reach, HeldGroups groups, Peers peers, Supplier<Settings> settings) {
   /// Hands over what this node leads in vain. Blocks.
   void look() {
     groups.all().stream()
-        .filter(held -> reach.isOutOfReach(held.number()) && held.waits().isPresent())
+        .filter(held -> reach.isUnavailable(held.number()) && held.waits().isPresent())
         .forEach(held -> held.group().handOver(node -> suits(node, held.number())));
   }
 

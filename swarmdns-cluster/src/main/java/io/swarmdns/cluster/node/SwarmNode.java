@@ -9,10 +9,10 @@ import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.authority.leader.GroupCalls;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.dnssec.DeviceReach;
-import io.swarmdns.authority.dnssec.KeyMaker;
-import io.swarmdns.authority.dnssec.KeyVault;
-import io.swarmdns.authority.dnssec.SwarmSigner;
+import io.swarmdns.authority.dnssec.HsmMonitor;
+import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
+import io.swarmdns.authority.dnssec.ZoneKeySealer;
+import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.LocalControlServer;
@@ -107,9 +107,9 @@ public final class SwarmNode implements AutoCloseable {
   private final HeldGroup everywhere;
   private final HeldGroups groups;
   private final ServedZones served;
-  private final KeyMaker zoneKeys;
-  private final SwarmSigner signer;
-  private final DeviceReach devices;
+  private final ZoneKeyGenerator zoneKeys;
+  private final ClusterSigner signer;
+  private final HsmMonitor devices;
   private final Consumer<NodeState> phases;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -187,13 +187,13 @@ public final class SwarmNode implements AutoCloseable {
     trust = new SwarmTrust(identity, keys, clock);
     channels = new PeerChannels(trust);
     var vault =
-        new KeyVault(
-            () -> trust.identity().issuing().map(issuing -> issuing.secret(KeyVault.PURPOSE)),
+        new ZoneKeySealer(
+            () -> trust.identity().issuing().map(issuing -> issuing.secret(ZoneKeySealer.PURPOSE)),
             random,
             new SigningDevice(options.device()));
-    devices = new DeviceReach(this::settings, vault.device(), timer, workers);
-    zoneKeys = new KeyMaker(this::settings, vault, clock, random);
-    signer = new SwarmSigner(this::settings, vault, served.hasher(), clock);
+    devices = new HsmMonitor(this::settings, vault.hsm(), timer, workers);
+    zoneKeys = new ZoneKeyGenerator(this::settings, vault, clock, random);
+    signer = new ClusterSigner(this::settings, vault, served.hasher(), clock);
     var around =
         new HeldGroup.Surroundings(
             files,
@@ -328,7 +328,7 @@ public final class SwarmNode implements AutoCloseable {
     }
     everywhere.open();
     state().subscribeSettings(this::place);
-    state().subscribeSettings(devices::hear);
+    state().subscribeSettings(devices::onSettingsChanged);
     groups.holdWanted(false);
     state().subscribe((_, _) -> groups.holdWanted(isCurrent()));
     lookWhileStarting();
@@ -554,7 +554,7 @@ public final class SwarmNode implements AutoCloseable {
             .clearGroups()
             .addAllGroups(parts)
             .clearDeviceGroups()
-            .addAllDeviceGroups(devices.usable())
+            .addAllDeviceGroups(devices.usableGroups())
             .setDiskFull(group.status().health() instanceof LogHealth.NoRoom)
             .setIssuer(trust.identity().certificate().getIssuerX500Principal().getName())
             .build());
@@ -609,7 +609,7 @@ public final class SwarmNode implements AutoCloseable {
 
   /// Whether the device for keys of zones works; empty where this node has none.
   public Optional<Boolean> usesSigningDevice() {
-    var device = zoneKeys.vault().device();
+    var device = zoneKeys.sealer().hsm();
     return device.isConfigured() ? Optional.of(device.trouble().isEmpty()) : Optional.empty();
   }
 

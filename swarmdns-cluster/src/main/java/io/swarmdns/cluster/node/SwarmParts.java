@@ -3,8 +3,8 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.dnssec.KeyMaker;
-import io.swarmdns.authority.dnssec.SwarmSigner;
+import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
+import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.gossip.identity.SwarmTrust;
@@ -39,8 +39,8 @@ public record SwarmParts(
     SwarmOptions options,
     SwarmTrust trust,
     Supplier<Optional<SwarmAuthority>> authority,
-    KeyMaker zoneKeys,
-    SwarmSigner signer,
+    ZoneKeyGenerator zoneKeys,
+    ClusterSigner signer,
     GroupParts everywhere,
     Peers peers,
     IntFunction<Optional<GroupParts>> groups,

@@ -4,7 +4,7 @@ import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.Options;
 import io.swarmdns.server.daemon.OwnAddress;
 import io.swarmdns.server.daemon.Version;
-import io.swarmdns.authority.dnssec.KeyVault;
+import io.swarmdns.authority.dnssec.ZoneKeySealer;
 import io.swarmdns.backup.archive.FilePoints;
 import io.swarmdns.backup.archive.PointInTime;
 import io.swarmdns.backup.archive.SavedSwarm;
@@ -166,8 +166,8 @@ public final class RestoreCommand implements Callable<Integer> {
               authority -> {
                 backup.succeededBy(BackupSigners.of(authority).keys());
                 var vault =
-                    new KeyVault(
-                        () -> Optional.of(authority.issuing().secret(KeyVault.PURPOSE)),
+                    new ZoneKeySealer(
+                        () -> Optional.of(authority.issuing().secret(ZoneKeySealer.PURPOSE)),
                         new SecureRandom());
                 backup.change(setting -> ZoneKeyHeirs.inherited(setting, saved.identity(), vault));
                 return shown(backup, out);

@@ -13,8 +13,8 @@ import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.SystemSockets;
-import io.swarmdns.authority.dnssec.NameServerKeys;
-import io.swarmdns.authority.dnssec.SigningWatch;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
+import io.swarmdns.authority.dnssec.SigningScheduler;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrout.DifferenceSource;
 import io.swarmdns.authority.xfrout.ZoneTransfers;
@@ -62,7 +62,7 @@ final class OtherServers {
   private volatile @Nullable RequestDesk desk;
   private volatile Optional<PrimaryWatch> primaries = Optional.empty();
   private volatile Optional<Secondaries> secondaries = Optional.empty();
-  private volatile Optional<SigningWatch> signing = Optional.empty();
+  private volatile Optional<SigningScheduler> signing = Optional.empty();
 
   /// @param sourceAddresses where this node's messages to them come from; none: the system chooses
   OtherServers(
@@ -197,8 +197,8 @@ final class OtherServers {
   }
 
   /// Asks name servers about keys while somebody waits for it.
-  NameServerKeys keysAtServers(SwarmParts parts) {
-    return new NameServerKeys(this::settings, new OwnServers(parts)::living, smallQuestions(parts));
+  DnskeyCheck keysAtServers(SwarmParts parts) {
+    return new DnskeyCheck(this::settings, new OwnServers(parts)::living, smallQuestions(parts));
   }
 
   private RRsetClient smallQuestions(SwarmParts parts) {
@@ -211,9 +211,9 @@ final class OtherServers {
   }
 
   /// Keeps zones signed.
-  private SigningWatch signing(SwarmParts parts) {
-    return new SigningWatch(
-        new SigningWatch.Surroundings(
+  private SigningScheduler signing(SwarmParts parts) {
+    return new SigningScheduler(
+        new SigningScheduler.SigningContext(
             parts.everywhere(), parts.groups(), parts.workers(), parts.timer()),
         parts.settings(),
         parts.signer(),
@@ -237,7 +237,7 @@ final class OtherServers {
 
   /// Until the first signature ends in the zones that this node keeps signed; empty without any.
   OptionalLong signaturesValidSeconds() {
-    return signing.map(SigningWatch::secondsValid).orElse(OptionalLong.empty());
+    return signing.map(SigningScheduler::secondsValid).orElse(OptionalLong.empty());
   }
 
   /// What asks primaries; empty until the node has its parts.

@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.notify.Secondaries;
-import io.swarmdns.authority.dnssec.NameServerKeys;
+import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.gossip.identity.EnrolmentDesk;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.admin.rpc.AdminContext;
@@ -28,7 +28,7 @@ import java.util.List;
 record SwarmServices(
     VaultsTogether backups,
     Secondaries secondaries,
-    NameServerKeys nameServers,
+    DnskeyCheck nameServers,
     PeerClocks clocks,
     LocalNodeInfo facts)
     implements SwarmNode.Services {

@@ -36,6 +36,6 @@ final class KeyStock {
     }
     var pair = made.get(number % EACH);
     byte[] shown = KeyData.of(flags, algorithm.number(), algorithm.publicKeyData(pair.getPublic()));
-    return new ZoneKey(shown, ZoneKeys.signatures(algorithm, pair.getPrivate()));
+    return new ZoneKey(shown, ZoneKeys.privateSigner(algorithm, pair.getPrivate()));
   }
 }

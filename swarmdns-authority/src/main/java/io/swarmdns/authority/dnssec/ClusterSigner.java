@@ -1,0 +1,258 @@
+package io.swarmdns.authority.dnssec;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.sign.DigestSigner;
+import io.swarmdns.zone.sign.DigestSigner.Digest;
+import io.swarmdns.zone.sign.EditSigner;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.SignatureTimes;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.sign.SigningPlan.Denial;
+import io.swarmdns.zone.sign.WholeSigner;
+import io.swarmdns.zone.sign.ZoneKey;
+import io.swarmdns.zone.store.OwnerNode;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.Soa;
+import io.swarmdns.zone.store.ZoneSigner;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Signs zones with the keys that the swarm's settings have for them. Thread-safe.
+public final class ClusterSigner implements ZoneSigner {
+  /// Zones whose keys are kept open: to open them takes as long as a signature.
+  private static final int OPENED_MAX = 10_000;
+
+  /// A CDS and a CDNSKEY record that ask the parent to forget all keys (RFC 8078 §4).
+  private static final byte[] DELETE_CDS = {0, 0, 0, 0, 0};
+
+  private static final byte[] DELETE_CDNSKEY = {0, 0, 3, 0, 0};
+
+  private final Supplier<Settings> cluster;
+  private final ZoneKeySealer sealer;
+  private final NameHash hasher;
+  private final InstantSource clock;
+  private final KeyOpener keys;
+  private volatile Consumer<DomainName> zonemdListener = _ -> {};
+
+  /// Puts a key to work.
+  @FunctionalInterface
+  interface KeyOpener {
+    /// @param secret that its private half is sealed with
+    ZoneKey open(DomainName zone, SigningKey key, byte[] secret);
+  }
+
+  /// Guarded by itself.
+  private final Map<DomainName, OpenedKeys> opened =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<DomainName, OpenedKeys> eldest) {
+          return size() > OPENED_MAX;
+        }
+      };
+
+  /// What follows from a zone's setting for as long as that is the same.
+  private record OpenedKeys(
+      SignedZone setting,
+      Optional<Setting> seal,
+      List<ZoneKey> keySigners,
+      List<ZoneKey> zoneSigners) {}
+
+  /// @param cluster the swarm's settings
+  /// @param hasher that of the zones' store
+  public ClusterSigner(
+      Supplier<Settings> cluster, ZoneKeySealer sealer, NameHash hasher, InstantSource clock) {
+    this(
+        cluster,
+        sealer,
+        hasher,
+        clock,
+        (zone, key, secret) -> ZoneKeys.signer(zone, key, secret, sealer.hsm()));
+  }
+
+  /// @param keys makes signatures, or what stands in for them
+  ClusterSigner(
+      Supplier<Settings> cluster,
+      ZoneKeySealer sealer,
+      NameHash hasher,
+      InstantSource clock,
+      KeyOpener keys) {
+    this.cluster = cluster;
+    this.sealer = sealer;
+    this.hasher = hasher;
+    this.clock = clock;
+    this.keys = keys;
+  }
+
+  @Override
+  public Optional<Signing> of(ZoneVersion zone) {
+    return plan(zone)
+        .map(plan -> {
+          var digest = Digest.of(wantsDigest(zone.origin()), zone);
+          if (digest == Digest.LATER) {
+            zonemdListener.accept(zone.origin());
+          }
+          return new DigestSigner(new EditSigner(plan, hasher), digest);
+        });
+  }
+
+  private boolean wantsDigest(DomainName zone) {
+    var now = cluster.get();
+    return now.signedZone(zone).filter(each -> now.signingPolicy(each).getZonemd()).isPresent();
+  }
+
+  /// Says who hears of zones that want a digest and are edited without one.
+  void onZonemdDeferred(Consumer<DomainName> listener) {
+    zonemdListener = listener;
+  }
+
+  /// Signs a zone that has come as a text, with the serial that it has. Where the device with its
+  /// keys does not work the text stays as it is, and is refused in the place of a signed zone.
+  ///
+  /// @param workers sign
+  public Optional<ZoneVersion> sign(ZoneVersion text, Executor workers) {
+    if (wantsDigest(text.origin())) {
+      zonemdListener.accept(text.origin());
+    }
+    try {
+      return plan(text).map(plan -> WholeSigner.sign(text, text.serial(), plan, hasher, workers));
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof DeviceFailure) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /// How a zone is signed at this moment; empty for others.
+  ///
+  /// @throws IllegalStateException when this node has no access to its keys
+  Optional<SigningPlan> plan(ZoneVersion zone) {
+    var now = cluster.get();
+    var setting = now.signedZone(zone.origin()).filter(signed -> !signed.getStripping());
+    if (setting.isEmpty()) {
+      return Optional.empty();
+    }
+    var keys = opened(now, zone.origin(), setting.get());
+    var policy = now.signingPolicy(setting.get());
+    var apex =
+        OfflineKsks.withoutUnsigned(
+            setting.get(), keyRRsets(zone.origin(), setting.get(), policy), clock.millis());
+    return Optional.of(
+        new SigningPlan(
+            apex,
+            OfflineKsks.keySigners(keys.keySigners(), setting.get(), apex, clock.millis()),
+            keys.zoneSigners(),
+            denial(policy),
+            times(zone, policy, clock.instant())));
+  }
+
+  static Denial denial(SigningPolicy policy) {
+    return switch (policy.getDenial()) {
+      case NSEC, UNRECOGNIZED -> Denial.NSEC;
+      case NSEC3 -> Denial.NSEC3;
+      case NSEC3_OPT_OUT -> Denial.NSEC3_OPT_OUT;
+    };
+  }
+
+  static SignatureTimes times(ZoneVersion zone, SigningPolicy policy, Instant now) {
+    long soa = OwnerNode.rrset(zone.apex(), RrType.SOA);
+    long expire = soa == 0 ? 0 : Soa.expireSeconds(soa) & 0xffffffffL;
+    return SignatureTimes.at(now, Duration.ofDays(SigningPolicyValues.signatureDays(policy)), expire);
+  }
+
+  private OpenedKeys opened(Settings now, DomainName zone, SignedZone setting) {
+    var seal = now.get(Kind.KEY_SEAL, Settings.ONLY);
+    synchronized (opened) {
+      var known = opened.get(zone);
+      if (known != null && known.setting.equals(setting) && known.seal.equals(seal)) {
+        return known;
+      }
+    }
+    byte[] secret =
+        sealer
+            .secret(seal)
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "this node is no primary, and cannot read the keys of " + zone));
+    var next =
+        new OpenedKeys(
+            setting,
+            seal,
+            signers(zone, setting, ZoneKeys::signsKeys, secret),
+            signers(zone, setting, ZoneKeys::signsZone, secret));
+    synchronized (opened) {
+      opened.put(zone, next);
+    }
+    return next;
+  }
+
+  private List<ZoneKey> signers(
+      DomainName zone, SignedZone setting, Predicate<SigningKey> which, byte[] secret) {
+    return setting.getKeysList().stream()
+        .filter(which)
+        .filter(key -> !key.getOffline())
+        .map(key -> keys.open(zone, key, secret))
+        .toList();
+  }
+
+  /// What the apex tells of keys.
+  static Map<Integer, RRsetData> keyRRsets(DomainName zone, SignedZone setting, SigningPolicy policy) {
+    var keys = new ArrayList<byte[]>();
+    setting.getForeignKeysList().forEach(key -> keys.add(key.toByteArray()));
+    var cdnskeys = new ArrayList<byte[]>();
+    for (var key : setting.getKeysList()) {
+      if (ZoneKeys.isPublished(key)) {
+        keys.add(ZoneKeys.dnskeyRdata(key));
+      }
+      if (ZoneKeys.needsDs(key)) {
+        cdnskeys.add(ZoneKeys.dnskeyRdata(key));
+      }
+    }
+    if (!cdnskeys.isEmpty()) {
+      setting.getForeignKeysList().stream()
+          .map(ByteString::toByteArray)
+          .filter(KeyData::isEntryPoint)
+          .forEach(cdnskeys::add);
+    }
+    int ttl = SigningPolicyValues.keyTtlSeconds(policy);
+    var apex = new HashMap<Integer, RRsetData>();
+    apex.put(RrType.DNSKEY, RRsetData.of(RrType.DNSKEY, ttl, keys));
+    if (setting.getEnding() && setting.hasOffline()) {
+      return apex; // nobody has a KSK sign in advance that it is to be forgotten
+    }
+    if (setting.getEnding()) {
+      apex.put(RrType.CDS, new RRsetData(ttl, List.of(DELETE_CDS)));
+      apex.put(RrType.CDNSKEY, new RRsetData(ttl, List.of(DELETE_CDNSKEY)));
+    } else if (!cdnskeys.isEmpty()) {
+      var cds = cdnskeys.stream().map(key -> KeyData.delegation(zone, key)).toList();
+      apex.put(RrType.CDS, RRsetData.of(RrType.CDS, ttl, cds));
+      apex.put(RrType.CDNSKEY, RRsetData.of(RrType.CDNSKEY, ttl, cdnskeys));
+    }
+    return apex;
+  }
+}

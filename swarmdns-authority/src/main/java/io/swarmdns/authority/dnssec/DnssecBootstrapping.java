@@ -1,0 +1,124 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.SigningDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey.Stage;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.OwnerLookup;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lets a parent trust the first keys of a zone (RFC 9615): as long as the zone waits for its first
+/// DS record, the names of its name servers have copies of its CDS and CDNSKEY records, in zones
+/// that are signed here and trusted already. Blocks.
+///
+/// @param heldGroup the placement group of a zone, where this node holds it
+record DnssecBootstrapping(
+    Supplier<Settings> cluster,
+    ZonePlaces locator,
+    Function<DomainName, Optional<GroupParts>> heldGroup,
+    RandomGenerator random) {
+  private static final Logger LOG = LoggerFactory.getLogger(DnssecBootstrapping.class);
+  private static final List<Integer> TYPES = List.of(RrType.CDS, RrType.CDNSKEY);
+
+  /// Whether the parent is to have a DS record, and never had one.
+  private static boolean awaitsFirstDs(SignedZone setting) {
+    var entries = setting.getKeysList().stream().filter(key -> key.hasEntry()).toList();
+    return !setting.getEnding()
+        && !setting.getStripping()
+        && setting.getParentKeysCount() == 0
+        && entries.stream().anyMatch(key -> key.getEntry().getStage() == Stage.WANTED)
+        && entries.stream()
+            .noneMatch(key ->
+                key.getEntry().getStage() == Stage.ACTIVE
+                    || key.getEntry().getStage() == Stage.REPLACED);
+  }
+
+  /// Makes the copies, or takes them away.
+  ///
+  /// @param zone held meanwhile
+  void updateSignals(ZoneVersion zone, SignedZone setting, SigningPolicy policy)
+      throws InterruptedException {
+    var apex = new NodeRRsets(zone.origin());
+    apex.read(zone.apex());
+    var servers = apex.ofType(RrType.NS);
+    if (servers == null) {
+      return;
+    }
+    var copies = new HashMap<Integer, RRsetData>();
+    for (int type : policy.getSignal() && awaitsFirstDs(setting) ? TYPES : List.<Integer>of()) {
+      Optional.ofNullable(apex.ofType(type)).ifPresent(rrset -> copies.put(type, rrset));
+    }
+    for (byte[] server : servers.records()) {
+      var name = DomainName.ofWire(server, 0, server.length);
+      if (!name.isAtOrBelow(zone.origin())) { // nobody can trust these yet
+        var owner = signalName(zone, name);
+        if (owner.isPresent()) {
+          put(owner.get(), copies);
+        }
+      }
+    }
+  }
+
+  /// Empty where it would be too long.
+  private static Optional<DomainName> signalName(ZoneVersion zone, DomainName server) {
+    try {
+      return Optional.of(DomainName.parse("_dsboot." + zone.origin() + "_signal." + server));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void put(DomainName owner, Map<Integer, RRsetData> wanted) throws InterruptedException {
+    var home = locator.zoneOf(owner).filter(zone -> cluster.get().signedZone(zone).isPresent());
+    var group = home.flatMap(heldGroup);
+    var lease = group.flatMap(each -> each.store().lease(home.get()));
+    if (lease.isEmpty()) {
+      return;
+    }
+    var changes = new ArrayList<RRsetChange>();
+    try (var zone = lease.get()) {
+      if (!zone.get().isSigned()) {
+        return;
+      }
+      long node = new OwnerLookup(group.get().store().hasher()).find(zone.get(), owner);
+      var there = new NodeRRsets(home.get());
+      if (node != 0) {
+        there.read(node);
+      }
+      for (int type : TYPES) {
+        var before = node == 0 ? null : there.ofType(type);
+        var after = wanted.get(type);
+        if (!Objects.equals(before, after)) {
+          changes.add(new RRsetChange(owner, type, before, after));
+        }
+      }
+    }
+    if (!changes.isEmpty()) {
+      var outcome =
+          new SigningDoor(group.get(), random).change(home.get(), "first keys of a zone", changes);
+      if (!(outcome instanceof EditOutcome.Committed)) {
+        LOG.warn("{} is not as it should be: {}", owner, outcome);
+      }
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.SigningAlgorithm;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Knows the placement groups with zones whose keys are in a device, and whether this node can use
+/// these keys. Until there is such a zone no thread is woken. Thread-safe.
+public final class HsmMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(HsmMonitor.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  private final Supplier<Settings> cluster;
+  private final SigningDevice hsm;
+  private final ScheduledExecutorService timer;
+  private final Executor workers;
+  private final Map<DomainName, Map<String, SigningAlgorithm>> zones = new ConcurrentHashMap<>();
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final AtomicBoolean polling = new AtomicBoolean();
+  private volatile Runnable listener = () -> {};
+
+  /// What is wrong, by group; nothing: the empty text.
+  private volatile Map<Integer, String> warnings = Map.of();
+
+  /// @param timer for delays; nothing that blocks runs there
+  /// @param workers run what blocks
+  public HsmMonitor(
+      Supplier<Settings> cluster,
+      SigningDevice hsm,
+      ScheduledExecutorService timer,
+      Executor workers) {
+    this.cluster = cluster;
+    this.hsm = hsm;
+    this.timer = timer;
+    this.workers = workers;
+  }
+
+  /// Begins, and ends with the timer.
+  ///
+  /// @param afterPoll is run after each look, and may block
+  public void start(Runnable afterPoll) {
+    listener = afterPoll;
+    if (hsm.isConfigured()) {
+      workers.execute(() -> hsm.look(Map.of())); // the log tells at once what is wrong
+    }
+  }
+
+  /// Takes over what has changed in the swarm's settings.
+  public void onSettingsChanged(Settings settings, Set<SettingKey> changed) {
+    for (var key : changed) {
+      if (key.getKind() == Kind.SIGNED_ZONE) {
+        var zone = DomainName.parse(key.getName());
+        var needed = settings.signedZone(zone).map(HsmZoneKeys::activeKeys).orElse(Map.of());
+        if (needed.isEmpty()) {
+          zones.remove(zone);
+        } else {
+          zones.put(zone, needed);
+        }
+      }
+    }
+    if (!zones.isEmpty() && !started.getAndSet(true)) {
+      try {
+        var _ =
+            timer.scheduleWithFixedDelay(this::schedulePoll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (RejectedExecutionException e) {
+        LOG.debug("the node is closing");
+      }
+    }
+  }
+
+  private void schedulePoll() {
+    if (!polling.getAndSet(true)) {
+      workers.execute(() -> {
+        try {
+          poll();
+          listener.run();
+        } finally {
+          polling.set(false);
+        }
+      });
+    }
+  }
+
+  private void poll() {
+    var now = cluster.get();
+    var needed = new TreeMap<Integer, Map<String, SigningAlgorithm>>();
+    zones.forEach((zone, keys) ->
+        needed.computeIfAbsent(now.placedZone(zone).getGroup(), _ -> new HashMap<>()).putAll(keys));
+    var next = new TreeMap<Integer, String>();
+    needed.forEach((group, keys) -> {
+      var warning = next.isEmpty() ? Optional.<String>empty() : hsm.trouble();
+      next.put(group, warning.or(() -> hsm.look(keys)).orElse(""));
+    });
+    next.forEach((group, warning) -> {
+      if (!warning.isEmpty() && !warning.equals(warnings.get(group))) {
+        LOG.warn("this node cannot sign all zones of placement group {}: {}", group, warning);
+      }
+    });
+    warnings = next;
+  }
+
+  /// The groups whose zones have keys in the device, all of which this node can use.
+  public Set<Integer> usableGroups() {
+    var usable = new TreeSet<Integer>();
+    warnings.forEach((group, warning) -> {
+      if (warning.isEmpty()) {
+        usable.add(group);
+      }
+    });
+    return usable;
+  }
+
+  /// Whether a group has a zone that this node cannot sign.
+  public boolean isUnavailable(int group) {
+    return !warnings.getOrDefault(group, "").isEmpty();
+  }
+}

@@ -1,0 +1,100 @@
+package io.swarmdns.authority.dnssec;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
+import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.SigningAlgorithm;
+import io.swarmdns.zone.sign.ZoneKey;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keys of zones whose private halves are in a device: the settings have their names. Stateless.
+public final class HsmZoneKeys {
+  private static final Logger LOG = LoggerFactory.getLogger(HsmZoneKeys.class);
+
+  private HsmZoneKeys() {}
+
+  static boolean isInHsm(SigningKey key) {
+    return !key.getDeviceKey().isEmpty();
+  }
+
+  /// A key that is in the device already, and has no duties yet.
+  static SigningKey reference(String name, SigningAlgorithm algorithm, byte[] publicKey, long nowMillis) {
+    return SigningKey.newBuilder()
+        .setAlgorithm(algorithm.number())
+        .setPublicKey(ByteString.copyFrom(publicKey))
+        .setDeviceKey(name)
+        .setCreatedMillis(nowMillis)
+        .build();
+  }
+
+  /// A new key, which has no duties yet.
+  ///
+  /// @throws DeviceFailure when the device makes none, with the reason
+  static SigningKey generate(
+      DomainName zone,
+      SigningAlgorithm algorithm,
+      SigningDevice hsm,
+      SecureRandom random,
+      long nowMillis) {
+    var made = hsm.make(zone, algorithm, random);
+    return reference(made.name(), algorithm, made.shown(), nowMillis);
+  }
+
+  static ZoneKey.PrivateHalf signer(SigningKey key, SigningDevice hsm) {
+    var name = key.getDeviceKey();
+    var algorithm = ZoneKeys.algorithm(key);
+    return message -> hsm.sign(name, algorithm, message);
+  }
+
+  /// The keys in the device that a zone is signed with now, by their names.
+  static Map<String, SigningAlgorithm> activeKeys(SignedZone zone) {
+    return zone.getKeysList().stream()
+        .filter(HsmZoneKeys::isInHsm)
+        .filter(key -> ZoneKeys.signsZone(key) || ZoneKeys.signsKeys(key))
+        .collect(Collectors.toMap(SigningKey::getDeviceKey, ZoneKeys::algorithm, (one, _) -> one));
+  }
+
+  /// Why a zone cannot be signed here; empty: it can, as far as the device has to do with it.
+  public static Optional<String> warning(SignedZone zone, SigningDevice hsm) {
+    var needed = activeKeys(zone);
+    return needed.isEmpty() ? Optional.empty() : hsm.trouble().or(() -> hsm.look(needed));
+  }
+
+  private static Stream<String> names(SignedZone zone) {
+    return zone.getKeysList().stream()
+        .map(SigningKey::getDeviceKey)
+        .filter(name -> !name.isEmpty());
+  }
+
+  /// Deletes the keys that a zone has no more after they were replaced, as Knot does, unless
+  /// another zone has them, too.
+  static void deleteRetired(
+      DomainName zone, SignedZone before, SignedZone now, Settings cluster, SigningDevice hsm) {
+    var old = names(before).collect(Collectors.toSet());
+    names(now).forEach(old::remove);
+    if (old.isEmpty()) {
+      return;
+    }
+    cluster.all(Kind.SIGNED_ZONE).stream()
+        .filter(each -> !each.getKey().getName().equals(zone.toString()))
+        .forEach(each -> names(each.getSignedZone()).forEach(old::remove));
+    for (var name : old) {
+      try {
+        hsm.delete(name);
+      } catch (DeviceFailure e) {
+        LOG.warn("key {} is of no use any more, and stays in the device: {}", name, e.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.swarmdns.authority.dnssec;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.proto.OfflineSignatures;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey.Stage;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.Signature;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.RRsetData;
+import java.util.List;
+
+/// KSKs of a zone that comes signed, and that are kept offline already: until they sign a request,
+/// the signatures count that the zone has.
+///
+/// @param keys the data of their DNSKEY records
+public record ImportedOfflineKsks(List<byte[]> keys, OfflineSignatures signatures) {
+  static final ImportedOfflineKsks NONE =
+      new ImportedOfflineKsks(List.of(), OfflineSignatures.getDefaultInstance());
+
+  /// @param apex as the zone has it
+  /// @throws IllegalArgumentException where one has not signed the keys
+  static ImportedOfflineKsks of(NodeRRsets apex, List<byte[]> keys) {
+    var made = apex.ofType(RrType.RRSIG);
+    var signatures = OfflineSignatures.newBuilder();
+    for (byte[] key : keys) {
+      for (int type : SigningPlan.KEY_TYPES) {
+        var records = apex.ofType(type);
+        if (records != null && made != null) {
+          made.records().stream()
+              .filter(data -> RRsetData.covered(data) == type)
+              .filter(data -> Signature.tag(data) == KeyData.tag(key))
+              .forEach(data -> {
+                if (type == RrType.DNSKEY) {
+                  signatures
+                      .setTtlSeconds(records.ttlSeconds())
+                      .setUntilMillis(1_000 * Integer.toUnsignedLong(Signature.end(data)));
+                }
+                signatures.addSignatures(
+                    OfflineSignatures.Signature.newBuilder()
+                        .setRecords(OfflineKsks.hash(key, type, records))
+                        .setData(ByteString.copyFrom(data)));
+              });
+        }
+      }
+    }
+    if (signatures.getUntilMillis() == 0) {
+      throw new IllegalArgumentException("the zone has no signature of its keys by the KSK");
+    }
+    return new ImportedOfflineKsks(keys, signatures.build());
+  }
+
+  /// The zone with these keys, which the parent leads to.
+  SignedZone addTo(SignedZone.Builder zone, long nowMillis) {
+    for (byte[] key : keys) {
+      zone.setOffline(signatures);
+      zone.addKeys(OfflineKsks.key(key, Stage.ACTIVE, nowMillis));
+    }
+    return zone.build();
+  }
+}

@@ -1,0 +1,124 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.SigningKey.Stage;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.offline.KeyRequest;
+import io.swarmdns.zone.offline.KeyRequest.ListedKey;
+import io.swarmdns.zone.offline.KeyRequest.Period;
+import io.swarmdns.zone.offline.KeyRequest.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// What a KSK outside the swarm is to sign for the keys that a zone has and will have.
+///
+/// Signatures of a time hold for little longer than that, so that nobody can show old keys for
+/// long. Each time has the sets of keys that can be there: whoever is late finds what he needs,
+/// too.
+///
+/// @param zone with all keys that come until then
+/// @param minValiditySeconds for which signatures have to hold at any moment
+/// @param rolloverSeconds from when a ZSK comes until the former is gone
+record KskRequestBuilder(
+    DomainName origin, SignedZone zone, long nowSeconds, long minValiditySeconds, long rolloverSeconds) {
+  private static final long STEP_SECONDS = Duration.ofDays(14).toSeconds();
+
+  /// A time with the ZSKs that come, and those that stay.
+  ///
+  /// @param beginSeconds from when on the next key is shown
+  private record ZskPhase(long beginSeconds, Set<SigningKey> changing, Set<SigningKey> settled) {}
+
+  KeyRequest build(long untilSeconds, int ttlSeconds) {
+    var online =
+        Stream.concat(zone.getKeysList().stream(), zone.getPlannedKeysList().stream())
+            .filter(key -> key.hasEntry() && !key.getOffline())
+            .filter(key -> key.getPlannedMillis() > 0 || ZoneKeys.signsKeys(key))
+            .toList();
+    var ours =
+        Stream.concat(zone.getKeysList().stream(), zone.getPlannedKeysList().stream())
+            .filter(key -> !key.getOffline())
+            .toList();
+    var periods = new LinkedHashSet<Period>();
+    for (long from = nowSeconds; from < untilSeconds; from += STEP_SECONDS) {
+      for (var keys : zskSets(from, from + STEP_SECONDS)) {
+        for (var more :
+            online.isEmpty() ? List.of(online) : List.of(online, List.<SigningKey>of())) {
+          var numbers = new TreeSet<Integer>();
+          Stream.concat(keys.stream(), more.stream())
+              .forEach(key -> numbers.add(ours.indexOf(key)));
+          periods.add(new Period(from, from + STEP_SECONDS + minValiditySeconds, List.copyOf(numbers)));
+        }
+      }
+    }
+    var keys = new ArrayList<ListedKey>();
+    ours.forEach(key -> keys.add(new ListedKey(Role.SWARM, ZoneKeys.dnskeyRdata(key))));
+    zone.getForeignKeysList()
+        .forEach(data -> keys.add(new ListedKey(Role.FOREIGN, data.toByteArray())));
+    keys.addAll(ksks());
+    return new KeyRequest(origin, nowSeconds, untilSeconds, ttlSeconds, keys, List.copyOf(periods));
+  }
+
+  private List<ListedKey> ksks() {
+    var ksks = new ArrayList<ListedKey>();
+    for (var key : zone.getKeysList().reversed()) {
+      if (key.getOffline() && ZoneKeys.signsKeys(key)) {
+        ksks.addFirst(
+            new ListedKey(ksks.isEmpty() ? Role.KSK : Role.FORMER_KSK, ZoneKeys.dnskeyRdata(key)));
+      }
+    }
+    return ksks;
+  }
+
+  /// The sets of ZSKs that the zone may have in that time.
+  private Set<Set<SigningKey>> zskSets(long fromSeconds, long untilSeconds) {
+    var phases = phases();
+    var sets = new LinkedHashSet<Set<SigningKey>>();
+    for (int i = 0; i < phases.size(); i++) {
+      var phase = phases.get(i);
+      long end =
+          i + 1 < phases.size() ? phases.get(i + 1).beginSeconds() + STEP_SECONDS : Long.MAX_VALUE;
+      // What begins with the answer does so whenever that comes.
+      long changed =
+          phase.beginSeconds() <= nowSeconds
+              ? end
+              : phase.beginSeconds() + rolloverSeconds + STEP_SECONDS;
+      if (phase.beginSeconds() < untilSeconds) {
+        if (fromSeconds < changed) {
+          sets.add(phase.changing());
+        }
+        if (fromSeconds < end) {
+          sets.add(phase.settled());
+        }
+      }
+    }
+    return sets;
+  }
+
+  private List<ZskPhase> phases() {
+    var shown =
+        zone.getKeysList().stream()
+            .filter(key -> key.hasZone() && ZoneKeys.isPublished(key))
+            .filter(key -> key.getZone().getStage() != Stage.STAGE_UNSPECIFIED)
+            .toList();
+    var last =
+        shown.stream()
+            .filter(key -> key.getZone().getStage() != Stage.REPLACED)
+            .reduce((_, next) -> next)
+            .orElseThrow();
+    var phases = new ArrayList<>(List.of(new ZskPhase(0, Set.copyOf(shown), Set.of(last))));
+    for (var next : zone.getPlannedKeysList()) {
+      if (next.hasZone()) {
+        long begin = next.getPlannedMillis() / 1_000;
+        phases.add(new ZskPhase(begin, Set.of(last, next), Set.of(next)));
+        last = next;
+      }
+    }
+    return phases;
+  }
+}

@@ -1,0 +1,144 @@
+package io.swarmdns.authority.dnssec;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.SigningKey.Duty;
+import io.swarmdns.proto.SigningKey.Stage;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.RrType;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.Signature;
+import io.swarmdns.zone.sign.ZoneKey;
+import io.swarmdns.zone.store.RRsetData;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// KSKs that lie outside the swarm, and what they have signed in advance. Stateless.
+final class OfflineKsks {
+  /// Signatures begin so much before their time, for late clocks.
+  private static final int INCEPTION_OFFSET_SECONDS = 3_600;
+
+  private OfflineKsks() {}
+
+  /// A KSK whose private half is outside.
+  ///
+  /// @param data of its DNSKEY record
+  static SigningKey key(byte[] data, Stage stage, long nowMillis) {
+    return SigningKey.newBuilder()
+        .setOffline(true)
+        .setAlgorithm(KeyData.algorithm(data))
+        .setPublicKey(ByteString.copyFrom(data, 4, data.length - 4))
+        .setCreatedMillis(nowMillis)
+        .setEntry(Duty.newBuilder().setStage(stage).setSinceMillis(nowMillis))
+        .build();
+  }
+
+  /// What signs keys at a moment: those in the swarm, and those outside.
+  ///
+  /// @param apex what tells of keys
+  static List<ZoneKey> keySigners(
+      List<ZoneKey> ours, SignedZone zone, Map<Integer, RRsetData> apex, long nowMillis) {
+    if (!zone.hasOffline()) {
+      return ours;
+    }
+    var theirs =
+        signers(zone)
+            .map(key -> {
+              var made = new HashMap<Integer, byte[]>();
+              apex.forEach((type, records) ->
+                  findSignature(zone, key, type, records, nowMillis)
+                      .ifPresent(data -> made.put(type, data)));
+              return ZoneKey.elsewhere(ZoneKeys.dnskeyRdata(key), made);
+            });
+    return Stream.concat(ours.stream(), theirs).toList();
+  }
+
+  private static Stream<SigningKey> signers(SignedZone zone) {
+    return zone.getKeysList().stream().filter(key -> key.getOffline() && ZoneKeys.signsKeys(key));
+  }
+
+  /// The latest whose time has come.
+  private static Optional<byte[]> findSignature(
+      SignedZone zone, SigningKey signer, int type, RRsetData records, long nowMillis) {
+    var wanted = hash(ZoneKeys.dnskeyRdata(signer), type, records);
+    int now = (int) (nowMillis / 1_000);
+    return zone.getOffline().getSignaturesList().stream()
+        .filter(each -> each.getRecords().equals(wanted))
+        .map(each -> each.getData().toByteArray())
+        .filter(data -> age(data, now) >= 0)
+        .max(
+            Comparator.comparing((byte[] data) -> age(data, now) >= INCEPTION_OFFSET_SECONDS)
+                .thenComparingInt(data -> -age(data, now)));
+  }
+
+  private static int age(byte[] signature, int nowSeconds) {
+    return nowSeconds - Signature.begin(signature); // serial arithmetic (RFC 4034 §3.1.5)
+  }
+
+  /// Without what nobody has signed: a KSK that came with a zone may never have had CDS records.
+  static Map<Integer, RRsetData> withoutUnsigned(
+      SignedZone zone, Map<Integer, RRsetData> apex, long nowMillis) {
+    if (!zone.hasOffline()) {
+      return apex;
+    }
+    var signed = new HashMap<>(apex);
+    signed
+        .entrySet()
+        .removeIf(each ->
+            each.getKey() != RrType.DNSKEY
+                && signers(zone)
+                    .anyMatch(key ->
+                        findSignature(zone, key, each.getKey(), each.getValue(), nowMillis).isEmpty()));
+    return signed;
+  }
+
+  /// What names a set of records that a key has signed.
+  static ByteString hash(byte[] signer, int type, RRsetData records) {
+    try {
+      var hash = MessageDigest.getInstance("SHA-256");
+      hash.update(signer);
+      hash.update(ByteBuffer.allocate(8).putInt(type).putInt(records.ttlSeconds()).flip());
+      for (byte[] data : records.records()) {
+        hash.update(ByteBuffer.allocate(4).putInt(data.length).flip());
+        hash.update(data);
+      }
+      return ByteString.copyFrom(hash.digest());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  /// Whether all KSKs outside the swarm have signed what a zone is to tell of its keys, for now.
+  static boolean haveSigned(
+      DomainName origin, SignedZone zone, SigningPolicy policy, long nowMillis) {
+    return secondsLeft(origin, zone, policy, nowMillis) > 0;
+  }
+
+  /// For how long that holds; 0 where it does not.
+  static int secondsLeft(DomainName origin, SignedZone zone, SigningPolicy policy, long nowMillis) {
+    int ttl = zone.getOffline().getTtlSeconds();
+    var apex = ClusterSigner.keyRRsets(origin, zone, policy.toBuilder().setKeyTtlSeconds(ttl).build());
+    int now = (int) (nowMillis / 1_000);
+    return signers(zone)
+        .flatMap(key ->
+            apex.entrySet().stream()
+                .map(each -> findSignature(zone, key, each.getKey(), each.getValue(), nowMillis)))
+        .mapToInt(made -> made.map(data -> Signature.end(data) - now).orElse(0))
+        .min()
+        .orElse(Integer.MAX_VALUE);
+  }
+
+  /// Until when they have signed; what comes after that is for whoever is late.
+  static long untilSeconds(SignedZone zone) {
+    return zone.hasOffline() ? zone.getOffline().getUntilMillis() / 1_000 : Long.MAX_VALUE;
+  }
+}

@@ -1,0 +1,328 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.Refusals;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SigningDoor;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.client.ServerAddress;
+import io.swarmdns.authority.state.Resigning;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.client.TransferFailed;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.DueSignatures;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.SigningPlan;
+import io.swarmdns.zone.store.NodeNames;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.RRsetChange;
+import io.swarmdns.zone.store.ZoneVersion;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One look at one signed zone, by the node that leads its placement group: does what is due, and
+/// says when to look again. Blocks.
+///
+/// @param cluster the swarm's settings
+/// @param keys makes keys, and opens them
+/// @param propagation knows whether name servers have followed
+/// @param digests makes those of large zones
+/// @param bootstrapping tells parents of first keys
+/// @param workers sign whole zones
+/// @param warnings with parents, as they were told last: each is told once
+record SigningJob(
+    Supplier<Settings> cluster,
+    SettingsDoor settings,
+    ClusterSigner signer,
+    ZoneKeyGenerator keys,
+    RRsetClient parentClient,
+    KeyPropagation propagation,
+    ZonemdJob digests,
+    DnssecBootstrapping bootstrapping,
+    Executor workers,
+    Map<DomainName, String> warnings,
+    RrsigRenewals renewals) {
+  private static final Logger LOG = LoggerFactory.getLogger(SigningJob.class);
+
+  /// Of records that are taken away by one edit: an entry of the log has room for it.
+  private static final int STRIP_BATCH_BYTES = 128 << 10;
+
+  /// That an RRset takes beside its data, about.
+  private static final int CHANGE_BYTES = 64;
+
+  /// Records of a zone that is signed by one edit, others by an image: that is faster.
+  private static final int RECORDS_SMALL = 2_000;
+
+  static final Duration NEVER = Duration.ofDays(365);
+
+  /// After an edit, to see what came of it.
+  private static final Duration SOON = Duration.ofMillis(100);
+
+  private static final Duration RETRY = Duration.ofSeconds(10);
+
+  /// While keys wait for what has no time, at most.
+  private static final Duration WAIT_POLL = Duration.ofMinutes(1);
+
+  private static final Duration DEFAULT_INTERVAL = Duration.ofHours(1);
+
+  /// @param group of the zone
+  /// @return when to look again
+  Duration run(DomainName origin, GroupParts group) throws InterruptedException {
+    var setting = cluster.get().signedZone(origin);
+    if (setting.isEmpty()) {
+      renewals.forget(origin);
+      return NEVER;
+    }
+    var lease = group.store().lease(origin);
+    if (lease.isEmpty()) {
+      return RETRY; // it has not come yet, or is being deleted
+    }
+    var submitter = new SigningDoor(group, keys.random());
+    try (var held = lease.get()) {
+      if (setting.get().getStripping()) {
+        renewals.forget(origin);
+        bootstrapping.updateSignals(held.get(), setting.get(), cluster.get().signingPolicy(setting.get()));
+        return strip(held.get(), setting.get(), submitter);
+      }
+      if (HsmZoneKeys.warning(setting.get(), keys.sealer().hsm()).isPresent()) {
+        if (held.get().isSigned()) {
+          renewals.recordExpiry(held.get());
+        }
+        return RETRY; // what there is goes on being served
+      }
+      var plan = signer.plan(held.get());
+      return plan.isEmpty() ? RETRY : maintain(held.get(), setting.get(), plan.get(), submitter);
+    }
+  }
+
+  private Duration maintain(ZoneVersion zone, SignedZone setting, SigningPlan plan, SigningDoor submitter)
+      throws InterruptedException {
+    if (!plan.isOf(zone)) {
+      return zone.isSigned() || restartTimers(zone.origin(), setting)
+          ? signZone(zone, plan, submitter)
+          : RETRY;
+    }
+    var batch = renewals.next(zone.origin());
+    if (!batch.names().isEmpty()) {
+      return renew(zone, batch, submitter);
+    }
+    var due = DueSignatures.in(zone, plan, RrsigRenewals.LISTED_MAX);
+    long end = Math.min(due.firstEndSeconds(), OfflineKsks.untilSeconds(setting));
+    var policy = cluster.get().signingPolicy(setting);
+    renewals.recordScan(zone, end, due, policy);
+    batch = renewals.next(zone.origin());
+    if (!batch.names().isEmpty() || !plan.hasKeys(zone)) {
+      return renew(zone, batch, submitter);
+    }
+    digests.check(zone);
+    long now = keys.clock().millis();
+    var held =
+        propagation.delayIfLagging(
+            zone,
+            () -> submitter.group().state().history(zone.origin()).orElse(List.of()),
+            setting,
+            policy,
+            now);
+    if (!held.equals(setting)) {
+      return change(zone.origin(), setting, Optional.of(held)) ? SOON : RETRY;
+    }
+    var asked = checkParentDs(zone.origin(), setting, policy);
+    var inputs = new KeyRollover.Inputs(keys.clock().millis(), due.ttlSeconds(), due.unsettled());
+    var next =
+        asked.hasOffline()
+            ? new OfflineKskRollover(zone.origin(), policy, inputs).next(asked)
+            : KeyRollover.next(keys.rollIfDue(zone.origin(), asked, policy), policy, inputs);
+    bootstrapping.updateSignals(zone, setting, policy);
+    if (!next.equals(setting)) {
+      return changeKeys(zone.origin(), setting, next);
+    }
+    return Stream.of(
+            DEFAULT_INTERVAL,
+            Duration.ofSeconds(due.secondsLeft() + 1L),
+            KeyPropagation.untilDue(next, policy, now),
+            untilNextStep(next, policy, due.ttlSeconds()))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /// Commits the next state of the keys. Then deletes from the device either the keys that were
+  /// retired or, if another change came first, the keys that were generated in vain.
+  private Duration changeKeys(DomainName origin, SignedZone before, SignedZone next)
+      throws InterruptedException {
+    var hsm = keys.sealer().hsm();
+    return switch (tryChange(origin, before, Optional.of(next))) {
+      case COMMITTED -> {
+        HsmZoneKeys.deleteRetired(origin, before, next, cluster.get(), hsm);
+        yield SOON;
+      }
+      case SUPERSEDED -> {
+        HsmZoneKeys.deleteRetired(origin, next, before, cluster.get(), hsm);
+        yield SOON;
+      }
+      case FAILED -> RETRY;
+    };
+  }
+
+  /// The parent waits until no cache has the zone without signatures, which may be long after
+  /// somebody has asked for them: while nobody led, or the keys could not be used.
+  ///
+  /// @return whether the settings say so
+  private boolean restartTimers(DomainName origin, SignedZone setting) throws InterruptedException {
+    long now = keys.clock().millis();
+    var next = KeyPropagation.restartTimers(setting, now - RETRY.toMillis(), now);
+    return next.equals(setting) || change(origin, setting, Optional.of(next));
+  }
+
+  private Duration renew(ZoneVersion zone, RrsigRenewals.Batch batch, SigningDoor submitter)
+      throws InterruptedException {
+    var outcome =
+        submitter.sign(zone.origin(), "signatures renewed", batch.names(), /* isAnew= */ false);
+    return outcome instanceof EditOutcome.Committed ? batch.pause() : delayAfter(outcome, zone);
+  }
+
+  private Duration untilNextStep(SignedZone zone, SigningPolicy policy, int zoneTtlSeconds) {
+    var step = RolloverStep.of(zone, policy, zoneTtlSeconds);
+    if (step.isEmpty()) {
+      return NEVER;
+    }
+    // What the parent has, or somebody says, may be another as soon as caches forget it.
+    long patience = Math.min(WAIT_POLL.toSeconds(), SigningPolicyValues.keyTtlSeconds(policy));
+    long left = step.get().atMillis() - keys.clock().millis();
+    return left > 0 ? Duration.ofMillis(left + 1) : Duration.ofSeconds(patience);
+  }
+
+  private Duration delayAfter(EditOutcome outcome, ZoneVersion zone) {
+    if (outcome instanceof EditOutcome.Committed) {
+      return SOON;
+    }
+    LOG.warn(
+        "{} is not signed at this moment: {}",
+        zone.origin(),
+        outcome instanceof EditOutcome.NotMade(var refused) ? Refusals.text(refused) : outcome);
+    return RETRY;
+  }
+
+  private Duration signZone(ZoneVersion zone, SigningPlan plan, SigningDoor submitter)
+      throws InterruptedException {
+    if (zone.recordCount() <= RECORDS_SMALL) {
+      return delayAfter(submitter.sign(zone.origin(), Resigning.WHOLE, List.of(), /* isAnew= */ true), zone);
+    }
+    try {
+      return delayAfter(submitter.signWhole(zone, plan, workers), zone);
+    } catch (IOException e) {
+      LOG.warn("{} is not signed at this moment: {}", zone.origin(), e.getMessage());
+      return RETRY;
+    }
+  }
+
+  /// Notes what the parent's servers have, where they are known, and once they agree.
+  private SignedZone checkParentDs(DomainName origin, SignedZone setting, SigningPolicy policy) {
+    if (policy.getParentsCount() == 0 || !KeyRollover.waitsForParent(setting)) {
+      return setting;
+    }
+    var dsTags = new HashSet<Set<Integer>>();
+    int ttl = 0;
+    try {
+      for (var address : policy.getParentsList()) {
+        var delegation = parentClient.query(ServerAddress.parse(address), origin);
+        dsTags.add(delegation.records().stream().map(KeyData::namedTag).collect(Collectors.toSet()));
+        ttl = Math.max(ttl, delegation.ttlSeconds());
+      }
+    } catch (TransferFailed e) {
+      var warning = String.valueOf(e.getMessage());
+      if (!warning.equals(warnings.put(origin, warning))) {
+        LOG.warn("the parent of {} does not say which keys it has: {}", origin, warning);
+      }
+      return setting;
+    }
+    warnings.remove(origin);
+    return dsTags.size() == 1
+        ? KeyRollover.withParentDs(setting, dsTags.iterator().next(), ttl, keys.clock().millis())
+        : setting;
+  }
+
+  private enum Attempt {
+    COMMITTED,
+    /// The zone's setting was no longer the expected one, so nothing was changed.
+    SUPERSEDED,
+    /// The change was rejected, or its outcome is unknown.
+    FAILED
+  }
+
+  private boolean change(DomainName origin, SignedZone before, Optional<SignedZone> after)
+      throws InterruptedException {
+    return tryChange(origin, before, after) != Attempt.FAILED;
+  }
+
+  private Attempt tryChange(DomainName origin, SignedZone before, Optional<SignedZone> after)
+      throws InterruptedException {
+    var superseded = new AtomicBoolean();
+    var key = Settings.key(Kind.SIGNED_ZONE, origin.toString());
+    var outcome =
+        settings.attempt(
+            "signer",
+            now -> {
+              if (!now.signedZone(origin).equals(Optional.of(before))) {
+                superseded.set(true);
+                return Optional.empty();
+              }
+              var change =
+                  SettingsChange.newBuilder()
+                      .addExpected(now.get(key.getKind(), key.getName()).orElseThrow());
+              return Optional.of(
+                  after.isEmpty()
+                      ? change.addRemove(key)
+                      : change.addSet(Setting.newBuilder().setKey(key).setSignedZone(after.get())));
+            });
+    if (superseded.get()) {
+      return Attempt.SUPERSEDED;
+    }
+    return outcome instanceof SettingsDoor.Outcome.Made ? Attempt.COMMITTED : Attempt.FAILED;
+  }
+
+  /// Removes what signed the zone, some names at a time, the apex first: from then on nobody takes
+  /// it for signed.
+  private Duration strip(ZoneVersion zone, SignedZone setting, SigningDoor submitter)
+      throws InterruptedException {
+    var changes = new ArrayList<RRsetChange>();
+    var rrsets = new NodeRRsets(zone.origin());
+    var nodes = zone.nodes();
+    int bytes = 0;
+    for (long node = nodes.next(); node != 0 && bytes < STRIP_BATCH_BYTES; node = nodes.next()) {
+      rrsets.read(node);
+      var owner = NodeNames.absolute(node, zone.origin());
+      for (int i = 0; i < rrsets.count(); i++) {
+        if (SigningPlan.isOurs(rrsets.type(i), owner.equals(zone.origin()))) {
+          changes.add(new RRsetChange(owner, rrsets.type(i), rrsets.data(i), null));
+          bytes += CHANGE_BYTES;
+          bytes += rrsets.data(i).records().stream().mapToInt(data -> data.length).sum();
+        }
+      }
+    }
+    if (changes.isEmpty()) {
+      LOG.info("{} is signed no more", zone.origin());
+      return change(zone.origin(), setting, Optional.empty()) ? NEVER : RETRY;
+    }
+    return delayAfter(submitter.strip(zone.origin(), changes), zone);
+  }
+}

@@ -1,0 +1,190 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.SigningKey.Duty;
+import io.swarmdns.proto.SigningKey.Stage;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.proto.ZoneKeyPair;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.KeyData;
+import io.swarmdns.zone.sign.SigningAlgorithm;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Makes keys for zones, sealed for primaries.
+///
+/// @param cluster the swarm's settings, which have the secret for that
+public record ZoneKeyGenerator(
+    Supplier<Settings> cluster, ZoneKeySealer sealer, InstantSource clock, SecureRandom random) {
+
+  Optional<Setting> seal() {
+    return cluster.get().get(Kind.KEY_SEAL, Settings.ONLY);
+  }
+
+  /// The keys that a zone begins with: they sign at once, because nobody trusts the zone yet.
+  ///
+  /// @param seal the swarm's, or one that is about to be
+  /// @throws IllegalStateException where this node is no primary
+  SignedZone initialKeys(DomainName zone, String policy, Optional<Setting> seal) {
+    var signingPolicy = cluster.get().signingPolicy(policy);
+    var signed = SignedZone.newBuilder().setPolicy(policy);
+    if (signingPolicy.getTwoKeys()) {
+      signed.addKeys(generate(zone, signingPolicy, KeyRole.KSK, seal, Stage.COMING));
+      signed.addKeys(generate(zone, signingPolicy, KeyRole.ZSK, seal, Stage.ACTIVE));
+    } else {
+      signed.addKeys(generate(zone, signingPolicy, KeyRole.ALL, seal, Stage.ACTIVE));
+    }
+    return signed.build();
+  }
+
+  /// The keys that a zone is signed with already, all of which go on.
+  ///
+  /// @throws IllegalArgumentException when one cannot be used
+  SignedZone importKeys(DomainName zone, String policy, ImportedKeys imported, Optional<Setting> seal) {
+    var signed = SignedZone.newBuilder().setPolicy(policy);
+    if (policy.isEmpty()) {
+      signed.setOwnPolicy(imported.policy());
+    }
+    boolean hasZoneKey = imported.pairs().stream().anyMatch(key -> !isSep(key));
+    for (var pair : imported.pairs()) {
+      var key = ZoneKeys.importKey(zone, pair, sealer, secret(seal), clock.millis()).toBuilder();
+      if (isSep(pair)) {
+        key.setEntry(newState(Stage.ACTIVE));
+      }
+      if (!isSep(pair) || !hasZoneKey) {
+        key.setZone(newState(Stage.ACTIVE));
+      }
+      signed.addKeys(key);
+    }
+    return imported.offlineKsks().addTo(signed, clock.millis());
+  }
+
+  private static boolean isSep(ZoneKeyPair key) {
+    return (key.getFlags() & KeyData.ENTRY_POINT) != 0;
+  }
+
+  byte[] secret(Optional<Setting> seal) {
+    return sealer
+        .secret(seal)
+        .orElseThrow(() -> new IllegalStateException("only primaries have zones' keys"));
+  }
+
+  /// @param stage of what signs the zone
+  SigningKey generate(
+      DomainName zone, SigningPolicy policy, KeyRole role, Optional<Setting> seal, Stage stage) {
+    var algorithm = SigningPolicyValues.algorithm(policy);
+    var key =
+        (policy.getDevice()
+                ? HsmZoneKeys.generate(zone, algorithm, sealer.hsm(), random, clock.millis())
+                : generateSealed(zone, algorithm, seal))
+            .toBuilder();
+    if (role != KeyRole.KSK) {
+      key.setZone(newState(stage));
+    }
+    if (role != KeyRole.ZSK) {
+      key.setEntry(newState(stage == Stage.EARLY ? stage : Stage.COMING));
+    }
+    return key.build();
+  }
+
+  private SigningKey generateSealed(DomainName zone, SigningAlgorithm algorithm, Optional<Setting> seal) {
+    var pair = algorithm.generate(random);
+    return ZoneKeys.seal(
+        zone,
+        algorithm,
+        algorithm.publicKeyData(pair.getPublic()),
+        pair.getPrivate(),
+        sealer,
+        secret(seal),
+        clock.millis());
+  }
+
+  private Duty newState(Stage stage) {
+    return Duty.newBuilder().setStage(stage).setSinceMillis(clock.millis()).build();
+  }
+
+  /// With the keys that the policy wants by now: where one has been on duty for as long as it may,
+  /// or the algorithm is another.
+  SignedZone rollIfDue(DomainName zone, SignedZone setting, SigningPolicy policy) {
+    if (setting.getEnding() || KeyRollover.isRolling(setting)) {
+      return setting;
+    }
+    int algorithm = SigningPolicyValues.algorithm(policy).number();
+    if (setting.getKeysList().stream().noneMatch(key -> key.getAlgorithm() == algorithm)) {
+      return startRollover(zone, setting, policy, KeyRole.ALL, /* atOnce= */ false);
+    }
+    boolean isZskDue = isDue(setting, SigningKey::getZone, policy.getZoneKeyDays());
+    boolean isKskDue = isDue(setting, SigningKey::getEntry, policy.getEntryKeyDays());
+    if (!isZskDue && !isKskDue) {
+      return setting;
+    }
+    var due = isZskDue && isKskDue ? KeyRole.ALL : isZskDue ? KeyRole.ZSK : KeyRole.KSK;
+    return startRollover(zone, setting, policy, due, /* atOnce= */ false);
+  }
+
+  private boolean isDue(SignedZone setting, Function<SigningKey, Duty> duty, int days) {
+    long before = clock.millis() - Duration.ofDays(days).toMillis();
+    return days > 0
+        && setting.getKeysList().stream()
+            .map(duty)
+            .anyMatch(each -> each.getStage() == Stage.ACTIVE && each.getSinceMillis() < before);
+  }
+
+  /// With new keys that take over from those which there are, unless such are on their way. A zone
+  /// that is to have one key gets one, and one with an algorithm that it does not show yet gets
+  /// all.
+  ///
+  /// @param atOnce whether those on their way are not enough, as somebody else may have them
+  SignedZone startRollover(
+      DomainName zone, SignedZone setting, SigningPolicy policy, KeyRole role, boolean atOnce) {
+    int algorithm = SigningPolicyValues.algorithm(policy).number();
+    var alike =
+        setting.getKeysList().stream().filter(key -> key.getAlgorithm() == algorithm).toList();
+    var stage = alike.stream().anyMatch(ZoneKeys::isPublished) ? Stage.COMING : Stage.EARLY;
+    var enough = atOnce ? Set.of(Stage.EARLY) : Set.of(Stage.EARLY, Stage.COMING);
+    boolean hasKsk = alike.stream().anyMatch(key -> enough.contains(key.getEntry().getStage()));
+    boolean hasZsk = alike.stream().anyMatch(key -> enough.contains(key.getZone().getStage()));
+    var next = setting.toBuilder();
+    if (setting.getEnding()) {
+      return setting;
+    }
+    if (!policy.getTwoKeys()) {
+      if (!hasKsk) {
+        add(next, zone, policy, KeyRole.ALL, stage);
+      }
+      return next.build();
+    }
+    boolean isAll = role == KeyRole.ALL || stage == Stage.EARLY;
+    if (!hasKsk && (isAll || role == KeyRole.KSK)) {
+      add(next, zone, policy, KeyRole.KSK, stage);
+    }
+    if (!hasZsk && (isAll || role == KeyRole.ZSK)) {
+      add(next, zone, policy, KeyRole.ZSK, stage);
+    }
+    return next.build();
+  }
+
+  /// Adds a key with a tag of its own: DS records and signatures name keys by their tags.
+  private void add(
+      SignedZone.Builder to, DomainName zone, SigningPolicy policy, KeyRole role, Stage stage) {
+    var taken = new HashSet<>(to.getParentKeysList());
+    to.getKeysList().forEach(key -> taken.add(ZoneKeys.tag(key)));
+    to.getForeignKeysList().forEach(key -> taken.add(KeyData.tag(key.toByteArray())));
+    SigningKey key;
+    do {
+      key = generate(zone, policy, role, seal(), stage);
+    } while (taken.contains(ZoneKeys.tag(key)));
+    to.addKeys(key);
+  }
+}

@@ -1,0 +1,59 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.sign.ZoneKey;
+import io.swarmdns.zone.store.RRsetData;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+
+/// Signatures that anybody can make, and that take no time: hashes of a public key and of what it
+/// signs. So they hold for the same key, records and times as real ones do.
+final class FakeSigner {
+  private static final int HEADER_BYTES = 18;
+  private static final int CLASS_IN = 1;
+
+  private FakeSigner() {}
+
+  static ZoneKey open(DomainName zone, SigningKey key, byte[] secret) {
+    byte[] data = ZoneKeys.dnskeyRdata(key);
+    return new ZoneKey(data, message -> sign(data, message));
+  }
+
+  private static byte[] sign(byte[] key, byte[] message) {
+    try {
+      var hash = MessageDigest.getInstance("SHA-256");
+      hash.update(key);
+      return hash.digest(message);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every Java has SHA-256", e);
+    }
+  }
+
+  /// Whether a signature proves records by a key, as resolvers find out (RFC 4035 §5.3.2).
+  ///
+  /// @param key data of a DNSKEY record
+  /// @param rrset as the zone has it, in lower case
+  static boolean verifies(byte[] signature, byte[] key, DomainName owner, int type, RRsetData rrset) {
+    byte[] name = owner.wire();
+    int signer = HEADER_BYTES;
+    while (signature[signer] != 0) {
+      signer += signature[signer] + 1;
+    }
+    int header = signer + 1;
+    int size = header;
+    for (byte[] record : rrset.records()) {
+      size += name.length + 10 + record.length;
+    }
+    var signed = ByteBuffer.allocate(size).put(signature, 0, header);
+    int ttl = ByteBuffer.wrap(signature).getInt(4);
+    for (byte[] record : rrset.records()) {
+      signed.put(name).putShort((short) type).putShort((short) CLASS_IN).putInt(ttl);
+      signed.putShort((short) record.length).put(record);
+    }
+    return Arrays.equals(
+        sign(key, signed.array()), Arrays.copyOfRange(signature, header, signature.length));
+  }
+}

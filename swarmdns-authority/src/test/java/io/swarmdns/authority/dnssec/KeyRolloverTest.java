@@ -1,0 +1,319 @@
+package io.swarmdns.authority.dnssec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.TestSettings;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningKey;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.zone.name.DomainName;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/// What keys of a zone do when. That all of it fits whatever resolvers have is for
+/// [RolloverSimulationTest].
+class KeyRolloverTest {
+  private static final DomainName ZONE = DomainName.parse("example.test");
+  private static final int MINUTE = 60;
+  private static final int HOUR = 3_600;
+  private static final int DAY = 24 * HOUR;
+  private static final int PROPAGATION = 10 * MINUTE;
+
+  private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
+  private final InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
+  private final ZoneKeySealer sealer = new ZoneKeySealer(() -> Optional.of(new byte[32]), new SecureRandom());
+  private final Settings settings = TestSettings.of(List.of(sealer.newSeal().orElseThrow()));
+  private final ZoneKeyGenerator generator = new ZoneKeyGenerator(() -> settings, sealer, clock, new SecureRandom());
+
+  private SigningPolicy policy = policy(HOUR);
+  private int zoneTtl = 2 * HOUR;
+  private SignedZone zone = generator.initialKeys(ZONE, "", generator.seal());
+
+  private static SigningPolicy policy(int keyTtl) {
+    return SigningPolicy.newBuilder()
+        .setAlgorithm(13)
+        .setKeyTtlSeconds(keyTtl)
+        .setSpreadSeconds(PROPAGATION)
+        .build();
+  }
+
+  /// Lets time pass, and the leader look until there is nothing to do.
+  private void advance(int seconds) {
+    nowMillis += 1_000L * seconds;
+    SignedZone before;
+    do {
+      before = zone;
+      zone = KeyRollover.next(zone, policy, new KeyRollover.Inputs(nowMillis, zoneTtl, Set.of()));
+    } while (!before.equals(zone));
+  }
+
+  private void roll(KeyRole which, boolean atOnce) {
+    var next = generator.startRollover(ZONE, zone, policy, which, atOnce);
+    zone = atOnce ? KeyRollover.expedite(zone, next) : next;
+    advance(0);
+  }
+
+  /// The parent has what it is to have, and somebody says so.
+  private void publishDs() {
+    var tags =
+        zone.getKeysList().stream()
+            .filter(ZoneKeys::needsDs)
+            .map(ZoneKeys::tag)
+            .collect(Collectors.toSet());
+    zone = KeyRollover.withParentDs(zone, zone.getEnding() ? Set.of() : tags, HOUR, nowMillis);
+    advance(0);
+  }
+
+  private void establish() {
+    advance(0);
+    advance(2 * DAY);
+    publishDs();
+    advance(2 * DAY);
+    assertEquals("ACTIVE ACTIVE", states());
+  }
+
+  /// Of each key for the zone, and as an entry point.
+  private String states() {
+    return zone.getKeysList().stream()
+        .map(key -> key.getZone().getStage() + " " + key.getEntry().getStage())
+        .collect(Collectors.joining(", "))
+        .replace("STAGE_UNSPECIFIED", "-");
+  }
+
+  private RolloverStep nextStep() {
+    return RolloverStep.of(zone, policy, zoneTtl).orElseThrow();
+  }
+
+  @Test
+  void aRolloverPassesThroughAllStates() {
+    establish();
+    roll(KeyRole.ALL, false);
+    assertEquals("ACTIVE ACTIVE, COMING COMING", states());
+    advance(HOUR + PROPAGATION);
+    assertEquals("REPLACED REPLACED, ACTIVE WANTED", states());
+    advance(DAY);
+    assertEquals("- REPLACED, ACTIVE WANTED", states());
+    publishDs();
+    assertEquals("- REPLACED, ACTIVE ACTIVE", states());
+    advance(HOUR + PROPAGATION);
+    assertEquals("ACTIVE ACTIVE", states());
+  }
+
+  /// Caches have the former keys with the TTL that these had.
+  @Test
+  void aLoweredDnskeyTtlAppliesAfterTheOldTtlExpires() {
+    policy = policy(DAY);
+    establish();
+    policy = policy(MINUTE);
+    advance(0);
+    roll(KeyRole.ALL, false);
+    advance(DAY + PROPAGATION - 1);
+    assertEquals("ACTIVE ACTIVE, COMING COMING", states());
+    advance(1);
+    assertEquals("REPLACED REPLACED, ACTIVE WANTED", states());
+    publishDs();
+    advance(2 * DAY);
+    roll(KeyRole.ALL, false);
+    advance(MINUTE + PROPAGATION);
+    assertEquals("REPLACED REPLACED, ACTIVE WANTED", states());
+  }
+
+  @Test
+  void aLoweredZoneTtlAppliesAfterTheOldTtlExpires() {
+    establish();
+    zoneTtl = DAY;
+    advance(HOUR);
+    roll(KeyRole.ALL, false);
+    advance(HOUR + PROPAGATION);
+    zoneTtl = MINUTE;
+    advance(0);
+    advance(DAY + PROPAGATION - 1);
+    assertEquals("REPLACED REPLACED, ACTIVE WANTED", states());
+    advance(1);
+    assertEquals("- REPLACED, ACTIVE WANTED", states());
+  }
+
+  /// A resolver that has trusted the keys wants signatures for as long as it has these.
+  @Test
+  void signaturesStayUntilDsAndDnskeyExpire() {
+    establish();
+    zone = KeyRollover.startUnsigning(zone, false);
+    advance(DAY);
+    assertFalse(zone.getStripping(), "the parent still has the DS record");
+    publishDs();
+    advance(2 * HOUR + PROPAGATION - 1);
+    assertFalse(zone.getStripping());
+    assertEquals(nowMillis + 1_000, nextStep().atMillis());
+    advance(1);
+    assertTrue(zone.getStripping());
+  }
+
+  /// What was known of the parent before somebody ended the signing says nothing of it now.
+  @Test
+  void aStaleDsObservationDoesNotEndSigning() {
+    establish();
+    zone = KeyRollover.startUnsigning(zone, false);
+    publishDs();
+    advance(HOUR);
+    zone = KeyRollover.resumeSigning(zone, nowMillis);
+    advance(0);
+    assertEquals("ACTIVE WANTED", states());
+    advance(30 * DAY);
+    zone = KeyRollover.startUnsigning(zone, false);
+    advance(DAY);
+    assertFalse(zone.getStripping(), "the parent may have its DS record again");
+  }
+
+  @Test
+  void aStrippedZoneRestartsInitialSigning() {
+    establish();
+    zone = KeyRollover.startUnsigning(zone, true);
+    zone = KeyRollover.resumeSigning(zone, nowMillis);
+    advance(0);
+    assertEquals("ACTIVE COMING", states());
+    advance(2 * HOUR + PROPAGATION - 1);
+    assertEquals("ACTIVE COMING", states());
+    advance(1);
+    assertEquals("ACTIVE WANTED", states());
+  }
+
+  @Test
+  void rolloversPauseDuringUnsigning() {
+    establish();
+    roll(KeyRole.ALL, false);
+    zone = KeyRollover.startUnsigning(zone, false);
+    roll(KeyRole.ALL, false);
+    advance(DAY);
+    assertEquals("ACTIVE ACTIVE, COMING COMING", states());
+  }
+
+  /// Somebody says twice that the parent has the DS record, a little later.
+  @Test
+  void dsRecordsAreRequestedForOneKeyAtATime() {
+    advance(0);
+    advance(2 * HOUR + PROPAGATION);
+    roll(KeyRole.ALL, false);
+    advance(HOUR + PROPAGATION);
+    advance(DAY);
+    assertEquals("- WANTED, ACTIVE COMING", states());
+    publishDs();
+    publishDs();
+    assertEquals("- ACTIVE, ACTIVE COMING", states());
+    advance(HOUR + PROPAGATION);
+    assertEquals("- REPLACED, ACTIVE WANTED", states());
+  }
+
+  @Test
+  void aRepeatedRolloverRequestCreatesOneKey() {
+    establish();
+    roll(KeyRole.ALL, false);
+    roll(KeyRole.ALL, false);
+    assertEquals("ACTIVE ACTIVE, COMING COMING", states());
+  }
+
+  @Test
+  void anEmergencyRolloverDiscardsThePendingKey() {
+    establish();
+    roll(KeyRole.ALL, false);
+    roll(KeyRole.ALL, true);
+    assertEquals("REPLACED REPLACED, ACTIVE WANTED", states());
+  }
+
+  /// Resolvers may still have the zone without signatures.
+  @Test
+  void anEmergencyRolloverDoesNotAdvanceTheFirstDs() {
+    advance(0);
+    roll(KeyRole.ALL, true);
+    assertEquals("REPLACED -, ACTIVE COMING", states());
+  }
+
+  /// Resolvers that know of an algorithm want signatures by it.
+  @Test
+  void aNewAlgorithmIsPublishedAfterSigningTheZone() {
+    policy = policy.toBuilder().setTwoKeys(true).build();
+    establish();
+    policy = policy.toBuilder().setAlgorithm(15).build();
+    roll(KeyRole.KSK, false);
+    roll(KeyRole.KSK, false);
+    assertEquals("ACTIVE ACTIVE, - EARLY, EARLY -", states());
+    advance(2 * HOUR + PROPAGATION);
+    assertEquals("ACTIVE ACTIVE, - COMING, ACTIVE -", states());
+  }
+
+  @Test
+  void theOnlyAlgorithmStaysUntilTheNextOneIsThere() {
+    advance(0);
+    policy = policy.toBuilder().setAlgorithm(15).build();
+    roll(KeyRole.ALL, true);
+    assertEquals("ACTIVE COMING, EARLY EARLY", states());
+  }
+
+  /// A key that signs no more would show an algorithm of which no other key is there.
+  @Test
+  void keysOfTheOldAlgorithmRetireTogether() {
+    establish();
+    policy = policy.toBuilder().setAlgorithm(15).build();
+    roll(KeyRole.ALL, false);
+    advance(2 * HOUR + PROPAGATION);
+    advance(HOUR + PROPAGATION);
+    assertEquals("ACTIVE REPLACED, ACTIVE WANTED", states());
+    publishDs();
+    policy = policy.toBuilder().setAlgorithm(13).setTwoKeys(true).build();
+    roll(KeyRole.ZSK, false);
+    assertEquals("ACTIVE REPLACED, ACTIVE ACTIVE, COMING -", states());
+    advance(HOUR + PROPAGATION);
+    assertEquals("ACTIVE ACTIVE, LATE -", states());
+  }
+
+  @Test
+  void oldKeyRemovalIsAnnouncedOnlyAfterTheDsChange() {
+    establish();
+    roll(KeyRole.ALL, false);
+    advance(HOUR + PROPAGATION);
+    advance(DAY);
+    assertEquals(0, nextStep().atMillis());
+    int next = ZoneKeys.tag(zone.getKeys(1));
+    assertTrue(nextStep().text().contains("the DS record of key " + next), nextStep().text());
+    publishDs();
+    int former = ZoneKeys.tag(zone.getKeys(0));
+    assertEquals(
+        new RolloverStep("key " + former + " goes", nowMillis + 1_000L * (HOUR + PROPAGATION)), nextStep());
+  }
+
+  /// DS records and signatures name keys by their tags.
+  @Test
+  void noTwoKeysOfAZoneHaveTheSameTag() {
+    var same =
+        new SecureRandom() {
+          private static final long serialVersionUID = 1;
+          private int asked;
+
+          @Override
+          public void nextBytes(byte[] bytes) {
+            Arrays.fill(bytes, (byte) (1 + asked++ / 4));
+          }
+        };
+    var keys = new ZoneKeyGenerator(() -> settings, sealer, clock, same);
+    zone = keys.initialKeys(ZONE, "", keys.seal());
+    zone = keys.startRollover(ZONE, zone, policy, KeyRole.ALL, true);
+    assertEquals(2, zone.getKeysCount());
+    assertNotEquals(tag(0), tag(1));
+  }
+
+  private int tag(int number) {
+    SigningKey key = zone.getKeys(number);
+    return ZoneKeys.tag(key);
+  }
+}

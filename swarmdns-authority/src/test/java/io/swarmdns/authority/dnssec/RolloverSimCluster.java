@@ -1,0 +1,173 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.edit.EditOutcome;
+import io.swarmdns.authority.edit.EditRequest;
+import io.swarmdns.authority.client.ClientSockets;
+import io.swarmdns.authority.sim.SimRandom;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.client.RRsetClient;
+import io.swarmdns.authority.jobs.DueZones;
+import io.swarmdns.authority.client.DnsClient;
+import io.swarmdns.authority.client.TransferLimits;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.Operation;
+import io.swarmdns.proto.Operations;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SignedZone;
+import io.swarmdns.proto.SigningPolicy;
+import io.swarmdns.proto.SubmitRequest;
+import io.swarmdns.proto.ZoneEdit;
+import io.swarmdns.proto.ZoneSigning;
+import io.swarmdns.proto.ZoneText;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// A cluster that signs one zone with stand-ins for signatures, in virtual time, and what people
+/// ask of it.
+final class RolloverSimCluster {
+  static final DomainName ZONE = DomainName.parse("example.test.");
+  private static final String OPERATOR = "admin";
+
+  private final SimRandom random;
+  private final GroupParts group;
+  private final Supplier<SigningJob> leaders;
+  private final DnssecOperations operations;
+  private final SettingsDoor settings;
+  private SigningJob leader;
+  private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
+
+  RolloverSimCluster(RandomGenerator numbers, ClientSockets parents) {
+    random = new SimRandom(numbers);
+    InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
+    var hasher = new NameHash(numbers.nextLong());
+    group = SingleNodeGroup.create(hasher, clock, numbers.nextLong());
+    settings = new SettingsDoor(group.leader(), group.state(), group.log(), random);
+    var vault = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
+    var keys = new ZoneKeyGenerator(group.state()::settings, vault, clock, random);
+    var delegations =
+        new RRsetClient(new DnsClient(TransferLimits.DEFAULT, parents, clock, random));
+    operations = new DnssecOperations(settings, keys);
+    leaders =
+        () -> {
+          var signer =
+              new ClusterSigner(group.state()::settings, vault, hasher, clock, FakeSigner::open);
+          group.store().signBy(signer);
+          return new SigningJob(
+              group.state()::settings,
+              settings,
+              signer,
+              keys,
+              delegations,
+              new KeyPropagation(new DnskeyCheck(group.state()::settings, Map::of, delegations)),
+              new ZonemdJob(
+                  group.state()::settings, ForkJoinPool.commonPool(), random, new DueZones()),
+              new DnssecBootstrapping(
+                  group.state()::settings,
+                  new ZonePlaces(group.state()::settings, group.store()),
+                  _ -> Optional.empty(),
+                  random),
+              Runnable::run,
+              new ConcurrentHashMap<>(),
+              new RrsigRenewals());
+        };
+    leader = leaders.get();
+  }
+
+  /// Another node leads, which knows what is in the zone and in the settings.
+  void changeLeader() {
+    leader = leaders.get();
+  }
+
+  long nowMillis() {
+    return nowMillis;
+  }
+
+  void setTime(long millis) {
+    nowMillis = millis;
+  }
+
+  DnssecOperations operations() {
+    return operations;
+  }
+
+  Optional<SignedZone> setting() {
+    return group.state().settings().signedZone(ZONE);
+  }
+
+  SigningPolicy policy() {
+    return group.state().settings().signingPolicy(Settings.USUAL);
+  }
+
+  void policy(SigningPolicy next) throws InterruptedException {
+    var setting =
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.SIGNING_POLICY, Settings.USUAL))
+            .setSigningPolicy(next);
+    settings.change(OPERATOR, _ -> Optional.of(SettingsChange.newBuilder().addSet(setting)));
+  }
+
+  /// One look by the leader; when the next is due.
+  Duration runSigningJob() throws InterruptedException {
+    return leader.run(ZONE, group);
+  }
+
+  int serial() {
+    try (var zone = group.store().lease(ZONE).orElseThrow()) {
+      return zone.get().serial();
+    }
+  }
+
+  /// What the zone gives to resolvers now.
+  ServedSnapshot served(ServedSnapshot before, Set<ServedSnapshot.PublishedKey> keys) {
+    try (var zone = group.store().lease(ZONE).orElseThrow()) {
+      return ServedSnapshot.read(zone.get(), before, keys, nowMillis / 1_000);
+    }
+  }
+
+  /// What people see of it.
+  Optional<ZoneSigning> report() {
+    try (var zone = group.store().lease(ZONE).orElseThrow()) {
+      return new SigningReport(group.state().settings()).of(ZONE, Optional.of(zone.get()));
+    }
+  }
+
+  void create(String text) throws InterruptedException {
+    edit(ZoneEdit.newBuilder().setCreate(ZoneText.newBuilder().setText(text)));
+  }
+
+  void edit(List<Operation> steps) throws InterruptedException {
+    edit(ZoneEdit.newBuilder().setOperations(Operations.newBuilder().addAllOperations(steps)));
+  }
+
+  private void edit(ZoneEdit.Builder edit) throws InterruptedException {
+    var request =
+        SubmitRequest.newBuilder()
+            .setAuthor(OPERATOR)
+            .setAllZonesAllowed(true)
+            .setChangeset(
+                Changeset.newBuilder()
+                    .setRequestId(EditRequest.newId(random))
+                    .addZones(edit.setOrigin(ZONE.toString())))
+            .build();
+    var outcome = group.leader().submit(request).join();
+    if (!(outcome instanceof EditOutcome.Committed)) {
+      throw new AssertionError("an edit is refused: " + outcome);
+    }
+  }
+}

@@ -1,0 +1,193 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
+import io.swarmdns.proto.Operation;
+import io.swarmdns.proto.RRsetKey;
+import io.swarmdns.proto.RRsetText;
+import io.swarmdns.proto.SigningPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What people do to a signed zone in a simulated year: too much, and at any time.
+final class RolloverSimOperator {
+  static final String NAME = "admin";
+
+  private static final int[] ALGORITHMS = {13, 15, 15};
+  private static final int[] TTLS = {30, 300, 3_600, 86_400, 172_800};
+  private static final int[] KEY_TTLS = {60, 300, 3_600, 86_400};
+  private static final int[] EXPIRES = {3_600, 86_400, 604_800, 1_209_600, 3_600_000};
+  private static final String[] OWNERS = {"www", "*.wild", "a.b", "sub"};
+  private final RolloverSimWorld world;
+  private long editedMillis;
+
+  /// Whoever was told before then what the parent is to have knows that it is another key.
+  private long emergencyRollMillis;
+
+  /// The same where somebody has ended the signing at once.
+  private long forcedUnsignMillis;
+
+  RolloverSimOperator(RolloverSimWorld world) {
+    this.world = world;
+  }
+
+  long emergencyRollMillis() {
+    return emergencyRollMillis;
+  }
+
+  long forcedUnsignMillis() {
+    return forcedUnsignMillis;
+  }
+
+  void begin() throws InterruptedException {
+    world.cluster.create(
+        """
+        @ 3600 SOA ns hostmaster 1 7200 3600 %d 300
+        @ 3600 NS ns
+        ns 3600 A 192.0.2.1
+        www 300 A 192.0.2.1
+        sub 300 NS ns.other.
+        """
+            .formatted(world.pick(EXPIRES)));
+    world.cluster.policy(policy());
+    world.cluster.operations().sign(NAME, RolloverSimCluster.ZONE, "", Optional.empty());
+    world.after(RolloverSimWorld.HOUR, this::act);
+  }
+
+  /// From now on nothing is asked for, by nobody and no policy.
+  void stop() throws InterruptedException {
+    var policy = world.cluster.policy().toBuilder().clearZoneKeyDays().clearEntryKeyDays();
+    world.cluster.policy(policy.build());
+    world.cluster.operations().sign(NAME, RolloverSimCluster.ZONE, "", Optional.empty());
+    world.pollNow();
+  }
+
+  private SigningPolicy policy() {
+    var policy =
+        SigningPolicy.newBuilder()
+            .setAlgorithm(world.pick(ALGORITHMS))
+            .setTwoKeys(world.oneIn(2))
+            .setDenialValue(world.below(3))
+            .setSignatureDays(world.pick(0, 3, 14))
+            .setKeyTtlSeconds(world.pick(KEY_TTLS))
+            .setSpreadSeconds(world.lagSeconds * world.pick(1, 1, 2));
+    if (world.oneIn(3)) {
+      policy.setZoneKeyDays(world.pick(7, 30, 90));
+    }
+    if (world.oneIn(3)) {
+      policy.setEntryKeyDays(world.pick(14, 60, 180));
+    }
+    if (world.parentIsPolled) {
+      policy.addParents("192.0.2.53");
+    }
+    return policy.build();
+  }
+
+  private void act() throws InterruptedException {
+    if (world.isQuiet) {
+      return;
+    }
+    world.after(
+        world.oneIn(4) ? world.between(0, RolloverSimWorld.HOUR) : world.between(0, 14 * RolloverSimWorld.DAY),
+        this::act);
+    if (world.hasLeader()) {
+      switch (world.below(14)) {
+        case 0, 1, 2, 3, 4 -> roll(world.oneIn(8));
+        case 5, 6 -> setPolicy(policy());
+        case 7 -> unsign(world.oneIn(3));
+        default -> edit();
+      }
+    }
+  }
+
+  private void roll(boolean atOnce) throws InterruptedException {
+    var which = List.of(KeyRole.ALL, KeyRole.ZSK, KeyRole.KSK).get(world.below(3));
+    world.log("roll %s%s".formatted(which, atOnce ? " now" : ""));
+    if (atOnce) {
+      world.caches.exemptKeys();
+      emergencyRollMillis = world.now();
+    }
+    world.cluster.operations().roll(NAME, RolloverSimCluster.ZONE, which, atOnce);
+    world.pollNow();
+  }
+
+  private void setPolicy(SigningPolicy next) throws InterruptedException {
+    if (world.cluster.setting().isPresent()) {
+      world.log("policy %s".formatted(next.toString().replace('\n', ' ')));
+      world.cluster.policy(next);
+      world.pollNow();
+    }
+  }
+
+  private void unsign(boolean atOnce) throws InterruptedException {
+    world.log("unsign%s".formatted(atOnce ? " now" : ""));
+    if (atOnce) {
+      world.caches.exemptDelegations();
+      forcedUnsignMillis = world.now();
+    }
+    world.cluster.operations().unsign(NAME, RolloverSimCluster.ZONE, atOnce);
+    world.pollNow();
+    world.after(world.between(0, 10 * RolloverSimWorld.DAY), this::sign);
+  }
+
+  private void sign() throws InterruptedException {
+    if (world.hasLeader()) {
+      world.log("sign");
+      world.cluster.operations().sign(NAME, RolloverSimCluster.ZONE, "", Optional.empty());
+      world.pollNow();
+    } else {
+      world.after(RolloverSimWorld.HOUR, this::sign);
+    }
+  }
+
+  /// Not twice in an hour, in which nobody may have seen how long the TTLs were.
+  private void edit() throws InterruptedException {
+    if (world.now() - editedMillis <= RolloverSimWorld.HOUR || world.cluster.setting().isEmpty()) {
+      return;
+    }
+    editedMillis = world.now();
+    var steps = new ArrayList<Operation>();
+    for (int i = world.below(3); i >= 0; i--) {
+      steps.add(step(OWNERS[world.below(OWNERS.length)]));
+    }
+    if (world.oneIn(4)) {
+      long serial = (world.cluster.serial() + 1) & 0xffffffffL;
+      steps.add(
+          set(
+              "@",
+              "SOA",
+              world.pick(300, 3_600, 86_400),
+              "ns hostmaster %d 7200 3600 %d %d"
+                  .formatted(serial, world.pick(EXPIRES), world.pick(60, 300, 3_600))));
+    }
+    world.log("edit");
+    world.cluster.edit(steps);
+  }
+
+  private Operation step(String owner) {
+    var type = owner.equals("sub") ? "DS" : world.oneIn(2) ? "A" : "TXT";
+    if (world.oneIn(4)) {
+      return Operation.newBuilder()
+          .setRemoveRrset(RRsetKey.newBuilder().setOwner(owner).setType(type))
+          .build();
+    }
+    var data =
+        switch (type) {
+          case "DS" -> world.below(100) + " 13 2 " + "ab".repeat(32);
+          case "A" -> "192.0.2." + world.below(9);
+          default -> "t" + world.below(9);
+        };
+    return set(owner, type, world.pick(TTLS), data);
+  }
+
+  private static Operation set(String owner, String type, int ttlSeconds, String data) {
+    return Operation.newBuilder()
+        .setSet(
+            RRsetText.newBuilder()
+                .setOwner(owner)
+                .setType(type)
+                .setTtlSeconds(ttlSeconds)
+                .addRecords(data))
+        .build();
+  }
+}

@@ -1,0 +1,84 @@
+package io.swarmdns.authority.dnssec;
+
+import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.edit.ChangesetParser;
+import io.swarmdns.authority.edit.EditPreview;
+import io.swarmdns.authority.edit.Editor;
+import io.swarmdns.authority.leader.LeaderClient;
+import io.swarmdns.authority.leader.PeerService;
+import io.swarmdns.authority.leader.ProgressExchange;
+import io.swarmdns.authority.leader.Uploader;
+import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.zone.check.ZoneChecks;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+
+/// Group 0 at its one node: the classes that a daemon wires, which do all that they are asked for
+/// before they return, by the clock that they are given.
+final class SingleNodeGroup {
+  private static final String NODE = "n1";
+
+  private SingleNodeGroup() {}
+
+  /// Runs tasks one after the other, in the thread of whoever brings the first.
+  private static final class SerialExecutor implements Executor {
+    private final Deque<Runnable> tasks = new ArrayDeque<>();
+
+    @Override
+    public void execute(Runnable task) {
+      tasks.addLast(task);
+      if (tasks.size() == 1) {
+        while (!tasks.isEmpty()) {
+          tasks.getFirst().run();
+          tasks.removeFirst();
+        }
+      }
+    }
+  }
+
+  static GroupParts create(NameHash hasher, InstantSource clock, long number) {
+    var store = new ZoneStore(hasher, new ZoneChecks(hasher));
+    var own = new OwnEntries(store);
+    var state = new GroupState(store, own);
+    var log = new SingleNodeLog(state);
+    var parser =
+        new ChangesetParser(
+            new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
+    var editor =
+        new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> FeatureLevel.OURS);
+    var uploader = new Uploader(editor, parser, state, hasher, Runnable::run);
+    var board = new ProgressBoard();
+    // Nobody else is there to be told, or to be waited for.
+    var never = new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
+    never.shutdown();
+    var progress = new ProgressExchange(NODE, log, state, board, _ -> Optional.empty(), never);
+    var peer =
+        new PeerService(
+            editor, parser, uploader, log, progress, state::settings, Optional::empty, never);
+    var leader =
+        new LeaderClient(NODE, log, peer, uploader, _ -> Optional.empty(), never, Runnable::run);
+    return new GroupParts(
+        0,
+        store,
+        state,
+        log,
+        leader,
+        new LiveWaits(board, Map::of),
+        board,
+        new EditPreview(parser, state, store),
+        () -> false);
+  }
+}

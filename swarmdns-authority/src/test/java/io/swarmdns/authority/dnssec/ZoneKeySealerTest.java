@@ -1,0 +1,69 @@
+package io.swarmdns.authority.dnssec;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// The issuing key is replaced; somebody has kept the former one.
+class ZoneKeySealerTest {
+  private static final ByteString CONTEXT = ByteString.copyFromUtf8("example.");
+  private static final byte[] KEY = {1, 2, 3};
+
+  private final SwarmAuthority.Founding founding = SwarmAuthority.found(InstantSource.system());
+  private final Identity.Issuing first = founding.authority().issuing();
+  private final ZoneKeySealer before = sealer(first);
+  private final ZoneKeySealer after = sealer(next());
+
+  private static ZoneKeySealer sealer(Identity.Issuing issuing) {
+    return new ZoneKeySealer(() -> Optional.of(issuing.secret(ZoneKeySealer.PURPOSE)), new SecureRandom());
+  }
+
+  private Identity.Issuing next() {
+    var made =
+        SwarmAuthority.under(
+                founding.rootKey(), founding.authority().root(), InstantSource.system())
+            .issuing();
+    return new Identity.Issuing(made.certificate(), made.key(), first.signer());
+  }
+
+  private static Optional<byte[]> open(byte[] secret, ByteString sealed) {
+    return ZoneKeySealer.open(secret, CONTEXT.toByteArray(), sealed.toByteArray());
+  }
+
+  @Test
+  void theOldIssuingKeyCannotOpenNewKeys() {
+    var seal = before.newSeal(FeatureLevel.SIGNING).orElseThrow();
+    var old = before.seal(before.secret(Optional.of(seal)).orElseThrow(), CONTEXT, KEY);
+    assertFalse(before.isOutdated(seal));
+    assertTrue(after.isOutdated(seal));
+    assertArrayEquals(KEY, open(after.secret(Optional.of(seal)).orElseThrow(), old).orElseThrow());
+
+    var renewed = after.rotate(seal).orElseThrow();
+    assertFalse(after.isOutdated(renewed));
+    byte[] secret = after.secret(Optional.of(renewed)).orElseThrow();
+    var later = after.seal(secret, CONTEXT, KEY);
+    assertArrayEquals(KEY, open(secret, old).orElseThrow(), "former keys stay in use");
+    assertArrayEquals(KEY, open(secret, later).orElseThrow());
+    assertEquals(Optional.empty(), before.secret(Optional.of(renewed)));
+    assertTrue(open(before.secret(Optional.of(seal)).orElseThrow(), later).isEmpty());
+  }
+
+  @Test
+  void olderNodesCanOpenASealCreatedAtTheirLevel() {
+    var forAll = after.newSeal(FeatureLevel.SIGNING);
+    assertTrue(before.secret(forAll).isPresent());
+    var now = after.newSeal(FeatureLevel.SIGNING_TOGETHER);
+    assertTrue(before.secret(now).isEmpty());
+    assertTrue(after.secret(now).isPresent());
+  }
+}
