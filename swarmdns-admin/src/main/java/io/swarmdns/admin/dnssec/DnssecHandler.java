@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
+import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
@@ -75,7 +75,7 @@ public record DnssecHandler(
       var warnings = keys.map(taken -> dsCheck.check(origin, taken, request)).orElse(List.of());
       zones.sign(actor.author(), origin, request.getPolicy(), keys);
       return show(origin).toBuilder().addAllWarnings(warnings).build();
-    } catch (DeviceFailure e) {
+    } catch (HsmException e) {
       throw hsmFailure(e);
     }
   }
@@ -97,7 +97,7 @@ public record DnssecHandler(
     return zone.isPresent();
   }
 
-  private static StatusRuntimeException hsmFailure(DeviceFailure reason) {
+  private static StatusRuntimeException hsmFailure(HsmException reason) {
     return Arguments.failedPrecondition(
         "%s; or ask another primary, whose device works".formatted(reason.getMessage()));
   }
@@ -183,7 +183,7 @@ public record DnssecHandler(
         };
     try {
       return showIfSigned(origin, zones.roll(actor.author(), origin, which, request.getAtOnce()));
-    } catch (DeviceFailure e) {
+    } catch (HsmException e) {
       throw hsmFailure(e);
     }
   }

@@ -3,7 +3,7 @@ package io.swarmdns.admin.dnssec;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.GossipView;
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.dnssec.HsmZoneKeys;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.NodeMetadata;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /// @param settings the swarm's
 /// @param hsm as this node reaches it
 public record HsmReport(
-    String self, Supplier<Settings> settings, GossipView nodes, SigningDevice hsm) {
+    String self, Supplier<Settings> settings, GossipView nodes, Hsm hsm) {
   public static HsmReport of(AdminContext context) {
     return new HsmReport(
         context.node(),
@@ -77,6 +77,6 @@ public record HsmReport(
   }
 
   private Optional<String> localFailure(String node) {
-    return node.equals(self) && hsm.isConfigured() ? hsm.trouble() : Optional.empty();
+    return node.equals(self) && hsm.isConfigured() ? hsm.warning() : Optional.empty();
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
+import io.swarmdns.authority.dnssec.hsm.HsmException;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -141,7 +141,7 @@ public final class ClusterSigner implements ZoneSigner {
     try {
       return plan(text).map(plan -> WholeSigner.sign(text, text.serial(), plan, hasher, workers));
     } catch (CompletionException e) {
-      if (e.getCause() instanceof DeviceFailure) {
+      if (e.getCause() instanceof HsmException) {
         return Optional.empty();
       }
       throw e;

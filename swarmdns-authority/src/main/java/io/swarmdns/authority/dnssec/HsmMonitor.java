@@ -1,6 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -30,7 +30,7 @@ public final class HsmMonitor {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   private final Supplier<Settings> cluster;
-  private final SigningDevice hsm;
+  private final Hsm hsm;
   private final ScheduledExecutorService timer;
   private final Executor workers;
   private final Map<DomainName, Map<String, SigningAlgorithm>> zones = new ConcurrentHashMap<>();
@@ -45,7 +45,7 @@ public final class HsmMonitor {
   /// @param workers run what blocks
   public HsmMonitor(
       Supplier<Settings> cluster,
-      SigningDevice hsm,
+      Hsm hsm,
       ScheduledExecutorService timer,
       Executor workers) {
     this.cluster = cluster;
@@ -60,7 +60,7 @@ public final class HsmMonitor {
   public void start(Runnable afterPoll) {
     listener = afterPoll;
     if (hsm.isConfigured()) {
-      workers.execute(() -> hsm.look(Map.of())); // the log tells at once what is wrong
+      workers.execute(() -> hsm.probe(Map.of())); // the log tells at once what is wrong
     }
   }
 
@@ -107,8 +107,8 @@ public final class HsmMonitor {
         needed.computeIfAbsent(now.placedZone(zone).getGroup(), _ -> new HashMap<>()).putAll(keys));
     var next = new TreeMap<Integer, String>();
     needed.forEach((group, keys) -> {
-      var warning = next.isEmpty() ? Optional.<String>empty() : hsm.trouble();
-      next.put(group, warning.or(() -> hsm.look(keys)).orElse(""));
+      var warning = next.isEmpty() ? Optional.<String>empty() : hsm.warning();
+      next.put(group, warning.or(() -> hsm.probe(keys)).orElse(""));
     });
     next.forEach((group, warning) -> {
       if (!warning.isEmpty() && !warning.equals(warnings.get(group))) {

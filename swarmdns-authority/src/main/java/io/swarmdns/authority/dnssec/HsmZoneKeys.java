@@ -1,8 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.hsm.DeviceFailure;
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.HsmException;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedZone;
@@ -40,18 +40,18 @@ public final class HsmZoneKeys {
 
   /// A new key, which has no duties yet.
   ///
-  /// @throws DeviceFailure when the device makes none, with the reason
+  /// @throws HsmException when the device makes none, with the reason
   static SigningKey generate(
       DomainName zone,
       SigningAlgorithm algorithm,
-      SigningDevice hsm,
+      Hsm hsm,
       SecureRandom random,
       long nowMillis) {
-    var made = hsm.make(zone, algorithm, random);
-    return reference(made.name(), algorithm, made.shown(), nowMillis);
+    var made = hsm.generateKey(zone, algorithm, random);
+    return reference(made.name(), algorithm, made.publicKey(), nowMillis);
   }
 
-  static ZoneKey.PrivateHalf signer(SigningKey key, SigningDevice hsm) {
+  static ZoneKey.PrivateHalf signer(SigningKey key, Hsm hsm) {
     var name = key.getDeviceKey();
     var algorithm = ZoneKeys.algorithm(key);
     return message -> hsm.sign(name, algorithm, message);
@@ -66,9 +66,9 @@ public final class HsmZoneKeys {
   }
 
   /// Why a zone cannot be signed here; empty: it can, as far as the device has to do with it.
-  public static Optional<String> warning(SignedZone zone, SigningDevice hsm) {
+  public static Optional<String> warning(SignedZone zone, Hsm hsm) {
     var needed = activeKeys(zone);
-    return needed.isEmpty() ? Optional.empty() : hsm.trouble().or(() -> hsm.look(needed));
+    return needed.isEmpty() ? Optional.empty() : hsm.warning().or(() -> hsm.probe(needed));
   }
 
   private static Stream<String> names(SignedZone zone) {
@@ -80,7 +80,7 @@ public final class HsmZoneKeys {
   /// Deletes the keys that a zone has no more after they were replaced, as Knot does, unless
   /// another zone has them, too.
   static void deleteRetired(
-      DomainName zone, SignedZone before, SignedZone now, Settings cluster, SigningDevice hsm) {
+      DomainName zone, SignedZone before, SignedZone now, Settings cluster, Hsm hsm) {
     var old = names(before).collect(Collectors.toSet());
     names(now).forEach(old::remove);
     if (old.isEmpty()) {
@@ -92,7 +92,7 @@ public final class HsmZoneKeys {
     for (var name : old) {
       try {
         hsm.delete(name);
-      } catch (DeviceFailure e) {
+      } catch (HsmException e) {
         LOG.warn("key {} is of no use any more, and stays in the device: {}", name, e.getMessage());
       }
     }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.name.RrType;
@@ -31,7 +31,7 @@ public record ImportedKeys(List<ZoneKeyPair> pairs, SigningPolicy policy, Import
   /// @param isKskOffline whether the KSK's private half is to stay outside
   /// @throws IllegalArgumentException with what is wrong, or missing
   public static ImportedKeys of(
-      ZoneVersion zone, List<ZoneKeyPair> given, boolean isKskOffline, SigningDevice hsm) {
+      ZoneVersion zone, List<ZoneKeyPair> given, boolean isKskOffline, Hsm hsm) {
     var rrsets = new NodeRRsets(zone.origin());
     rrsets.read(zone.apex());
     var dnskeys =
@@ -48,7 +48,7 @@ public record ImportedKeys(List<ZoneKeyPair> pairs, SigningPolicy policy, Import
               .filter(data ->
                   pair.getDeviceKey().isEmpty()
                       ? isKeyPair(data, pair.getPrivateKey().toByteArray())
-                      : hsm.has(pair.getDeviceKey(), data))
+                      : hsm.hasPrivateKey(pair.getDeviceKey(), data))
               .findFirst()
               .orElseThrow(() ->
                   new IllegalArgumentException(

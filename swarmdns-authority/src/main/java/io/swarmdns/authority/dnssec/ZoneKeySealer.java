@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.KeySeal;
@@ -36,23 +36,23 @@ public final class ZoneKeySealer {
 
   private final Supplier<Optional<byte[]>> primarySecret;
   private final SecureRandom random;
-  private final SigningDevice hsm;
+  private final Hsm hsm;
 
   /// @param primarySecret what primaries alone have, 32 bytes or a multiple, the newest first; empty
   ///   elsewhere
   public ZoneKeySealer(Supplier<Optional<byte[]>> primarySecret, SecureRandom random) {
-    this(primarySecret, random, new SigningDevice(Optional.empty()));
+    this(primarySecret, random, new Hsm(Optional.empty()));
   }
 
   /// @param hsm has the keys that are not in the settings
-  public ZoneKeySealer(Supplier<Optional<byte[]>> primarySecret, SecureRandom random, SigningDevice hsm) {
+  public ZoneKeySealer(Supplier<Optional<byte[]>> primarySecret, SecureRandom random, Hsm hsm) {
     this.primarySecret = primarySecret;
     this.random = random;
     this.hsm = hsm;
   }
 
   /// What has the keys that are not in the settings.
-  public SigningDevice hsm() {
+  public Hsm hsm() {
     return hsm;
   }
 

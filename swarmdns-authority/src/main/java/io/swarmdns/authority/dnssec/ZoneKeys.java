@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.proto.SigningKey;
 import io.swarmdns.proto.SigningKey.Duty;
 import io.swarmdns.proto.SigningKey.Stage;
@@ -86,7 +86,7 @@ public final class ZoneKeys {
   }
 
   /// The key at work.
-  static ZoneKey signer(DomainName zone, SigningKey key, byte[] secret, SigningDevice hsm) {
+  static ZoneKey signer(DomainName zone, SigningKey key, byte[] secret, Hsm hsm) {
     return new ZoneKey(
         dnskeyRdata(key),
         HsmZoneKeys.isInHsm(key)

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.leader.EditCounts;
@@ -190,7 +190,7 @@ public final class SwarmNode implements AutoCloseable {
         new ZoneKeySealer(
             () -> trust.identity().issuing().map(issuing -> issuing.secret(ZoneKeySealer.PURPOSE)),
             random,
-            new SigningDevice(options.device()));
+            new Hsm(options.device()));
     devices = new HsmMonitor(this::settings, vault.hsm(), timer, workers);
     zoneKeys = new ZoneKeyGenerator(this::settings, vault, clock, random);
     signer = new ClusterSigner(this::settings, vault, served.hasher(), clock);
@@ -610,7 +610,7 @@ public final class SwarmNode implements AutoCloseable {
   /// Whether the device for keys of zones works; empty where this node has none.
   public Optional<Boolean> usesSigningDevice() {
     var device = zoneKeys.sealer().hsm();
-    return device.isConfigured() ? Optional.of(device.trouble().isEmpty()) : Optional.empty();
+    return device.isConfigured() ? Optional.of(device.warning().isEmpty()) : Optional.empty();
   }
 
   /// What needs somebody's attention, as sentences.

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.dnssec.hsm.DeviceOptions;
+import io.swarmdns.authority.dnssec.hsm.HsmOptions;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.HostPort;
 import java.net.InetSocketAddress;
@@ -35,7 +35,7 @@ public record SwarmOptions(
     List<String> dnsAddresses,
     boolean followsFiles,
     long freeBytesMin,
-    Optional<DeviceOptions> device,
+    Optional<HsmOptions> device,
     Optional<BootstrapPlan> bootstrap,
     String version) {
   public SwarmOptions {

@@ -1,13 +1,13 @@
 package io.swarmdns.server.config;
 
-import io.swarmdns.authority.dnssec.hsm.DeviceOptions;
+import io.swarmdns.authority.dnssec.hsm.HsmOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /// Keys of zones that are in a device.
 ///
 /// @param device empty: the node has none
-public record SigningSection(Optional<DeviceOptions> device) {
+public record SigningSection(Optional<HsmOptions> device) {
   static final Section SECTION =
       new Section(
           "signing",
@@ -41,7 +41,7 @@ public record SigningSection(Optional<DeviceOptions> device) {
         values
             .optionalPath(LIBRARY)
             .map(library ->
-                new DeviceOptions(
+                new HsmOptions(
                     library, values.get(TOKEN), values.optionalPath(PIN_FILE).orElseThrow())));
   }
 

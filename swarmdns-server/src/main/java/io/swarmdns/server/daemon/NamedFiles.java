@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.dnssec.hsm.SigningDevice;
+import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.files.Omission;
 import io.swarmdns.backup.files.TrialWalk;
@@ -70,7 +70,7 @@ public final class NamedFiles {
         .signing()
         .device()
         .ifPresent(
-            options -> check("signing.device-library", device, () -> SigningDevice.check(options)));
+            options -> check("signing.device-library", device, () -> Hsm.check(options)));
     var secret = new ArrayList<String>();
     configuration
         .bootstrap()

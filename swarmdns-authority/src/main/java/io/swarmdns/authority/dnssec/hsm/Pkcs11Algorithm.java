@@ -18,45 +18,45 @@ import java.util.List;
 /// What devices call the algorithms of zones, and how they take messages and give public keys.
 /// Messages are hashed here, so that little goes to the device.
 ///
-/// @param signing the number of the mechanism
-/// @param making that of the one for new keys
+/// @param signMechanism the number of the mechanism
+/// @param keyGenMechanism that of the one for new keys
 /// @param hash empty: the device has the whole message
-/// @param prefix before the hash (RFC 8017 §9.2), in hexadecimal
+/// @param digestInfoPrefix before the hash (RFC 8017 §9.2), in hexadecimal
 /// @param curve as the device names it, in hexadecimal DER; empty: none
 /// @param publicBytes of a public key on a curve
-record KeyFacts(
-    long signing, long making, String hash, String prefix, String curve, int publicBytes) {
-  private static final long CURVE = 3;
-  private static final long EDWARDS_CURVE = 0x40;
+record Pkcs11Algorithm(
+    long signMechanism, long keyGenMechanism, String hash, String digestInfoPrefix, String curve, int publicBytes) {
+  private static final long CKK_EC = 3;
+  private static final long CKK_EC_EDWARDS = 0x40;
   private static final int RSA_BITS = 2_048;
   private static final byte[] RSA_EXPONENT = {1, 0, 1};
 
-  static KeyFacts of(SigningAlgorithm algorithm) {
+  static Pkcs11Algorithm of(SigningAlgorithm algorithm) {
     return switch (algorithm) {
       case RSASHA256 ->
-          new KeyFacts(1, 0, "SHA-256", "3031300d060960864801650304020105000420", "", 0);
+          new Pkcs11Algorithm(1, 0, "SHA-256", "3031300d060960864801650304020105000420", "", 0);
       case RSASHA512 ->
-          new KeyFacts(1, 0, "SHA-512", "3051300d060960864801650304020305000440", "", 0);
+          new Pkcs11Algorithm(1, 0, "SHA-512", "3051300d060960864801650304020305000440", "", 0);
       case ECDSAP256SHA256 ->
-          new KeyFacts(0x1041, 0x1040, "SHA-256", "", "06082a8648ce3d030107", 64);
-      case ECDSAP384SHA384 -> new KeyFacts(0x1041, 0x1040, "SHA-384", "", "06052b81040022", 96);
-      case ED25519 -> new KeyFacts(0x1057, 0x1055, "", "", "06032b6570", 32);
-      case ED448 -> new KeyFacts(0x1057, 0x1055, "", "", "06032b6571", 57);
+          new Pkcs11Algorithm(0x1041, 0x1040, "SHA-256", "", "06082a8648ce3d030107", 64);
+      case ECDSAP384SHA384 -> new Pkcs11Algorithm(0x1041, 0x1040, "SHA-384", "", "06052b81040022", 96);
+      case ED25519 -> new Pkcs11Algorithm(0x1057, 0x1055, "", "", "06032b6570", 32);
+      case ED448 -> new Pkcs11Algorithm(0x1057, 0x1055, "", "", "06032b6571", 57);
     };
   }
 
   /// What the device calls such keys.
-  long kind() {
-    return curve.isEmpty() ? 0 : hash.isEmpty() ? EDWARDS_CURVE : CURVE;
+  long keyType() {
+    return curve.isEmpty() ? 0 : hash.isEmpty() ? CKK_EC_EDWARDS : CKK_EC;
   }
 
   /// What the device signs of a message.
-  byte[] signed(byte[] message) {
+  byte[] signingInput(byte[] message) {
     if (hash.isEmpty()) {
       return message;
     }
     try {
-      byte[] before = HexFormat.of().parseHex(prefix);
+      byte[] before = HexFormat.of().parseHex(digestInfoPrefix);
       byte[] digest = MessageDigest.getInstance(hash).digest(message);
       byte[] both = Arrays.copyOf(before, before.length + digest.length);
       System.arraycopy(digest, 0, both, before.length, digest.length);
@@ -69,25 +69,25 @@ record KeyFacts(
   /// Makes a pair of keys, the private one of which nobody can read.
   ///
   /// @return the public one, as a DNSKEY record has it
-  byte[] make(TokenSession session, SigningAlgorithm algorithm, String label, byte[] id)
+  byte[] generateKeyPair(TokenSession session, SigningAlgorithm algorithm, String label, byte[] id)
       throws Pkcs11Exception {
-    var shown = named(label, id);
-    shown.add(Attribute.flag(Attribute.VERIFY, true));
+    var publicTemplate = baseAttributes(label, id);
+    publicTemplate.add(Attribute.flag(Attribute.VERIFY, true));
     if (curve.isEmpty()) {
-      shown.add(Attribute.number(Attribute.MODULUS_BITS, RSA_BITS));
-      shown.add(new Attribute(Attribute.PUBLIC_EXPONENT, RSA_EXPONENT));
+      publicTemplate.add(Attribute.number(Attribute.MODULUS_BITS, RSA_BITS));
+      publicTemplate.add(new Attribute(Attribute.PUBLIC_EXPONENT, RSA_EXPONENT));
     } else {
-      shown.add(new Attribute(Attribute.EC_PARAMS, HexFormat.of().parseHex(curve)));
+      publicTemplate.add(new Attribute(Attribute.EC_PARAMS, HexFormat.of().parseHex(curve)));
     }
-    var hidden = named(label, id);
-    hidden.add(Attribute.flag(Attribute.PRIVATE, true));
-    hidden.add(Attribute.flag(Attribute.SENSITIVE, true));
-    hidden.add(Attribute.flag(Attribute.EXTRACTABLE, false));
-    hidden.add(Attribute.flag(Attribute.SIGN, true));
-    return shown(session, algorithm, session.generate(making, shown, hidden));
+    var privateTemplate = baseAttributes(label, id);
+    privateTemplate.add(Attribute.flag(Attribute.PRIVATE, true));
+    privateTemplate.add(Attribute.flag(Attribute.SENSITIVE, true));
+    privateTemplate.add(Attribute.flag(Attribute.EXTRACTABLE, false));
+    privateTemplate.add(Attribute.flag(Attribute.SIGN, true));
+    return publicKey(session, algorithm, session.generate(keyGenMechanism, publicTemplate, privateTemplate));
   }
 
-  private static List<Attribute> named(String label, byte[] id) {
+  private static List<Attribute> baseAttributes(String label, byte[] id) {
     return new ArrayList<>(
         List.of(
             Attribute.flag(Attribute.TOKEN, true),
@@ -95,7 +95,7 @@ record KeyFacts(
             new Attribute(Attribute.ID, id)));
   }
 
-  private byte[] shown(TokenSession session, SigningAlgorithm algorithm, long key)
+  private byte[] publicKey(TokenSession session, SigningAlgorithm algorithm, long key)
       throws Pkcs11Exception {
     if (!curve.isEmpty()) {
       byte[] point = session.value(key, Attribute.EC_POINT); // in DER, which ends with the key

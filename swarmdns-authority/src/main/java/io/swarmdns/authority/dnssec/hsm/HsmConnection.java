@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// A device that this node has logged in to, until the next time it has to. Thread-safe.
-final class DeviceConnection {
+final class HsmConnection {
   private final Pkcs11 library;
   private final long slot;
 
@@ -25,34 +25,34 @@ final class DeviceConnection {
 
   /// What is asked of the device.
   @FunctionalInterface
-  interface Work<T> {
-    T with(TokenSession session) throws Pkcs11Exception;
+  interface SessionTask<T> {
+    T run(TokenSession session) throws Pkcs11Exception;
   }
 
-  private DeviceConnection(Pkcs11 library, long slot) {
+  private HsmConnection(Pkcs11 library, long slot) {
     this.library = library;
     this.slot = slot;
   }
 
   /// Begins anew: what was open before is of no use any more.
-  static DeviceConnection open(Pkcs11 library, String token, byte[] pin) throws Pkcs11Exception {
+  static HsmConnection open(Pkcs11 library, String token, byte[] pin) throws Pkcs11Exception {
     library.close();
     library.open();
-    var connection = new DeviceConnection(library, library.slot(token));
+    var connection = new HsmConnection(library, library.slot(token));
     var session = TokenSession.open(library, connection.slot);
     session.login(pin);
     connection.idle.add(session);
     return connection;
   }
 
-  <T> T run(Work<T> work) throws Pkcs11Exception {
+  <T> T run(SessionTask<T> work) throws Pkcs11Exception {
     var ready = idle.poll();
     var session = ready == null ? TokenSession.open(library, slot) : ready;
     try {
-      T done = work.with(session);
+      T done = work.run(session);
       idle.add(session);
       return done;
-    } catch (KeyMissing e) {
+    } catch (HsmKeyNotFoundException e) {
       idle.add(session);
       throw e;
     } // one that has failed is left behind: it may be in the middle of something
@@ -60,15 +60,15 @@ final class DeviceConnection {
 
   /// The private key of this name.
   ///
-  /// @throws KeyMissing when it is not there, or not the only one
-  long key(TokenSession session, String name) throws Pkcs11Exception {
+  /// @throws HsmKeyNotFoundException when it is not there, or not the only one
+  long keyHandle(TokenSession session, String name) throws Pkcs11Exception {
     var known = keys.get(name);
     if (known != null) {
       return known;
     }
-    var found = objects(session, name, Attribute.PRIVATE_KEY);
+    var found = findObjects(session, name, Attribute.PRIVATE_KEY);
     if (found.size() != 1) {
-      throw new KeyMissing(
+      throw new HsmKeyNotFoundException(
           found.isEmpty()
               ? "the device has no key " + name
               : "the device has several keys with the label " + name + ": name one by its ID");
@@ -78,14 +78,14 @@ final class DeviceConnection {
   }
 
   /// What kind of key it is, in the standard's numbers.
-  long kind(TokenSession session, String name) throws Pkcs11Exception {
-    return ByteBuffer.wrap(session.value(key(session, name), Attribute.KEY_TYPE))
+  long keyType(TokenSession session, String name) throws Pkcs11Exception {
+    return ByteBuffer.wrap(session.value(keyHandle(session, name), Attribute.KEY_TYPE))
         .order(ByteOrder.nativeOrder())
         .getLong();
   }
 
   /// Those with this label, else with this ID in hexadecimal, which is what Knot names keys by.
-  private static List<Long> objects(TokenSession session, String name, long kind)
+  private static List<Long> findObjects(TokenSession session, String name, long kind)
       throws Pkcs11Exception {
     var ofKind = Attribute.number(Attribute.CLASS, kind);
     var found = session.find(ofKind, Attribute.text(Attribute.LABEL, name));
@@ -96,10 +96,10 @@ final class DeviceConnection {
 
   /// Deletes both halves of a key.
   void delete(TokenSession session, String name) throws Pkcs11Exception {
-    session.delete(key(session, name));
+    session.delete(keyHandle(session, name));
     keys.remove(name);
-    for (long shown : objects(session, name, Attribute.PUBLIC_KEY)) {
-      session.delete(shown);
+    for (long publicKey : findObjects(session, name, Attribute.PUBLIC_KEY)) {
+      session.delete(publicKey);
     }
   }
 }

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.dnssec.hsm;
 
 /// The device is there, and lacks a key.
-final class KeyMissing extends DeviceFailure {
+final class HsmKeyNotFoundException extends HsmException {
   private static final long serialVersionUID = 1;
 
-  KeyMissing(String message) {
+  HsmKeyNotFoundException(String message) {
     super(message);
   }
 }

@@ -21,28 +21,28 @@ import org.slf4j.LoggerFactory;
 
 /// The way to a device: opens it when it is asked for something, and once more where it has ended
 /// the conversation. Thread-safe.
-final class DeviceLine {
-  private static final Logger LOG = LoggerFactory.getLogger(DeviceLine.class);
+final class HsmClient {
+  private static final Logger LOG = LoggerFactory.getLogger(HsmClient.class);
 
   /// Conversations at once. Each has a thread of the system: a virtual one would keep a processor
   /// from all others while the device thinks.
-  private static final int TOGETHER_MAX = 8;
+  private static final int THREADS_MAX = 8;
 
-  private static final String NONE =
+  private static final String NOT_CONFIGURED =
       "this node has no device for keys: set signing.device-library in its swarmdns.yaml";
 
-  private final Optional<DeviceOptions> options;
+  private final Optional<HsmOptions> options;
   private final ExecutorService threads =
       Executors.newFixedThreadPool(
-          TOGETHER_MAX, Thread.ofPlatform().name("signing-device-", 0).daemon().factory());
+          THREADS_MAX, Thread.ofPlatform().name("signing-device-", 0).daemon().factory());
 
   /// Held for writing while the library begins anew: nothing else may use it then.
   private final ReentrantReadWriteLock library = new ReentrantReadWriteLock();
 
-  private volatile @Nullable DeviceConnection connection;
+  private volatile @Nullable HsmConnection connection;
 
   /// Why there is no connection; empty: nobody has tried.
-  private volatile String trouble;
+  private volatile String warning;
 
   // Guarded by the lock for writing.
   private @Nullable Pkcs11 loaded;
@@ -52,93 +52,93 @@ final class DeviceLine {
 
   /// What the device is asked.
   @FunctionalInterface
-  interface Use<T> {
-    T of(DeviceConnection connection) throws Pkcs11Exception;
+  interface Operation<T> {
+    T run(HsmConnection connection) throws Pkcs11Exception;
   }
 
   /// @param options empty: there is none
-  DeviceLine(Optional<DeviceOptions> options) {
+  HsmClient(Optional<HsmOptions> options) {
     this.options = options;
-    trouble = options.isEmpty() ? NONE : "";
+    warning = options.isEmpty() ? NOT_CONFIGURED : "";
   }
 
   /// Why the device could not be used last; empty: it could, or nobody has tried.
-  Optional<String> trouble() {
+  Optional<String> warning() {
     return connection == null
-        ? Optional.of(trouble).filter(why -> !why.isEmpty())
+        ? Optional.of(warning).filter(reason -> !reason.isEmpty())
         : Optional.empty();
   }
 
   /// Tries whether the device can be used, and says nothing of it in the log.
   ///
-  /// @throws DeviceFailure with what is wrong
+  /// @throws HsmException with what is wrong
   void check(Duration max) {
-    var _ = answer(max, this::connect);
+    var _ = callWithTimeout(max, this::connect);
   }
 
   /// Asks the device, by a thread of its own.
   ///
-  /// @throws DeviceFailure when it does not do it, with the reason
-  <T> T ask(Duration max, Use<T> use) {
+  /// @throws HsmException when it does not do it, with the reason
+  <T> T call(Duration max, Operation<T> use) {
     try {
-      return answer(max, () -> run(use));
-    } catch (KeyMissing e) {
+      return callWithTimeout(max, () -> runWithReconnect(use));
+    } catch (HsmKeyNotFoundException e) {
       throw e;
-    } catch (DeviceFailure e) {
+    } catch (HsmException e) {
       if (!Thread.currentThread().isInterrupted()) {
-        lose(String.valueOf(e.getMessage()));
+        markUnavailable(String.valueOf(e.getMessage()));
       }
       throw e;
     }
   }
 
-  private <T> T answer(Duration max, Callable<T> question) {
-    var answer = threads.submit(question);
+  private <T> T callWithTimeout(Duration max, Callable<T> task) {
+    var answer = threads.submit(task);
     try {
       return answer.get(max.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw switch (e.getCause()) {
-        case DeviceFailure known -> known;
-        case null -> new DeviceFailure("the device does not work");
-        case Throwable cause -> new DeviceFailure(String.valueOf(cause.getMessage()));
+        case HsmException known -> known;
+        case null -> new HsmException("the device does not work");
+        case Throwable cause -> new HsmException(String.valueOf(cause.getMessage()));
       };
     } catch (TimeoutException e) {
       answer.cancel(/* mayInterruptIfRunning= */ false);
-      throw new DeviceFailure("the device has not answered for " + max.toSeconds() + " s");
+      throw new HsmException("the device has not answered for " + max.toSeconds() + " s");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new DeviceFailure("the node is closing");
+      throw new HsmException("the node is closing");
     }
   }
 
-  private synchronized void lose(String why) {
-    if (connection != null || !why.equals(trouble)) {
-      LOG.warn("keys in the device cannot be used: {}", why);
+  private synchronized void markUnavailable(String reason) {
+    if (connection != null || !reason.equals(warning)) {
+      LOG.warn("keys in the device cannot be used: {}", reason);
     }
-    trouble = why;
+    warning = reason;
     connection = null;
   }
 
   /// Once more with a new connection where the old one does not do: devices end sessions, too.
-  private <T> T run(Use<T> use) throws Pkcs11Exception {
-    var now = connected(null);
+  private <T> T runWithReconnect(Operation<T> use) throws Pkcs11Exception {
+    var now = ensureConnected(null);
     try {
-      return locked(use);
+      return runLocked(use);
     } catch (Pkcs11Exception e) {
       LOG.debug("the device is opened anew: {}", e.getMessage());
-      var _ = connected(now);
-      return locked(use);
+      var _ = ensureConnected(now);
+      return runLocked(use);
     }
   }
 
-  private <T> T locked(Use<T> use) throws Pkcs11Exception {
+  private <T> T runLocked(Operation<T> use) throws Pkcs11Exception {
     library.readLock().lock();
     try {
       var now = connection;
       if (now == null) {
-        throw new DeviceFailure("another question to the device has just failed");
+        throw new HsmException("another question to the device has just failed");
       }
-      return use.of(now);
+      return use.run(now);
     } finally {
       library.readLock().unlock();
     }
@@ -147,7 +147,7 @@ final class DeviceLine {
   /// The connection, or another one.
   ///
   /// @param failed is of no use any more; null: none is known to have failed
-  private DeviceConnection connected(@Nullable DeviceConnection failed) throws Pkcs11Exception {
+  private HsmConnection ensureConnected(@Nullable HsmConnection failed) throws Pkcs11Exception {
     var now = connection;
     if (now != null && now != failed) {
       return now;
@@ -161,7 +161,7 @@ final class DeviceLine {
       connection = null; // and so it stays if this fails
       var next = connect();
       connection = next;
-      trouble = "";
+      warning = "";
       LOG.info("keys in the device can be used");
       return next;
     } finally {
@@ -169,35 +169,35 @@ final class DeviceLine {
     }
   }
 
-  private DeviceConnection connect() throws Pkcs11Exception {
-    var how = options.orElseThrow(() -> new DeviceFailure(NONE));
-    byte[] pin = pin(how);
+  private HsmConnection connect() throws Pkcs11Exception {
+    var config = options.orElseThrow(() -> new HsmException(NOT_CONFIGURED));
+    byte[] pin = pin(config);
     if (Arrays.equals(pin, wrongPin)) {
-      throw new DeviceFailure(trouble);
+      throw new HsmException(warning);
     }
     try {
-      var functions = loaded == null ? Pkcs11.load(how.library()) : loaded;
+      var functions = loaded == null ? Pkcs11.load(config.library()) : loaded;
       loaded = functions;
-      return DeviceConnection.open(functions, how.token(), pin);
+      return HsmConnection.open(functions, config.token(), pin);
     } catch (Pkcs11Exception e) {
       if (e.isOfPin()) {
         wrongPin = pin;
-        throw new DeviceFailure(
+        throw new HsmException(
             "the PIN in "
-                + how.pinFile()
+                + config.pinFile()
                 + " is wrong for token '"
-                + how.token()
+                + config.token()
                 + "'; it is tried again once the file says another");
       }
       throw e;
     }
   }
 
-  private static byte[] pin(DeviceOptions how) {
+  private static byte[] pin(HsmOptions config) {
     try {
-      return Files.readString(how.pinFile()).strip().getBytes(StandardCharsets.UTF_8);
+      return Files.readString(config.pinFile()).strip().getBytes(StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new DeviceFailure("the PIN cannot be read from " + how.pinFile() + ": " + e);
+      throw new HsmException("the PIN cannot be read from " + config.pinFile() + ": " + e);
     }
   }
 }

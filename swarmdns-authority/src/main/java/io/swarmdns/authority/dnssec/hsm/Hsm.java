@@ -21,26 +21,26 @@ import org.slf4j.LoggerFactory;
 
 /// The device that has private keys of zones, as this node reaches it. Thread-safe.
 ///
-/// Whoever wants signatures while the device does not work is refused at once, until [#look] finds
+/// Whoever wants signatures while the device does not work is refused at once, until [#probe] finds
 /// it again: edits wait for each other, and a library may take minutes to give up.
-public final class SigningDevice {
-  private static final Logger LOG = LoggerFactory.getLogger(SigningDevice.class);
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+public final class Hsm {
+  private static final Logger LOG = LoggerFactory.getLogger(Hsm.class);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
   /// RSA takes its time.
-  private static final Duration MAKING_MAX = Duration.ofMinutes(1);
+  private static final Duration KEY_GEN_TIMEOUT = Duration.ofMinutes(1);
 
   private static final int ID_BYTES = 16;
   private static final int LABEL_ID_DIGITS = 12;
-  private static final byte[] TRIAL = new byte[32];
+  private static final byte[] TEST_MESSAGE = new byte[32];
 
   private final boolean isConfigured;
-  private final DeviceLine line;
+  private final HsmClient client;
 
   /// @param options empty: this node has none
-  public SigningDevice(Optional<DeviceOptions> options) {
+  public Hsm(Optional<HsmOptions> options) {
     isConfigured = options.isPresent();
-    line = new DeviceLine(options);
+    client = new HsmClient(options);
   }
 
   /// Whether the node is to have one.
@@ -49,45 +49,45 @@ public final class SigningDevice {
   }
 
   /// Why nothing can be signed now; empty: it can, or nobody has tried.
-  public Optional<String> trouble() {
-    return line.trouble();
+  public Optional<String> warning() {
+    return client.warning();
   }
 
   /// Tries whether a device can be used.
   ///
   /// @throws IOException with what is wrong
-  public static void check(DeviceOptions options) throws IOException {
+  public static void check(HsmOptions options) throws IOException {
     try {
-      new DeviceLine(Optional.of(options)).check(ANSWER_MAX);
-    } catch (DeviceFailure e) {
+      new HsmClient(Optional.of(options)).check(CALL_TIMEOUT);
+    } catch (HsmException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
   /// Signs, in the form that records have.
   ///
-  /// @throws DeviceFailure when the device cannot, with the reason
+  /// @throws HsmException when the device cannot, with the reason
   public byte[] sign(String key, SigningAlgorithm algorithm, byte[] message) {
-    trouble()
-        .ifPresent(why -> {
-          throw new DeviceFailure(why);
+    warning()
+        .ifPresent(reason -> {
+          throw new HsmException(reason);
         });
     return signature(key, algorithm, message);
   }
 
   private byte[] signature(String key, SigningAlgorithm algorithm, byte[] message) {
-    var facts = KeyFacts.of(algorithm);
-    byte[] signed = facts.signed(message);
-    return line.ask(
-        ANSWER_MAX,
-        on -> on.run(session -> session.sign(on.key(session, key), facts.signing(), signed)));
+    var pkcs11 = Pkcs11Algorithm.of(algorithm);
+    byte[] signed = pkcs11.signingInput(message);
+    return client.call(
+        CALL_TIMEOUT,
+        connection -> connection.run(session -> session.sign(connection.keyHandle(session, key), pkcs11.signMechanism(), signed)));
   }
 
   /// Any of the keys, once all are found.
-  private static Optional<String> found(
-      DeviceConnection on, TokenSession session, Collection<String> keys) throws Pkcs11Exception {
+  private static Optional<String> sampleKey(
+      HsmConnection connection, TokenSession session, Collection<String> keys) throws Pkcs11Exception {
     for (var key : keys) {
-      on.key(session, key);
+      connection.keyHandle(session, key);
     }
     return keys.stream()
         .skip(ThreadLocalRandom.current().nextInt(Math.max(1, keys.size())))
@@ -96,29 +96,29 @@ public final class SigningDevice {
 
   /// Makes a key, which cannot leave the device.
   ///
-  /// @throws DeviceFailure when the device cannot, with the reason
-  public DeviceKey make(DomainName zone, SigningAlgorithm algorithm, SecureRandom random) {
+  /// @throws HsmException when the device cannot, with the reason
+  public HsmKey generateKey(DomainName zone, SigningAlgorithm algorithm, SecureRandom random) {
     byte[] id = new byte[ID_BYTES];
     random.nextBytes(id);
     var digits = HexFormat.of().formatHex(id).substring(0, LABEL_ID_DIGITS);
     var label = zone.toString() + "-" + digits;
-    var facts = KeyFacts.of(algorithm);
-    byte[] shown =
-        line.ask(MAKING_MAX, on -> on.run(session -> facts.make(session, algorithm, label, id)));
+    var pkcs11 = Pkcs11Algorithm.of(algorithm);
+    byte[] publicKey =
+        client.call(KEY_GEN_TIMEOUT, connection -> connection.run(session -> pkcs11.generateKeyPair(session, algorithm, label, id)));
     LOG.info("the device has made key {}", label);
-    return new DeviceKey(label, shown);
+    return new HsmKey(label, publicKey);
   }
 
   /// Deletes a key for good.
   ///
-  /// @throws DeviceFailure when the device does not
+  /// @throws HsmException when the device does not
   public void delete(String key) {
     var _ =
-        line.ask(
-            ANSWER_MAX,
-            on ->
-                on.run(session -> {
-                  on.delete(session, key);
+        client.call(
+            CALL_TIMEOUT,
+            connection ->
+                connection.run(session -> {
+                  connection.delete(session, key);
                   return true;
                 }));
     LOG.info("the device has deleted key {}", key);
@@ -127,12 +127,12 @@ public final class SigningDevice {
   /// Looks whether the device has keys, and signs with one of them; opens it anew if need be.
   ///
   /// @return what is wrong; empty: nothing
-  public Optional<String> look(Map<String, SigningAlgorithm> keys) {
+  public Optional<String> probe(Map<String, SigningAlgorithm> keys) {
     try {
-      var some = line.ask(ANSWER_MAX, on -> on.run(session -> found(on, session, keys.keySet())));
-      some.ifPresent(key -> signature(key, Objects.requireNonNull(keys.get(key)), TRIAL));
+      var some = client.call(CALL_TIMEOUT, connection -> connection.run(session -> sampleKey(connection, session, keys.keySet())));
+      some.ifPresent(key -> signature(key, Objects.requireNonNull(keys.get(key)), TEST_MESSAGE));
       return Optional.empty();
-    } catch (DeviceFailure e) {
+    } catch (HsmException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }
@@ -140,21 +140,21 @@ public final class SigningDevice {
   /// Whether the device has the private half of a key.
   ///
   /// @param data of its DNSKEY record
-  /// @throws DeviceFailure when the device cannot say, or has no key of this name
-  public boolean has(String key, byte[] data) {
+  /// @throws HsmException when the device cannot say, or has no key of this name
+  public boolean hasPrivateKey(String key, byte[] data) {
     var algorithm = SigningAlgorithm.of(KeyData.algorithm(data));
     if (algorithm.isEmpty()) {
       return false;
     }
-    long kind = line.ask(ANSWER_MAX, on -> on.run(session -> on.kind(session, key)));
-    if (kind != KeyFacts.of(algorithm.get()).kind()) {
+    long kind = client.call(CALL_TIMEOUT, connection -> connection.run(session -> connection.keyType(session, key)));
+    if (kind != Pkcs11Algorithm.of(algorithm.get()).keyType()) {
       return false;
     }
     try {
       var signature = Signature.getInstance(algorithm.get().signatures());
       signature.initVerify(KeyData.publicKey(data));
-      signature.update(TRIAL);
-      return signature.verify(sign(key, algorithm.get(), TRIAL));
+      signature.update(TEST_MESSAGE);
+      return signature.verify(sign(key, algorithm.get(), TEST_MESSAGE));
     } catch (GeneralSecurityException e) {
       return false; // of another curve
     }

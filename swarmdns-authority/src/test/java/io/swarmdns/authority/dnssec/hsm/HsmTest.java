@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Keys that are in a device sign as others do; SoftHSM stands for one.
-final class SigningDeviceTest {
+final class HsmTest {
   private static final DomainName ZONE = DomainName.parse("example.");
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -35,7 +35,7 @@ final class SigningDeviceTest {
 
   /// The library reads its variable from the environment that the process has by then.
   @BeforeAll
-  static void make() throws Exception {
+  static void createToken() throws Exception {
     SoftToken.TOOL.assumeInstalled();
     token = SoftToken.make(directory);
     try (var arena = Arena.ofConfined()) {
@@ -45,64 +45,64 @@ final class SigningDeviceTest {
     }
   }
 
-  private static DeviceOptions options(Path library, String label, String pin) throws IOException {
+  private static HsmOptions options(Path library, String label, String pin) throws IOException {
     var file = Files.writeString(Files.createTempFile(directory, "pin", ""), pin + "\n");
-    return new DeviceOptions(library, label, file);
+    return new HsmOptions(library, label, file);
   }
 
-  private static SigningDevice device() throws IOException {
-    return new SigningDevice(
+  private static Hsm hsm() throws IOException {
+    return new Hsm(
         Optional.of(options(SoftToken.LIBRARY, SoftToken.LABEL, SoftToken.PIN)));
   }
 
   @ParameterizedTest
   @EnumSource(SigningAlgorithm.class)
-  void itsSignaturesAreRight(SigningAlgorithm algorithm) throws Exception {
-    var device = device();
-    var key = device.make(ZONE, algorithm, RANDOM);
-    byte[] data = KeyData.of(KeyData.ZONE_KEY, algorithm.number(), key.shown());
+  void hsmSignaturesVerify(SigningAlgorithm algorithm) throws Exception {
+    var hsm = hsm();
+    var key = hsm.generateKey(ZONE, algorithm, RANDOM);
+    byte[] data = KeyData.of(KeyData.ZONE_KEY, algorithm.number(), key.publicKey());
     var messages = IntStream.range(0, 50).mapToObj(i -> new byte[i * 11]).toList();
     var made =
-        messages.parallelStream().map(each -> device.sign(key.name(), algorithm, each)).toList();
+        messages.parallelStream().map(each -> hsm.sign(key.name(), algorithm, each)).toList();
     for (int i = 0; i < messages.size(); i++) {
       var signature = Signature.getInstance(algorithm.signatures());
       signature.initVerify(KeyData.publicKey(data));
       signature.update(messages.get(i));
       assertTrue(signature.verify(made.get(i)), algorithm + " " + i);
     }
-    assertEquals(Optional.empty(), device.look(Map.of(key.name(), algorithm)));
-    assertTrue(device.has(key.name(), data));
+    assertEquals(Optional.empty(), hsm.probe(Map.of(key.name(), algorithm)));
+    assertTrue(hsm.hasPrivateKey(key.name(), data));
     byte[] other = KeyData.of(KeyData.ZONE_KEY, algorithm.number(), other(algorithm));
-    assertFalse(device.has(key.name(), other));
-    device.delete(key.name());
+    assertFalse(hsm.hasPrivateKey(key.name(), other));
+    hsm.delete(key.name());
     assertEquals(
         Optional.of("the device has no key " + key.name()),
-        device.look(Map.of(key.name(), algorithm)));
+        hsm.probe(Map.of(key.name(), algorithm)));
   }
 
   private static byte[] other(SigningAlgorithm algorithm) {
     return algorithm.publicKeyData(algorithm.generate().getPublic());
   }
 
-  private static String complaint(Path library, String label, String pin) throws IOException {
+  private static String checkError(Path library, String label, String pin) throws IOException {
     var options = options(library, label, pin);
     return String.valueOf(
-        assertThrows(IOException.class, () -> SigningDevice.check(options)).getMessage());
+        assertThrows(IOException.class, () -> Hsm.check(options)).getMessage());
   }
 
   @Test
-  void whatIsWrongIsSaid() throws Exception {
+  void configurationErrorsAreReported() throws Exception {
     var missing = Path.of("/no/such.so");
     assertEquals(
         "there is no library /no/such.so, or it cannot be read",
-        complaint(missing, SoftToken.LABEL, SoftToken.PIN));
+        checkError(missing, SoftToken.LABEL, SoftToken.PIN));
     assertTrue(
-        complaint(token.configuration(), SoftToken.LABEL, SoftToken.PIN)
+        checkError(token.configuration(), SoftToken.LABEL, SoftToken.PIN)
             .contains("is no library for PKCS #11"));
     assertEquals(
         "the device has no token 'other', but 'dnssec'",
-        complaint(SoftToken.LIBRARY, "other", SoftToken.PIN));
+        checkError(SoftToken.LIBRARY, "other", SoftToken.PIN));
     assertTrue(
-        complaint(SoftToken.LIBRARY, SoftToken.LABEL, "9").contains("wrong for token 'dnssec'"));
+        checkError(SoftToken.LIBRARY, SoftToken.LABEL, "9").contains("wrong for token 'dnssec'"));
   }
 }

@@ -1,10 +1,10 @@
 package io.swarmdns.authority.dnssec.hsm;
 
 /// What a device did not do, with the reason for people.
-public sealed class DeviceFailure extends IllegalStateException permits KeyMissing {
+public sealed class HsmException extends IllegalStateException permits HsmKeyNotFoundException {
   private static final long serialVersionUID = 1;
 
-  DeviceFailure(String message) {
+  HsmException(String message) {
     super(message);
   }
 }

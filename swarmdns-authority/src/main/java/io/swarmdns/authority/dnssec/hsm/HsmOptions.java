@@ -7,4 +7,4 @@ import java.nio.file.Path;
 /// @param library the device's, for PKCS #11
 /// @param token the label of the part of the device that has the keys
 /// @param pinFile read whenever the node logs in
-public record DeviceOptions(Path library, String token, Path pinFile) {}
+public record HsmOptions(Path library, String token, Path pinFile) {}
