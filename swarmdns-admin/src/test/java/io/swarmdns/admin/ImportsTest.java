@@ -184,7 +184,7 @@ class ImportsTest {
           node.leader
               .upload(header, stream, Optional.empty())
               .get(TestNode.TIMEOUT_SECONDS, SECONDS);
-      assertInstanceOf(EditOutcome.NotMade.class, outcome);
+      assertInstanceOf(EditOutcome.Rejected.class, outcome);
     }
     Poll.until("the upload is discarded", () -> node.state.uploadedBytes(request) == 0);
     var snapshot = node.state.snapshot().orElseThrow();

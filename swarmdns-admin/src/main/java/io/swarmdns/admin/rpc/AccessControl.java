@@ -2,7 +2,7 @@ package io.swarmdns.admin.rpc;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.leader.NodeRights;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -38,7 +38,7 @@ public record AccessControl(Supplier<Settings> settings) {
 
   private Actor actor() {
     return switch (Caller.current()) {
-      case Caller.LocalOwner _ -> new Actor(NodeRights.LOCAL, Level.OWNER, Scope.ALL, forwardedBy());
+      case Caller.LocalOwner _ -> new Actor(NodeRights.LOCAL, Level.OWNER, ZoneScope.ALL, forwardedBy());
       case Caller.Certified(CertifiedSubject subject) ->
           switch (subject.kind()) {
             case ADMIN -> adminActor(subject);
@@ -104,8 +104,8 @@ public record AccessControl(Supplier<Settings> settings) {
   }
 
   /// @param zones checked when they were written down
-  private static Scope scope(List<String> zones) {
-    return new Scope(zones.isEmpty(), zones.stream().map(DomainName::parse).toList());
+  private static ZoneScope scope(List<String> zones) {
+    return new ZoneScope(zones.isEmpty(), zones.stream().map(DomainName::parse).toList());
   }
 
   private static StatusRuntimeException denied(String reason) {

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.rpc;
 
 import io.grpc.Status;
-import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Changeset;
@@ -16,7 +16,7 @@ import java.util.Locale;
 /// @param level READER, EDITOR or OWNER
 /// @param scope the zones that an editor may edit
 /// @param forwardedBy the node that was asked, and has handed this on; empty: this one was asked
-public record Actor(String author, Level level, Scope scope, String forwardedBy) {
+public record Actor(String author, Level level, ZoneScope scope, String forwardedBy) {
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED when the level is below
   public Actor require(Level least) {
     if (level.getNumber() < least.getNumber()) {

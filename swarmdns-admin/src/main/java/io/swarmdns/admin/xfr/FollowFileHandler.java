@@ -10,7 +10,7 @@ import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.edit.PrimaryNames;
+import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.proto.Done;
@@ -43,7 +43,7 @@ public record FollowFileHandler(
   private void adopt(Actor actor, DomainName origin) throws InterruptedException {
     switch (adoption.release(actor.author(), origin)) {
       case EditOutcome.Committed _ -> {}
-      case EditOutcome.NotMade(var refused) -> throw SettingsDoor.failure(refused);
+      case EditOutcome.Rejected(var refused) -> throw SettingsDoor.failure(refused);
       case EditOutcome.NotLeader _ ->
           throw CallFailure.of(Status.UNAVAILABLE, "nobody leads now: try again");
       case EditOutcome.Unknown(String reason) ->
@@ -100,7 +100,7 @@ public record FollowFileHandler(
     checkFollowsFiles(node);
     now.primarySource(origin)
         .ifPresent(source -> {
-          throw CallFailure.of(Status.FAILED_PRECONDITION, PrimaryNames.obstacle(origin, source));
+          throw CallFailure.of(Status.FAILED_PRECONDITION, PrimaryServerText.readOnlyReason(origin, source));
         });
     var key = Settings.key(Kind.FOLLOWED_ZONE, origin.toString());
     var change = SettingsChange.newBuilder();

@@ -62,7 +62,7 @@ public record EditHandler(
     var submission = actor.submission(request.getChangeset(), request.getWait()).setBulk(true);
     sendOutcome(
         obstacle.isPresent()
-            ? new EditOutcome.NotMade(obstacle.get())
+            ? new EditOutcome.Rejected(obstacle.get())
             : submit(actor, submission.build()),
         request,
         responses);
@@ -77,7 +77,7 @@ public record EditHandler(
 
   /// In the editor's thread, which must not look for the name that somebody may have meant.
   private void onOutcome(EditOutcome outcome, EditRequest request, Outlet<EditProgress> responses) {
-    if (outcome instanceof EditOutcome.NotMade) {
+    if (outcome instanceof EditOutcome.Rejected) {
       var _ = calls.run(responses, () -> sendOutcome(outcome, request, responses));
     } else {
       sendOutcome(outcome, request, responses);
@@ -93,7 +93,7 @@ public record EditHandler(
   /// @param waitMillis as it came, unsigned; 0: the usual; more than the most: the most
   void sendOutcome(EditOutcome outcome, Wait wait, int waitMillis, Outlet<EditProgress> responses) {
     responses.send(
-        outcome instanceof EditOutcome.NotMade(var refused)
+        outcome instanceof EditOutcome.Rejected(var refused)
             ? EditReplies.of(ZoneNotFound.withSuggestion(places, refused))
             : EditReplies.of(outcome));
     if (outcome instanceof EditOutcome.Committed committed && wait == Wait.LIVE) {

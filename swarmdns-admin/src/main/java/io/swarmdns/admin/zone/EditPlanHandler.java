@@ -27,7 +27,7 @@ public record EditPlanHandler(GroupParts group) {
     var refused =
         group
             .preview()
-            .show(
+            .preview(
                 changeset,
                 actor.author(),
                 actor.scope(),

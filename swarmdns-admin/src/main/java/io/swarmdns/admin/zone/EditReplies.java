@@ -18,7 +18,7 @@ public final class EditReplies {
     return switch (outcome) {
       case EditOutcome.Committed committed ->
           EditProgress.newBuilder().setCommitted(of(committed)).build();
-      case EditOutcome.NotMade(var refused) -> of(refused);
+      case EditOutcome.Rejected(var refused) -> of(refused);
       case EditOutcome.NotLeader _ ->
           of(ZoneMessages.refused(Refused.Kind.NO_LEADER, Optional.empty(), "nobody leads now"));
       case EditOutcome.Unknown(String reason) ->

@@ -29,7 +29,7 @@ final class ImportAge {
     }
     long until = state.position().timeMillis(); // read first: what was done by then is known
     boolean isYoung =
-        RequestAge.objection(madeMillis, state.forgottenUntilMillis(), Math.max(madeMillis, until))
+        RequestAge.rejection(madeMillis, state.forgottenUntilMillis(), Math.max(madeMillis, until))
             .isEmpty();
     if (madeMillis < until && isYoung && state.outcome(header.getRequestId()).isEmpty()) {
       header = header.toBuilder().setMadeMillis(until).build();

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Context;
-import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.SearchReply;
@@ -24,7 +24,7 @@ public final class SearchHandler {
   private final SearchRequest request;
   private final String pattern;
   private final int limit;
-  private final Scope scope;
+  private final ZoneScope scope;
   private final SearchReply.Builder reply = SearchReply.newBuilder();
   private int bytes;
 
@@ -36,7 +36,7 @@ public final class SearchHandler {
     pattern = normalize(request.getPattern());
     limit = Arguments.pageSize(request.getLimit(), LIMIT_DEFAULT, LIMIT_MAX);
     scope =
-        new Scope(
+        new ZoneScope(
             request.getZonesCount() == 0,
             request.getZonesList().stream().map(Arguments::origin).toList());
   }

@@ -2,7 +2,7 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
 import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Setting;
@@ -70,7 +70,7 @@ final class CatalogProducer {
   /// Whether a catalog should list a zone.
   private Predicate<DomainName> memberFilter(Setting setting) {
     var zones = setting.getOfferedCatalog().getZonesList().stream().map(DomainName::parse).toList();
-    var scope = new Scope(zones.isEmpty(), zones);
+    var scope = new ZoneScope(zones.isEmpty(), zones);
     var cluster = context.cluster();
     var places = context.places();
     return zone ->

@@ -87,7 +87,7 @@ record CatalogSubmitter(CatalogContext context) {
                     .build());
     return switch (outcome) {
       case EditOutcome.Committed _ -> true;
-      case EditOutcome.NotMade(var refused) -> failed(edit, Refusals.text(refused));
+      case EditOutcome.Rejected(var refused) -> failed(edit, Refusals.text(refused));
       case EditOutcome.NotLeader _ -> failed(edit, "nobody leads now");
       case EditOutcome.Unknown(var reason) -> failed(edit, reason);
     };

@@ -103,7 +103,7 @@ final class MemberZoneRemover {
             "{} zones that {} does not list any more cannot be deleted yet: {}",
             each.getValue().size(),
             each.getKey(),
-            outcome instanceof EditOutcome.NotMade(var reason) ? Refusals.text(reason) : outcome);
+            outcome instanceof EditOutcome.Rejected(var reason) ? Refusals.text(reason) : outcome);
       }
     }
     return all;

@@ -218,7 +218,7 @@ record SigningJob(
     LOG.warn(
         "{} is not signed at this moment: {}",
         zone.origin(),
-        outcome instanceof EditOutcome.NotMade(var refused) ? Refusals.text(refused) : outcome);
+        outcome instanceof EditOutcome.Rejected(var refused) ? Refusals.text(refused) : outcome);
     return RETRY;
   }
 

@@ -40,7 +40,7 @@ public final class ChangesetParser {
   static final int ZONES_MAX = 1_000;
 
   /// Operations and preconditions at most, over all zones.
-  static final int STEPS_MAX = 10_000;
+  static final int OPERATIONS_MAX = 10_000;
 
   /// RRsets that a difference may change at most.
   public static final int DIFFERENCE_MAX = 20_000;
@@ -71,10 +71,10 @@ public final class ChangesetParser {
 
   /// @param author the authenticated identity
   /// @throws ChangesetRefused with what is wrong
-  public EditRequest parse(Changeset changeset, String author, Scope scope)
+  public EditRequest parse(Changeset changeset, String author, ZoneScope scope)
       throws ChangesetRefused {
     check(changeset);
-    var preconditions = parsed(changeset.getPreconditionsList());
+    var preconditions = parsePreconditions(changeset.getPreconditionsList());
     var zones = new ArrayList<ZoneEditRequest>();
     try {
       for (var zone : changeset.getZonesList()) {
@@ -92,7 +92,7 @@ public final class ChangesetParser {
   /// @param difference as another node sent it
   /// @throws ChangesetRefused with what is wrong
   public EditRequest parse(
-      Changeset changeset, List<RRsetChange> difference, String author, Scope scope)
+      Changeset changeset, List<RRsetChange> difference, String author, ZoneScope scope)
       throws ChangesetRefused {
     check(changeset);
     if (changeset.getZonesCount() != 1
@@ -112,7 +112,7 @@ public final class ChangesetParser {
           changeset,
           author,
           scope,
-          parsed(changeset.getPreconditionsList()),
+          parsePreconditions(changeset.getPreconditionsList()),
           List.of(new ZoneEditRequest.Difference(origin, ZoneMessages.changes(difference))));
     } catch (IllegalArgumentException e) {
       throw malformed(origin.toString(), "a difference: " + e.getMessage());
@@ -123,7 +123,7 @@ public final class ChangesetParser {
   ///
   /// @param update as its client sent it (RFC 2136), without a signature
   /// @throws ChangesetRefused with what is wrong
-  public EditRequest parse(Changeset changeset, ByteString update, String author, Scope scope)
+  public EditRequest parse(Changeset changeset, ByteString update, String author, ZoneScope scope)
       throws ChangesetRefused {
     check(changeset);
     try {
@@ -133,7 +133,7 @@ public final class ChangesetParser {
           author,
           scope,
           read.preconditions(),
-          List.of(new ZoneEditRequest.Dynamic(read.zone(), read.steps())));
+          List.of(new ZoneEditRequest.DnsUpdate(read.zone(), read.steps())));
     } catch (UpdateRefused e) {
       throw malformed("", String.valueOf(e.getMessage()));
     }
@@ -143,7 +143,7 @@ public final class ChangesetParser {
   ///
   /// @throws ChangesetRefused with what is wrong
   public EditRequest parse(
-      Changeset changeset, SubmitRequest.Signing signing, String author, Scope scope)
+      Changeset changeset, SubmitRequest.Signing signing, String author, ZoneScope scope)
       throws ChangesetRefused {
     check(changeset);
     var origin = origin(changeset.getZones(0).getOrigin());
@@ -155,14 +155,14 @@ public final class ChangesetParser {
         changeset,
         author,
         scope,
-        parsed(changeset.getPreconditionsList()),
+        parsePreconditions(changeset.getPreconditionsList()),
         List.of(new ZoneEditRequest.Signing(origin, names, signing.getAnew())));
   }
 
   private static EditRequest request(
       Changeset changeset,
       String author,
-      Scope scope,
+      ZoneScope scope,
       List<Precondition> preconditions,
       List<ZoneEditRequest> zones) {
     return new EditRequest(
@@ -172,7 +172,7 @@ public final class ChangesetParser {
         "",
         scope,
         changeset.getComment(),
-        new EditSource.People(),
+        new EditSource.User(),
         preconditions,
         zones);
   }
@@ -194,11 +194,11 @@ public final class ChangesetParser {
             + changeset.getZonesList().stream()
                 .mapToLong(zone -> zone.getOperations().getOperationsCount())
                 .sum();
-    if (steps > STEPS_MAX) {
+    if (steps > OPERATIONS_MAX) {
       throw refused(
           Refused.Kind.TOO_LARGE,
           "",
-          steps + " operations; at most " + STEPS_MAX,
+          steps + " operations; at most " + OPERATIONS_MAX,
           "split it, or import the zone");
     }
   }
@@ -206,13 +206,13 @@ public final class ChangesetParser {
   /// A changeset's preconditions alone; empty when they cannot be understood.
   public Optional<List<Precondition>> preconditions(Changeset changeset) {
     try {
-      return Optional.of(parsed(changeset.getPreconditionsList()));
+      return Optional.of(parsePreconditions(changeset.getPreconditionsList()));
     } catch (ChangesetRefused e) {
       return Optional.empty();
     }
   }
 
-  private List<Precondition> parsed(List<io.swarmdns.proto.Precondition> messages)
+  private List<Precondition> parsePreconditions(List<io.swarmdns.proto.Precondition> messages)
       throws ChangesetRefused {
     var preconditions = new ArrayList<Precondition>(messages.size());
     for (var message : messages) {
@@ -222,7 +222,7 @@ public final class ChangesetParser {
   }
 
   private static void release(ZoneEditRequest zone) {
-    if (zone instanceof ZoneEditRequest.Whole whole) {
+    if (zone instanceof ZoneEditRequest.FullZone whole) {
       whole.version().release();
     }
   }
@@ -274,13 +274,13 @@ public final class ChangesetParser {
             operations.add(operation(operation, origin));
           }
         }
-        yield new ZoneEditRequest.Steps(origin, operations);
+        yield new ZoneEditRequest.Incremental(origin, operations);
       }
       case CREATE ->
-          new ZoneEditRequest.Whole(
+          new ZoneEditRequest.FullZone(
               version(edit.getCreate().getTextBytes(), origin), true, ByteString.EMPTY);
       case REPLACE ->
-          new ZoneEditRequest.Whole(
+          new ZoneEditRequest.FullZone(
               version(edit.getReplace().getTextBytes(), origin), false, ByteString.EMPTY);
       case REMOVE -> new ZoneEditRequest.Removal(origin);
       case ROLL_BACK_TO -> new ZoneEditRequest.RollBack(origin, edit.getRollBackTo());
@@ -340,7 +340,7 @@ public final class ChangesetParser {
           rrset.getOwner() + " " + rrset.getType() + ": a semicolon belongs within quotes");
     }
     boolean areNew = patch.getRecords() != RRsetPatch.Records.PRUNE;
-    return new PatchSteps(
+    return new PatchOperations(
             patch,
             name(rrset.getOwner(), origin),
             type,
@@ -371,10 +371,10 @@ public final class ChangesetParser {
           origin.toString(), rrset.getOwner() + " " + rrset.getType() + " without data");
     }
     var records = new ArrayList<byte[]>(rrset.getRecordsCount());
-    var doubts = new ArrayList<String>();
+    var warnings = new ArrayList<String>();
     for (var data : rrset.getRecordsList()) {
       try {
-        records.add(RecordTexts.parse(type, data, origin, doubts::add));
+        records.add(RecordTexts.parse(type, data, origin, warnings::add));
       } catch (TextRefused e) {
         throw refused(
             Refused.Kind.MALFORMED,
@@ -382,11 +382,11 @@ public final class ChangesetParser {
             rrset.getOwner() + " " + rrset.getType() + ": " + e.getMessage(),
             e.advice());
       }
-      if (areNew && !doubts.isEmpty()) {
+      if (areNew && !warnings.isEmpty()) {
         throw refused(
             Refused.Kind.MALFORMED,
             origin.toString(),
-            rrset.getOwner() + " " + rrset.getType() + ": " + doubts.getFirst(),
+            rrset.getOwner() + " " + rrset.getType() + ": " + warnings.getFirst(),
             "resolvers would answer SERVFAIL");
       }
     }

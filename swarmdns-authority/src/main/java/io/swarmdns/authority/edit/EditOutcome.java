@@ -19,7 +19,7 @@ public sealed interface EditOutcome {
   }
 
   /// It was not made and will not be.
-  record NotMade(Refused refused) implements EditOutcome {}
+  record Rejected(Refused refused) implements EditOutcome {}
 
   /// This node does not lead, and has done nothing.
   ///

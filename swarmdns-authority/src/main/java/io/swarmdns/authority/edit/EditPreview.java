@@ -15,8 +15,8 @@ public record EditPreview(ChangesetParser parser, GroupState state, ZoneStore st
   /// @param author the authenticated identity
   /// @param reader is shown what it would come to, and keeps nothing of it
   /// @return why it would be refused; empty: the reader has been called
-  public Optional<Refused> show(
-      Changeset changeset, String author, Scope scope, Consumer<Proposal> reader) {
+  public Optional<Refused> preview(
+      Changeset changeset, String author, ZoneScope scope, Consumer<Proposal> reader) {
     EditRequest request;
     try {
       request = parser.parse(changeset, author, scope);

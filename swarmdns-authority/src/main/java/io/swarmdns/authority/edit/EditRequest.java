@@ -11,17 +11,17 @@ import java.util.random.RandomGenerator;
 /// One atomic edit as the editor takes it.
 ///
 /// @param requestId 16 bytes; the same again is the same request
-/// @param madeMillis when it was made, by its client's clock; 0: not told
+/// @param createdMillis when it was made, by its client's clock; 0: not told
 /// @param author the authenticated identity
 /// @param node that took it from the author
 /// @param scope what the author may edit
 /// @param comment for the history
 public record EditRequest(
     ByteString requestId,
-    long madeMillis,
+    long createdMillis,
     String author,
     String node,
-    Scope scope,
+    ZoneScope scope,
     String comment,
     EditSource source,
     List<Precondition> preconditions,
@@ -45,15 +45,15 @@ public record EditRequest(
   public EditRequest(
       ByteString requestId,
       String author,
-      Scope scope,
+      ZoneScope scope,
       String comment,
       List<Precondition> preconditions,
       List<ZoneEditRequest> zones) {
-    this(requestId, 0, author, "", scope, comment, new EditSource.People(), preconditions, zones);
+    this(requestId, 0, author, "", scope, comment, new EditSource.User(), preconditions, zones);
   }
 
   /// The same, made at this time by its client's clock.
-  public EditRequest madeAt(long millis) {
+  public EditRequest createdAt(long millis) {
     return new EditRequest(
         requestId, millis, author, node, scope, comment, source, preconditions, zones);
   }
@@ -61,9 +61,9 @@ public record EditRequest(
   /// The same, taken by this node.
   ///
   /// @param from where it comes from
-  public EditRequest taken(String by, EditSource from) {
+  public EditRequest receivedBy(String by, EditSource from) {
     return new EditRequest(
-        requestId, madeMillis, author, by, scope, comment, from, preconditions, zones);
+        requestId, createdMillis, author, by, scope, comment, from, preconditions, zones);
   }
 
   /// The same with other versions for its whole zones.
@@ -74,8 +74,8 @@ public record EditRequest(
     var changed = new ArrayList<>(zones);
     try {
       changed.replaceAll(zone ->
-          zone instanceof ZoneEditRequest.Whole whole
-              ? new ZoneEditRequest.Whole(
+          zone instanceof ZoneEditRequest.FullZone whole
+              ? new ZoneEditRequest.FullZone(
                   change.apply(whole.version()), whole.mustBeNew(), whole.upload(), whole.history())
               : zone);
     } catch (RuntimeException | Error e) {
@@ -83,7 +83,7 @@ public record EditRequest(
       throw e;
     }
     return new EditRequest(
-        requestId, madeMillis, author, node, scope, comment, source, preconditions, changed);
+        requestId, createdMillis, author, node, scope, comment, source, preconditions, changed);
   }
 
   /// Gives back what the request holds, when it is not handed to an editor.
@@ -93,7 +93,7 @@ public record EditRequest(
 
   private static void release(List<ZoneEditRequest> zones) {
     for (var zone : zones) {
-      if (zone instanceof ZoneEditRequest.Whole whole) {
+      if (zone instanceof ZoneEditRequest.FullZone whole) {
         whole.version().release();
       }
     }

@@ -6,7 +6,7 @@ import io.swarmdns.proto.SubmitRequest;
 /// Where an edit comes from: some zones take edits from one source alone.
 public sealed interface EditSource {
   /// Somebody who may edit the zones.
-  record People() implements EditSource {}
+  record User() implements EditSource {}
 
   /// The file that the zones follow.
   ///
@@ -33,6 +33,6 @@ public sealed interface EditSource {
     if (request.getFromPrimary()) {
       return new Primary();
     }
-    return request.hasSigning() ? new Signer() : new People();
+    return request.hasSigning() ? new Signer() : new User();
   }
 }

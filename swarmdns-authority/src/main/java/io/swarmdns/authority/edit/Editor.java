@@ -52,7 +52,7 @@ public final class Editor {
   private static final Logger LOG = LoggerFactory.getLogger(Editor.class);
 
   /// Entries under way at most: while one is made durable, the next is on its way to the others.
-  private static final int ENTRIES_MAX = 2;
+  private static final int IN_FLIGHT_MAX = 2;
 
   /// Requests in an entry at most.
   private static final int BATCH_MAX = 4_096;
@@ -70,11 +70,11 @@ public final class Editor {
   private static final int PERSISTENT_FAILURES = 3;
 
   private final GroupState state;
-  private final OwnEntries own;
+  private final OwnEntries proposedVersions;
   private final ReplicatedLog log;
   private final Executor serial;
   private final InstantSource clock;
-  private final LongSupplier numbers;
+  private final LongSupplier leadershipIds;
   private final IntSupplier level;
   private final RequestTranslator translator;
   private final int batchBytesMax;
@@ -84,13 +84,13 @@ public final class Editor {
 
   private final Deque<Task> queue = new ArrayDeque<>();
   private final Map<ByteString, CompletableFuture<EditOutcome>> waiting = new HashMap<>();
-  private volatile boolean leads;
+  private volatile boolean isLeader;
 
   /// Tasks that were passed to the serial executor and have not finished.
-  private final AtomicInteger turns = new AtomicInteger();
+  private final AtomicInteger scheduledTasks = new AtomicInteger();
 
   /// See [#progress].
-  private final AtomicLong steps = new AtomicLong();
+  private final AtomicLong progressCount = new AtomicLong();
 
   /// Failures since the last commit that no single request caused.
   private final AtomicInteger failures = new AtomicInteger();
@@ -98,10 +98,10 @@ public final class Editor {
   // Of the serial executor's tasks alone.
   private long leadership;
   private long sequence;
-  private int entriesUnderWay;
+  private int entriesInFlight;
 
   /// Settings decide about edits: none is looked at before they are what they will be.
-  private boolean settingsUnderWay;
+  private boolean settingsInFlight;
 
   private boolean stalled;
   private final List<Refusal> refusals = new ArrayList<>();
@@ -129,36 +129,36 @@ public final class Editor {
   private record Refusal(Task task, EditOutcome outcome) {}
 
   /// @param serial runs one task at a time, in order
-  /// @param numbers random ones, for each leadership another
+  /// @param leadershipIds random ones, for each leadership another
   /// @param level the swarm's [FeatureLevel]
   public Editor(
       GroupState state,
-      OwnEntries own,
+      OwnEntries proposedVersions,
       ReplicatedLog log,
       Executor serial,
       InstantSource clock,
-      LongSupplier numbers,
+      LongSupplier leadershipIds,
       IntSupplier level) {
     this.state = state;
-    this.own = own;
+    this.proposedVersions = proposedVersions;
     this.log = log;
     this.serial = serial;
     this.clock = clock;
-    this.numbers = numbers;
+    this.leadershipIds = leadershipIds;
     this.level = level;
     translator = new RequestTranslator(state);
     batchBytesMax = log.entryBytesMax() / 2;
-    state.subscribe((position, results) -> applied(results));
+    state.subscribe((position, results) -> onApplied(results));
     log.subscribe(
         new LogListener() {
           @Override
           public void leadershipGained(long term) {
-            inOneTurn(Editor.this::begin);
+            runSerially(Editor.this::begin);
           }
 
           @Override
           public void leadershipLost(long term) {
-            inOneTurn(Editor.this::end);
+            runSerially(Editor.this::end);
           }
         });
   }
@@ -199,12 +199,12 @@ public final class Editor {
   public Optional<EditOutcome> tooOld(EditRequest request) {
     return state.outcome(request.requestId()).isPresent()
         ? Optional.empty()
-        : objectionToAge(request);
+        : checkAge(request);
   }
 
-  private Optional<EditOutcome> objectionToAge(EditRequest request) {
-    return RequestAge.objection(request.madeMillis(), state.forgottenUntilMillis(), clock.millis())
-        .map(EditOutcome.NotMade::new);
+  private Optional<EditOutcome> checkAge(EditRequest request) {
+    return RequestAge.rejection(request.createdMillis(), state.forgottenUntilMillis(), clock.millis())
+        .map(EditOutcome.Rejected::new);
   }
 
   /// Changes settings.
@@ -226,15 +226,15 @@ public final class Editor {
   }
 
   /// Runs a task between two entries: all that it submits can go into one.
-  public void inOneTurn(Runnable task) {
-    turns.incrementAndGet();
+  public void runSerially(Runnable task) {
+    scheduledTasks.incrementAndGet();
     serial.execute(() -> {
       try {
         task.run();
       } catch (RuntimeException | Error e) {
         recover(e);
       } finally {
-        turns.decrementAndGet();
+        scheduledTasks.decrementAndGet();
       }
     });
   }
@@ -249,7 +249,7 @@ public final class Editor {
     refusals.clear();
     unconfirmed.forEach(refusal -> finish(refusal.task(), outcome));
     drain(outcome);
-    own.discard();
+    proposedVersions.discard();
   }
 
   private static EditOutcome editorFailed(Throwable failure) {
@@ -277,14 +277,14 @@ public final class Editor {
   /// wait for the editor's thread.
   public OptionalLong progress() {
     synchronized (lock) {
-      boolean idle = turns.get() == 0 && queue.isEmpty() && waiting.isEmpty() && !isFailing();
-      return idle ? OptionalLong.empty() : OptionalLong.of(steps.get());
+      boolean idle = scheduledTasks.get() == 0 && queue.isEmpty() && waiting.isEmpty() && !isFailing();
+      return idle ? OptionalLong.empty() : OptionalLong.of(progressCount.get());
     }
   }
 
   private void advance() {
     if (!isFailing()) {
-      steps.incrementAndGet();
+      progressCount.incrementAndGet();
     }
   }
 
@@ -305,15 +305,15 @@ public final class Editor {
   }
 
   /// Whether a request is done or under way: it must not be refused when it comes again.
-  public boolean knows(ByteString request) {
+  public boolean isKnown(ByteString request) {
     synchronized (lock) {
       return waiting.containsKey(request) || state.outcome(request).isPresent();
     }
   }
 
   /// Whether this node is the one that takes edits.
-  public boolean leads() {
-    return leads;
+  public boolean isLeader() {
+    return isLeader;
   }
 
   /// Lets the task wait for its turn, or tells what came of it without.
@@ -324,12 +324,12 @@ public final class Editor {
         if (done.isPresent()) {
           return Optional.of(CompletableFuture.completedFuture(outcome(done.get(), true)));
         }
-        var underWay = waiting.get(request);
-        if (underWay != null) {
-          return Optional.of(underWay);
+        var inFlight = waiting.get(request);
+        if (inFlight != null) {
+          return Optional.of(inFlight);
         }
       }
-      if (!leads) {
+      if (!isLeader) {
         return Optional.of(CompletableFuture.completedFuture(notLeader()));
       }
       if (!(task instanceof Task.Setting setting && FoundingGate.isEnrolment(setting.change()))) {
@@ -351,7 +351,7 @@ public final class Editor {
         return Optional.empty(); // a task of the executor is on its way already
       }
     }
-    inOneTurn(this::work);
+    runSerially(this::work);
     return Optional.empty();
   }
 
@@ -360,7 +360,7 @@ public final class Editor {
   }
 
   private static EditOutcome refused(Refused.Kind kind, String problem) {
-    return new EditOutcome.NotMade(ZoneMessages.refused(kind, Optional.empty(), problem));
+    return new EditOutcome.Rejected(ZoneMessages.refused(kind, Optional.empty(), problem));
   }
 
   private static EditOutcome outcome(Applied applied, boolean repeated) {
@@ -369,23 +369,23 @@ public final class Editor {
       case Applied.Denied(long _, var refused) ->
           refused.getKind() == Refused.Kind.STALE
               ? new EditOutcome.Unknown("the leader changed meanwhile")
-              : new EditOutcome.NotMade(refused);
+              : new EditOutcome.Rejected(refused);
     };
   }
 
   private void begin() {
-    leads = true; // first, so that the next request retries whatever fails below
-    leadership = numbers.getAsLong();
+    isLeader = true; // first, so that the next request retries whatever fails below
+    leadership = leadershipIds.getAsLong();
     sequence = 0;
     stalled = false;
-    own.begin(leadership);
+    proposedVersions.begin(leadership);
     work();
   }
 
   private void end() {
-    leads = false;
+    isLeader = false;
     failures.set(0);
-    own.discard();
+    proposedVersions.discard();
     drain(notLeader());
   }
 
@@ -410,9 +410,9 @@ public final class Editor {
   }
 
   private void proposeAll() {
-    while (leads && entriesUnderWay < ENTRIES_MAX && !settingsUnderWay) {
+    while (isLeader && entriesInFlight < IN_FLIGHT_MAX && !settingsInFlight) {
       if (stalled) {
-        if (entriesUnderWay > 0) {
+        if (entriesInFlight > 0) {
           return;
         }
         begin();
@@ -449,7 +449,7 @@ public final class Editor {
         if (task == null || (!(task instanceof Task.Edit) && !batch.tasks.isEmpty())) {
           break;
         }
-        if ((entriesUnderWay > 0 || !batch.tasks.isEmpty()) && needsRest(task)) {
+        if ((entriesInFlight > 0 || !batch.tasks.isEmpty()) && needsEmptyPipeline(task)) {
           break;
         }
         queue.removeFirst();
@@ -480,7 +480,7 @@ public final class Editor {
   }
 
   /// Whether the task is decided by what is committed: history knows nothing of what is proposed.
-  private boolean needsRest(Task task) {
+  private boolean needsEmptyPipeline(Task task) {
     try {
       return task instanceof Task.Edit(var request, var _) && translator.readsHistory(request);
     } catch (RuntimeException | Error e) {
@@ -499,7 +499,7 @@ public final class Editor {
     var proposal = prepared.get();
     boolean added = false;
     try {
-      var finished = translator.finished(edit.request(), proposal);
+      var finished = translator.toLogMessage(edit.request(), proposal);
       if (isTooLarge(finished)) {
         refuse(edit, tooLarge(finished));
         return;
@@ -511,7 +511,7 @@ public final class Editor {
       added = true;
     } finally {
       if (!added) {
-        own.withdraw(proposal);
+        proposedVersions.withdraw(proposal);
       }
     }
   }
@@ -526,24 +526,24 @@ public final class Editor {
         finish(edit, outcome(done.get(), true));
         return Optional.empty();
       }
-      var tooOld = objectionToAge(request);
+      var tooOld = checkAge(request);
       if (tooOld.isPresent()) {
         refuse(edit, tooOld.get());
         return Optional.empty();
       }
       switch (translator.translate(request)) {
         case RequestTranslator.Denied(var refused) ->
-            refuse(edit, new EditOutcome.NotMade(refused));
+            refuse(edit, new EditOutcome.Rejected(refused));
         case RequestTranslator.Changes(var changes) -> {
           var preconditions = translator.preconditions(request);
           ownsVersions = false; // the store releases them, even if it throws
-          switch (own.propose(changes, preconditions)) {
+          switch (proposedVersions.propose(changes, preconditions)) {
             case null -> {
               stalled = true;
               finish(edit, notLeader());
             }
             case io.swarmdns.zone.store.Refusal refusal ->
-                refuse(edit, new EditOutcome.NotMade(ZoneMessages.refused(refusal)));
+                refuse(edit, new EditOutcome.Rejected(ZoneMessages.refused(refusal)));
             case Proposal proposal -> {
               return Optional.of(proposal);
             }
@@ -576,11 +576,11 @@ public final class Editor {
     var _ =
         confirmed.whenComplete((_, failure) ->
             decided.forEach(refusal ->
-                finish(refusal.task(), failure == null ? refusal.outcome() : unmade(failure))));
+                finish(refusal.task(), failure == null ? refusal.outcome() : unconfirmedOutcome(failure))));
   }
 
   /// What became of an attempt of which nothing was proposed.
-  private EditOutcome unmade(Throwable failure) {
+  private EditOutcome unconfirmedOutcome(Throwable failure) {
     return outcome(failure) instanceof EditOutcome.NotLeader notLeader
         ? notLeader
         : new EditOutcome.Unknown("nobody confirms that this node leads: " + failure.getMessage());
@@ -611,14 +611,14 @@ public final class Editor {
             .setSequence(sequence)
             .build()
             .toByteArray();
-    if (!own.add(sequence, batch.proposals)) {
+    if (!proposedVersions.add(sequence, batch.proposals)) {
       batch.tasks.forEach(task -> finish(task, notLeader()));
       stalled = true;
       return;
     }
     sequence++;
-    entriesUnderWay++;
-    settingsUnderWay = batch.entry.hasSettings();
+    entriesInFlight++;
+    settingsInFlight = batch.entry.hasSettings();
     CompletableFuture<Long> committed;
     try {
       committed = log.propose(bytes);
@@ -628,19 +628,19 @@ public final class Editor {
       committed = CompletableFuture.failedFuture(e);
     }
     var _ =
-        committed.whenComplete((index, failure) -> inOneTurn(() -> settled(batch, index, failure)));
+        committed.whenComplete((index, failure) -> runSerially(() -> onProposalDone(batch, index, failure)));
   }
 
-  private void settled(Batch batch, @Nullable Long index, @Nullable Throwable failure) {
-    entriesUnderWay--;
-    settingsUnderWay &= !batch.entry.hasSettings();
+  private void onProposalDone(Batch batch, @Nullable Long index, @Nullable Throwable failure) {
+    entriesInFlight--;
+    settingsInFlight &= !batch.entry.hasSettings();
     if (failure != null) {
       // What was proposed after it is built upon it, so that nothing of ours is of use any more.
       stalled = true;
-      own.discard();
+      proposedVersions.discard();
       var outcome = outcome(failure);
       for (var task : batch.tasks) {
-        if (outcome instanceof EditOutcome.NotMade) {
+        if (outcome instanceof EditOutcome.Rejected) {
           refuse(task, outcome);
         } else {
           finish(task, outcome);
@@ -679,7 +679,7 @@ public final class Editor {
     };
   }
 
-  private void applied(Map<ByteString, Applied> results) {
+  private void onApplied(Map<ByteString, Applied> results) {
     results.forEach((request, result) -> {
       CompletableFuture<EditOutcome> outcome;
       synchronized (lock) {

@@ -47,7 +47,7 @@ public final class FoundingGate {
             + settings.awaitedFounders()
             + " founders have joined it; start the other founders, and see swarmctl node list";
     return Optional.of(
-        new EditOutcome.NotMade(
+        new EditOutcome.Rejected(
             ZoneMessages.refused(Refused.Kind.NO_LEADER, Optional.empty(), reason)));
   }
 }

@@ -49,31 +49,31 @@ record RequestTranslator(GroupState state) {
         return denied(
             Refused.Kind.NOT_ALLOWED, origin, request.author() + " may not edit " + origin);
       }
-      var obstacle = obstacle(request.source(), zone);
-      if (obstacle.isPresent()) {
-        return obstacle.get();
+      var rejection = rejection(request.source(), zone);
+      if (rejection.isPresent()) {
+        return rejection.get();
       }
       switch (zone) {
-        case ZoneEditRequest.Steps(var _, var operations) ->
+        case ZoneEditRequest.Incremental(var _, var operations) ->
             changes.add(new ZoneChange.Update(origin, operations));
-        case ZoneEditRequest.Dynamic(var _, var operations) ->
+        case ZoneEditRequest.DnsUpdate(var _, var operations) ->
             changes.add(new ZoneChange.Dynamic(origin, operations));
         case ZoneEditRequest.Difference(var _, var difference) ->
             changes.add(
                 new ZoneChange.Update(
                     origin,
-                    operations(aboveResigned(request, origin, difference)),
-                    isOfOthers(origin)
+                    operations(adjustSerial(request, origin, difference)),
+                    isReadOnly(origin)
                         ? ZoneChange.Unsigning.NOT_OURS
                         : ZoneChange.Unsigning.ALLOWED));
-        case ZoneEditRequest.Whole whole -> changes.add(whole(whole));
+        case ZoneEditRequest.FullZone whole -> changes.add(fullZoneChange(whole));
         case ZoneEditRequest.Signing(var _, var names, boolean isAnew) ->
             changes.add(new ZoneChange.Sign(origin, names, isAnew));
         case ZoneEditRequest.Removal(var _) -> changes.add(new ZoneChange.Remove(origin));
         case ZoneEditRequest.Undo(var _, int serial) -> {
           try {
             changes.add(
-                new ZoneChange.Update(origin, operations(new Undoing(state, origin).of(serial))));
+                new ZoneChange.Update(origin, operations(new ChangeUndo(state, origin).inverseOf(serial))));
           } catch (ChangesetRefused e) {
             return new Denied(e.refused());
           }
@@ -93,7 +93,7 @@ record RequestTranslator(GroupState state) {
                     + origin);
           }
           if (!state.isSignedHere(origin) && isSigned(origin, steps.get())) {
-            return denied(Refused.Kind.INVALID, origin, signedThen(origin, serial));
+            return denied(Refused.Kind.INVALID, origin, signedRollbackError(origin, serial));
           }
           changes.add(new ZoneChange.Update(origin, operations(rollBack(origin, steps.get()))));
         }
@@ -107,11 +107,11 @@ record RequestTranslator(GroupState state) {
     return request.zones().stream()
             .anyMatch(zone ->
                 zone instanceof ZoneEditRequest.RollBack || zone instanceof ZoneEditRequest.Undo)
-        || request.preconditions().stream().anyMatch(each -> outlastsSigning(request, each));
+        || request.preconditions().stream().anyMatch(each -> survivesResigning(request, each));
   }
 
   /// A difference brings the next serial along, which new signatures may have taken meanwhile.
-  private List<RRsetChange> aboveResigned(
+  private List<RRsetChange> adjustSerial(
       EditRequest request, DomainName origin, List<RRsetChange> difference) {
     var last = state.lastChange(origin);
     if (last.isEmpty() || preconditions(request).equals(request.preconditions())) {
@@ -133,31 +133,31 @@ record RequestTranslator(GroupState state) {
     return request.preconditions().stream()
         .map(each ->
             each instanceof Precondition.SerialIs(var origin, int serial)
-                    && outlastsSigning(request, each)
+                    && survivesResigning(request, each)
                 ? new Precondition.SerialIs(origin, Resigning.serialNow(state, origin, serial))
                 : each)
         .toList();
   }
 
   /// A whole zone brings its serial along, signed: who has made it makes it anew.
-  private boolean outlastsSigning(EditRequest request, Precondition precondition) {
+  private boolean survivesResigning(EditRequest request, Precondition precondition) {
     return precondition instanceof Precondition.SerialIs(var origin, int _)
         && state.isSignedHere(origin)
-        && request.zones().stream().noneMatch(ZoneEditRequest.Whole.class::isInstance);
+        && request.zones().stream().noneMatch(ZoneEditRequest.FullZone.class::isInstance);
   }
 
-  private static boolean isOfPrimary(EditSource source) {
+  private static boolean isFromPrimary(EditSource source) {
     return source instanceof EditSource.Primary;
   }
 
   /// Whether others answer for the zone's content.
-  private boolean isOfOthers(DomainName origin) {
+  private boolean isReadOnly(DomainName origin) {
     return state.primarySource(origin).isPresent() || state.isOfferedCatalog(origin);
   }
 
-  private ZoneChange whole(ZoneEditRequest.Whole zone) {
+  private ZoneChange fullZoneChange(ZoneEditRequest.FullZone zone) {
     var version = zone.version();
-    if (isOfOthers(zone.origin())) {
+    if (isReadOnly(zone.origin())) {
       return new ZoneChange.Restore(version);
     }
     if (state.isOfFile(zone.origin())) {
@@ -167,21 +167,21 @@ record RequestTranslator(GroupState state) {
   }
 
   /// Why a zone takes no such edit from there; empty when it does.
-  private Optional<Denied> obstacle(EditSource source, ZoneEditRequest zone) {
+  private Optional<Denied> rejection(EditSource source, ZoneEditRequest zone) {
     // What signs a zone lives beside its data, wherever these come from.
     var other =
         source instanceof EditSource.Signer
             ? Optional.<Denied>empty()
-            : ofFile(source, zone)
-                .or(() -> ofPrimary(source, zone))
-                .or(() -> beingSigned(zone.origin()))
-                .or(() -> notesTooEarly(zone));
+            : checkFileSource(source, zone)
+                .or(() -> checkPrimarySource(source, zone))
+                .or(() -> checkNotSigning(zone.origin()))
+                .or(() -> checkNotesSupported(zone));
     return other.or(
-        () -> elsewhere(zone, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY));
+        () -> checkPlacement(zone, source instanceof EditSource.Move(var id) ? id : ByteString.EMPTY));
   }
 
-  private Optional<Denied> notesTooEarly(ZoneEditRequest zone) {
-    return zone instanceof ZoneEditRequest.Steps(var origin, var steps)
+  private Optional<Denied> checkNotesSupported(ZoneEditRequest zone) {
+    return zone instanceof ZoneEditRequest.Incremental(var origin, var steps)
             && steps.stream().anyMatch(RequestTranslator::writesNote)
             && state.featureLevel() < FeatureLevel.HTTP
         ? Optional.of(
@@ -197,7 +197,7 @@ record RequestTranslator(GroupState state) {
         || step instanceof EditOperation.AddRecords add && NoteKind.isNote(add.type());
   }
 
-  private Optional<Denied> beingSigned(DomainName origin) {
+  private Optional<Denied> checkNotSigning(DomainName origin) {
     return state.beingSigned().contains(origin)
         ? Optional.of(
             denied(
@@ -207,9 +207,9 @@ record RequestTranslator(GroupState state) {
         : Optional.empty();
   }
 
-  private Optional<Denied> ofFile(EditSource source, ZoneEditRequest zone) {
+  private Optional<Denied> checkFileSource(EditSource source, ZoneEditRequest zone) {
     var origin = zone.origin();
-    if (zone instanceof ZoneEditRequest.Dynamic) { // what updates write lives beside the text, too
+    if (zone instanceof ZoneEditRequest.DnsUpdate) { // what updates write lives beside the text, too
       return state.isOfFile(origin)
           ? Optional.of(
               denied(
@@ -237,21 +237,21 @@ record RequestTranslator(GroupState state) {
                         + origin));
   }
 
-  private Optional<Denied> ofPrimary(EditSource source, ZoneEditRequest zone) {
+  private Optional<Denied> checkPrimarySource(EditSource source, ZoneEditRequest zone) {
     if (source instanceof EditSource.Move) {
       return Optional.empty();
     }
     var origin = zone.origin();
     var primary = state.primarySource(origin);
-    if (isOfOthers(origin) != isOfPrimary(source)) {
+    if (isReadOnly(origin) != isFromPrimary(source)) {
       return Optional.of(
           denied(
               Refused.Kind.HAS_PRIMARY,
               origin,
               primary
-                  .map(from -> PrimaryNames.obstacle(origin, from))
+                  .map(from -> PrimaryServerText.readOnlyReason(origin, from))
                   .orElse(
-                      isOfOthers(origin)
+                      isReadOnly(origin)
                           ? "the zone is a catalog that the swarm itself keeps up to date; to edit"
                               + " or delete it, first swarmctl catalog release "
                               + origin
@@ -267,7 +267,7 @@ record RequestTranslator(GroupState state) {
 
   /// Why a zone is not edited here: it is on its way to another placement group, or in one. The
   /// steps of a move have their way as long as it is under way, and only then.
-  private Optional<Denied> elsewhere(ZoneEditRequest zone, ByteString move) {
+  private Optional<Denied> checkPlacement(ZoneEditRequest zone, ByteString move) {
     var origin = zone.origin();
     var placed = state.settings().placedZone(origin);
     if (!move.isEmpty()) {
@@ -285,7 +285,7 @@ record RequestTranslator(GroupState state) {
     if (placed.getGroup() == 0) {
       return Optional.empty();
     }
-    boolean mustBeNew = zone instanceof ZoneEditRequest.Whole whole && whole.mustBeNew();
+    boolean mustBeNew = zone instanceof ZoneEditRequest.FullZone whole && whole.mustBeNew();
     return Optional.of(
         denied(
             mustBeNew ? Refused.Kind.ZONE_EXISTS : Refused.Kind.MOVING,
@@ -333,7 +333,7 @@ record RequestTranslator(GroupState state) {
         && signatures.records().stream().anyMatch(data -> RRsetData.covered(data) == RrType.SOA);
   }
 
-  private static String signedThen(DomainName origin, int serial) {
+  private static String signedRollbackError(DomainName origin, int serial) {
     var then = Integer.toUnsignedString(serial);
     return "the zone is signed, now or at serial "
         + then
@@ -362,7 +362,7 @@ record RequestTranslator(GroupState state) {
   }
 
   /// The message for the log of what the store has made of a request.
-  FinishedChangeset finished(EditRequest request, Proposal proposal) {
+  FinishedChangeset toLogMessage(EditRequest request, Proposal proposal) {
     var finished =
         FinishedChangeset.newBuilder()
             .setRequestId(request.requestId())
@@ -375,9 +375,9 @@ record RequestTranslator(GroupState state) {
         message.clearBefore(); // the log has no such zone yet
       }
       if (result instanceof ZoneResult.Replaced replaced) {
-        var whole = wholeOf(request, replaced.origin());
+        var whole = findFullZone(request, replaced.origin());
         whole.ifPresent(asked -> message.addAllHistory(asked.history()));
-        var upload = whole.map(ZoneEditRequest.Whole::upload).orElse(ByteString.EMPTY);
+        var upload = whole.map(ZoneEditRequest.FullZone::upload).orElse(ByteString.EMPTY);
         if (upload.isEmpty()) {
           message.setStream(stream(replaced));
         } else {
@@ -389,10 +389,10 @@ record RequestTranslator(GroupState state) {
     return finished.build();
   }
 
-  private static Optional<ZoneEditRequest.Whole> wholeOf(EditRequest request, DomainName origin) {
+  private static Optional<ZoneEditRequest.FullZone> findFullZone(EditRequest request, DomainName origin) {
     return request.zones().stream()
-        .filter(ZoneEditRequest.Whole.class::isInstance)
-        .map(ZoneEditRequest.Whole.class::cast)
+        .filter(ZoneEditRequest.FullZone.class::isInstance)
+        .map(ZoneEditRequest.FullZone.class::cast)
         .filter(whole -> whole.origin().equals(origin))
         .findFirst();
   }

@@ -13,15 +13,15 @@ public sealed interface ZoneEditRequest {
   DomainName origin();
 
   /// Steps relative to what it is.
-  record Steps(DomainName origin, List<EditOperation> operations) implements ZoneEditRequest {
-    public Steps {
+  record Incremental(DomainName origin, List<EditOperation> operations) implements ZoneEditRequest {
+    public Incremental {
       operations = List.copyOf(operations);
     }
   }
 
   /// Steps of an update by DNS (RFC 2136).
-  record Dynamic(DomainName origin, List<EditOperation> operations) implements ZoneEditRequest {
-    public Dynamic {
+  record DnsUpdate(DomainName origin, List<EditOperation> operations) implements ZoneEditRequest {
+    public DnsUpdate {
       operations = List.copyOf(operations);
     }
   }
@@ -39,15 +39,15 @@ public sealed interface ZoneEditRequest {
   /// @param mustBeNew whether it is refused when the zone is there
   /// @param upload where its stream has been put into the log before; empty: it goes with the edit
   /// @param history of the zone in the placement group that it comes from, the oldest step first
-  record Whole(
+  record FullZone(
       ZoneVersion version, boolean mustBeNew, ByteString upload, List<HistoryRecord> history)
       implements ZoneEditRequest {
-    public Whole {
+    public FullZone {
       history = List.copyOf(history);
     }
 
     /// A content that comes from no other group.
-    public Whole(ZoneVersion version, boolean mustBeNew, ByteString upload) {
+    public FullZone(ZoneVersion version, boolean mustBeNew, ByteString upload) {
       this(version, mustBeNew, upload, List.of());
     }
 
@@ -60,8 +60,8 @@ public sealed interface ZoneEditRequest {
   /// Its signatures.
   ///
   /// @param names to look at beside the apex
-  /// @param isAnew whether all of it is signed, with a new chain of proofs
-  record Signing(DomainName origin, List<DomainName> names, boolean isAnew)
+  /// @param full whether all of it is signed, with a new chain of proofs
+  record Signing(DomainName origin, List<DomainName> names, boolean full)
       implements ZoneEditRequest {
     public Signing {
       names = List.copyOf(names);

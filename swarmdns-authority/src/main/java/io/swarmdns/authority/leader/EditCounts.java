@@ -25,7 +25,7 @@ public final class EditCounts {
     switch (outcome) {
       case null -> unknown.increment();
       case EditOutcome.Unknown _, EditOutcome.NotLeader _ -> unknown.increment();
-      case EditOutcome.NotMade(var why) ->
+      case EditOutcome.Rejected(var why) ->
           refused.computeIfAbsent(why.getKind(), _ -> new LongAdder()).increment();
       case EditOutcome.Committed _ -> {
         committed.increment();

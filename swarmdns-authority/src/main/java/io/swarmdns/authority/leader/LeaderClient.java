@@ -374,11 +374,11 @@ public final class LeaderClient {
           begun = true;
           again(reason);
         }
-        case EditOutcome.NotMade(var refused)
+        case EditOutcome.Rejected(var refused)
             when begun && refused.getKind() == Refused.Kind.OVERLOADED ->
             // Said before the leader looked whether an earlier try had done it.
             again("the leader has too much to do");
-        case EditOutcome.Committed _, EditOutcome.NotMade _ -> outcome.complete(result);
+        case EditOutcome.Committed _, EditOutcome.Rejected _ -> outcome.complete(result);
       }
     }
 
@@ -397,7 +397,7 @@ public final class LeaderClient {
 
     /// swarmctl recognizes this refusal by its first words, and retries.
     private static EditOutcome noLeader(String reason) {
-      return new EditOutcome.NotMade(
+      return new EditOutcome.Rejected(
           ZoneMessages.refused(
               Refused.Kind.NO_LEADER,
               Optional.empty(),

@@ -10,7 +10,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.EditSource;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -81,7 +81,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     this.authority = authority;
     this.sender = sender;
     spreading = new CommitSpreading(log);
-    lane = new BulkLane(this::edit, editor::inOneTurn);
+    lane = new BulkLane(this::edit, editor::runSerially);
   }
 
   @Override
@@ -98,11 +98,11 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Why this node does not do what another one hands on; empty when it does.
   private Optional<EditOutcome> obstacle(Optional<CertifiedSubject> caller, SubmitRequest request) {
-    if (!editor.leads()) {
+    if (!editor.isLeader()) {
       return Optional.of(notLeader());
     }
     return speaksFor(caller, request)
-        ? NodeRights.obstacle(settings.get(), name(caller), request).map(EditOutcome.NotMade::new)
+        ? NodeRights.obstacle(settings.get(), name(caller), request).map(EditOutcome.Rejected::new)
         : Optional.of(notItsFile());
   }
 
@@ -134,7 +134,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   private static EditOutcome notItsFile() {
-    return new EditOutcome.NotMade(
+    return new EditOutcome.Rejected(
         ZoneMessages.refused(
             Refused.Kind.NOT_ALLOWED,
             Optional.empty(),
@@ -158,12 +158,12 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   private CompletableFuture<EditOutcome> prepare(SubmitRequest request) {
-    if (!editor.leads()) {
+    if (!editor.isLeader()) {
       return CompletableFuture.completedFuture(notLeader());
     }
     var full = HeapRoom.OWN.obstacle(request, progress::fullVoter);
-    if (full.isPresent() && !editor.knows(request.getChangeset().getRequestId())) {
-      return CompletableFuture.completedFuture(new EditOutcome.NotMade(full.get()));
+    if (full.isPresent() && !editor.isKnown(request.getChangeset().getRequestId())) {
+      return CompletableFuture.completedFuture(new EditOutcome.Rejected(full.get()));
     }
     if (!request.getStream().isEmpty()) {
       return uploader.submitWhole(request);
@@ -173,13 +173,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           editor.submit(
               uploader
                   .signed(request, parsed(request))
-                  .taken(request.getNode(), EditSource.of(request)));
+                  .receivedBy(request.getNode(), EditSource.of(request)));
       if (request.getLive()) {
         var _ = outcome.thenRun(spreading::soon);
       }
       return outcome;
     } catch (ChangesetRefused e) {
-      return CompletableFuture.completedFuture(new EditOutcome.NotMade(e.refused()));
+      return CompletableFuture.completedFuture(new EditOutcome.Rejected(e.refused()));
     }
   }
 
@@ -202,9 +202,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     return new EditOutcome.NotLeader(log.leader());
   }
 
-  static Scope scope(SubmitRequest request) {
+  static ZoneScope scope(SubmitRequest request) {
     if (request.getAllZonesAllowed()) {
-      return Scope.ALL;
+      return ZoneScope.ALL;
     }
     var zones = new ArrayList<DomainName>();
     for (var zone : request.getZonesAllowedList().stream().limit(ZONES_ALLOWED_MAX).toList()) {
@@ -214,7 +214,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         // A name that is none allows nothing.
       }
     }
-    return new Scope(false, zones);
+    return new ZoneScope(false, zones);
   }
 
   private static void answer(
@@ -241,8 +241,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     var refused = NodeRights.obstacle(settings.get(), node, change);
     var author = author(node, change.getAuthor());
     answer(
-        refused.isPresent() && editor.leads()
-            ? CompletableFuture.completedFuture(new EditOutcome.NotMade(refused.get()))
+        refused.isPresent() && editor.isLeader()
+            ? CompletableFuture.completedFuture(new EditOutcome.Rejected(refused.get()))
             : change(change.toBuilder().setNode(node).setAuthor(author).build()),
         observer);
   }
@@ -254,7 +254,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Raft's read index (Ongaro 2014, §6.4).
   CompletableFuture<EditOutcome> newest() {
-    if (!editor.leads()) {
+    if (!editor.isLeader()) {
       return CompletableFuture.completedFuture(notLeader());
     }
     long index = log.status().committedIndex();
@@ -267,7 +267,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Takes a change of settings, from here or from another node.
   CompletableFuture<EditOutcome> change(SettingsChange change) {
-    return editor.leads() ? editor.submit(change) : CompletableFuture.completedFuture(notLeader());
+    return editor.isLeader() ? editor.submit(change) : CompletableFuture.completedFuture(notLeader());
   }
 
   @Override

@@ -92,7 +92,7 @@ final class PlaceChanges {
         .thenCompose(outcome -> {
           int half = bundle.size() / 2;
           if (half > 0
-              && outcome instanceof EditOutcome.NotMade(var refused)
+              && outcome instanceof EditOutcome.Rejected(var refused)
               && refused.getKind() == Refused.Kind.PRECONDITION) {
             return CompletableFuture.allOf(
                 send(bundle.subList(0, half)), send(bundle.subList(half, bundle.size())));

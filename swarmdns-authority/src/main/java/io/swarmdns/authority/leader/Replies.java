@@ -18,7 +18,7 @@ final class Replies {
       case EditOutcome.Committed(long index, var zones, boolean repeated) ->
           reply.setCommitted(
               Committed.newBuilder().setIndex(index).addAllZones(zones).setRepeated(repeated));
-      case EditOutcome.NotMade(var refused) -> reply.setRefused(refused);
+      case EditOutcome.Rejected(var refused) -> reply.setRefused(refused);
       case EditOutcome.NotLeader(Optional<String> leader) ->
           reply.setNotLeader(
               NotLeader.newBuilder().setLeader(leader.map(PeerIds::node).orElse("")));
@@ -36,7 +36,7 @@ final class Replies {
               reply.getCommitted().getIndex(),
               reply.getCommitted().getZonesList(),
               reply.getCommitted().getRepeated());
-      case REFUSED -> new EditOutcome.NotMade(reply.getRefused());
+      case REFUSED -> new EditOutcome.Rejected(reply.getRefused());
       case NOT_LEADER ->
           new EditOutcome.NotLeader(
               Optional.of(reply.getNotLeader().getLeader()).filter(name -> !name.isEmpty()));

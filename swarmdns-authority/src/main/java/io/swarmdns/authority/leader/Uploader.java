@@ -121,7 +121,7 @@ public final class Uploader {
 
   private static Optional<EditOutcome> refused(Refused.Kind kind, String problem) {
     return Optional.of(
-        new EditOutcome.NotMade(ZoneMessages.refused(kind, Optional.empty(), problem)));
+        new EditOutcome.Rejected(ZoneMessages.refused(kind, Optional.empty(), problem)));
   }
 
   /// Takes a zone. Who asks again while it is under way gets the same outcome.
@@ -254,7 +254,7 @@ public final class Uploader {
                 EditSource.of(header),
                 preconditions.get(),
                 List.of(
-                    new ZoneEditRequest.Whole(
+                    new ZoneEditRequest.FullZone(
                         version,
                         changeset.getZones(0).hasCreate(),
                         upload,
@@ -279,7 +279,7 @@ public final class Uploader {
 
   private static Refusal malformed(String problem) {
     return new Refusal(
-        new EditOutcome.NotMade(
+        new EditOutcome.Rejected(
             ZoneMessages.refused(Refused.Kind.MALFORMED, Optional.empty(), problem)));
   }
 
@@ -292,7 +292,7 @@ public final class Uploader {
     int taken = Math.clamp(mebibytes(stream.bytes()), 1, TOGETHER_MIB);
     room.acquireUninterruptibly(taken);
     try {
-      return editor.leads()
+      return editor.isLeader()
           ? uploadNow(header, stream, zone)
           : new EditOutcome.NotLeader(Optional.empty());
     } finally {
@@ -321,7 +321,7 @@ public final class Uploader {
           yield failed.get();
         }
         // The parts may have taken longer than requests are remembered.
-        var outcome = editor.submit(edit.madeAt(0)).join();
+        var outcome = editor.submit(edit.createdAt(0)).join();
         if (!(outcome instanceof EditOutcome.Committed)) {
           // Nobody will name the parts: every node would keep them, and take no snapshot meanwhile.
           abandon(request);
@@ -349,7 +349,7 @@ public final class Uploader {
   private Optional<EditOutcome> sendParts(
       SubmitRequest header, SpoolFile stream, EditRequest edit) {
     var upload = header.getChangeset().getRequestId();
-    var zone = ((ZoneEditRequest.Whole) edit.zones().getFirst()).version();
+    var zone = ((ZoneEditRequest.FullZone) edit.zones().getFirst()).version();
     if (!state.isSignedHere(zone.origin()) || isComplete(header)) {
       return sendParts(upload, stream.open());
     }

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.submit;
 
-import io.swarmdns.authority.edit.PrimaryNames;
+import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
@@ -22,7 +22,7 @@ public final class FollowedZones {
           Refusals.of(
               Refused.Kind.HAS_PRIMARY,
               origin,
-              PrimaryNames.obstacle(origin, primary.get()),
+              PrimaryServerText.readOnlyReason(origin, primary.get()),
               fileAt.isEmpty() ? "" : "or take the file away"));
     }
     var placed = state.settings().placedZones().get(origin);

@@ -195,7 +195,7 @@ record MovedCopy(ZoneMove.Doors doors) {
   private static Optional<Refused> refusal(DomainName origin, EditOutcome outcome) {
     return switch (outcome) {
       case EditOutcome.Committed _ -> Optional.empty();
-      case EditOutcome.NotMade(var refused) -> Optional.of(refused);
+      case EditOutcome.Rejected(var refused) -> Optional.of(refused);
       case EditOutcome.NotLeader _ ->
           refused(Refused.Kind.NO_LEADER, origin, "nobody leads the zone's placement group now");
       case EditOutcome.Unknown(String why) -> refused(Refused.Kind.NO_LEADER, origin, why);

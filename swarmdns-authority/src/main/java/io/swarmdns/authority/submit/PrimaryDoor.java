@@ -83,7 +83,7 @@ public record PrimaryDoor(GroupParts group, ZoneNames names, RandomGenerator ran
     try (var stream = ZoneStream.of(next, group.state().uploadDirectory())) {
       return stream.submit(edit, group.leader());
     } catch (IOException e) {
-      return new EditOutcome.NotMade(
+      return new EditOutcome.Rejected(
           Refusals.of(
               Refused.Kind.DISK_FULL,
               next.origin(),

@@ -140,7 +140,7 @@ public record SettingsDoor(
         awaitApplied(index);
         yield new Outcome.Made();
       }
-      case EditOutcome.NotMade(var refused) ->
+      case EditOutcome.Rejected(var refused) ->
           new Outcome.NotMade(refused.getKind(), Refusals.text(refused));
       case EditOutcome.NotLeader _ ->
           new Outcome.NotMade(Refused.Kind.NO_LEADER, "nobody leads now: try again");

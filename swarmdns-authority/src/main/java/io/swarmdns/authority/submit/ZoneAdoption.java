@@ -68,6 +68,6 @@ public final class ZoneAdoption {
   }
 
   private static EditOutcome refused(Refused.Kind kind, DomainName origin, String why) {
-    return new EditOutcome.NotMade(Refusals.of(kind, origin, why, ""));
+    return new EditOutcome.Rejected(Refusals.of(kind, origin, why, ""));
   }
 }

@@ -90,7 +90,7 @@ public final class ZoneImport {
             Refused.Kind.SERIAL, order, "the zone was changed while the text was read", "");
       }
     }
-    return outcome instanceof EditOutcome.NotMade(var refused)
+    return outcome instanceof EditOutcome.Rejected(var refused)
             && refused.getKind() == Refused.Kind.ZONE_EXISTS
         ? notMade(
             Refused.Kind.MOVING, order, "somebody else makes the zone at this moment", "try again")
@@ -105,12 +105,12 @@ public final class ZoneImport {
             switch (applied) {
               case Applied.Done(long index, var zones) ->
                   new EditOutcome.Committed(index, zones, true);
-              case Applied.Denied(long _, var refused) -> new EditOutcome.NotMade(refused);
+              case Applied.Denied(long _, var refused) -> new EditOutcome.Rejected(refused);
             });
   }
 
   private static boolean hasMoved(Order order, EditOutcome outcome) {
-    return outcome instanceof EditOutcome.NotMade(var refused)
+    return outcome instanceof EditOutcome.Rejected(var refused)
         && switch (refused.getKind()) {
           case PRECONDITION, STALE -> true;
           case ZONE_EXISTS -> !order.header().getMustBeNew(); // by now, or in a moment
@@ -124,11 +124,11 @@ public final class ZoneImport {
     if (obstacle.isPresent()) {
       // An earlier attempt of this very request may be visible a moment before it is remembered.
       Thread.sleep(SETTLE_MILLIS);
-      return known(order).orElse(new EditOutcome.NotMade(obstacle.get()));
+      return known(order).orElse(new EditOutcome.Rejected(obstacle.get()));
     }
     try (var loaded = LoadedText.load(order.source(), order.origin(), base, order.stage())) {
       if (loaded.refused().isPresent()) {
-        return new EditOutcome.NotMade(loaded.refused().get());
+        return new EditOutcome.Rejected(loaded.refused().get());
       }
       return base.isNew() ? create(order, loaded) : change(order, base, loaded);
     }
@@ -156,7 +156,7 @@ public final class ZoneImport {
     }
     var broken = loaded.brokenSignature(base);
     if (broken.isPresent()) {
-      return new EditOutcome.NotMade(broken.get());
+      return new EditOutcome.Rejected(broken.get());
     }
     var zone = ZoneEdit.newBuilder().setOrigin(order.origin().toString());
     var unmoved =
@@ -217,6 +217,6 @@ public final class ZoneImport {
 
   private static EditOutcome notMade(
       Refused.Kind kind, Order order, String problem, String advice) {
-    return new EditOutcome.NotMade(Refusals.of(kind, order.origin(), problem, advice));
+    return new EditOutcome.Rejected(Refusals.of(kind, order.origin(), problem, advice));
   }
 }

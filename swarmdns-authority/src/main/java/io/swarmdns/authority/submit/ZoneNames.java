@@ -103,7 +103,7 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
     change.removed().forEach(origin -> before.put(origin, placed(origin)));
     var refused = take(change);
     if (refused.isPresent()) {
-      return new EditOutcome.NotMade(refused.get());
+      return new EditOutcome.Rejected(refused.get());
     }
     var outcome = work.run();
     switch (outcome) {
@@ -114,9 +114,9 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
         }
         return tell(change).<EditOutcome>map(EditOutcome.Unknown::new).orElse(outcome);
       }
-      case EditOutcome.NotMade(var why) when isFinal(why) ->
+      case EditOutcome.Rejected(var why) when isFinal(why) ->
           giveBack(change.author(), change.made(), (_, now) -> change.has(now));
-      case EditOutcome.NotMade _, EditOutcome.NotLeader _, EditOutcome.Unknown _ -> {}
+      case EditOutcome.Rejected _, EditOutcome.NotLeader _, EditOutcome.Unknown _ -> {}
     }
     return outcome;
   }

@@ -267,7 +267,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
       throws TransferFailed {
     return switch (outcome) {
       case EditOutcome.Committed _ -> ifCommitted;
-      case EditOutcome.NotMade(var refused) ->
+      case EditOutcome.Rejected(var refused) ->
           throw new TransferFailed("the swarm does not take the zone: " + Refusals.text(refused));
       case EditOutcome.NotLeader _ -> throw new TransferFailed("nobody leads the swarm now");
       case EditOutcome.Unknown(String why) ->

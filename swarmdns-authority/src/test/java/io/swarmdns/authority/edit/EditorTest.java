@@ -49,9 +49,9 @@ final class EditorTest {
 
   private final NameHash hasher = new NameHash(5);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
-  private final OwnEntries own = new OwnEntries(store);
-  private final GroupState state = new GroupState(store, own);
-  private final SlowLog log = new SlowLog();
+  private final OwnEntries proposedVersions = new OwnEntries(store);
+  private final GroupState state = new GroupState(store, proposedVersions);
+  private final ManualLog log = new ManualLog();
   private final ChangesetParser parser =
       new ChangesetParser(
           new ZoneTextLoader(hasher, InstantSource.system()),
@@ -59,14 +59,14 @@ final class EditorTest {
           store::serialAfter);
   private Instant now = Instant.parse("2026-03-01T12:00:00Z");
   private final Editor editor =
-      new Editor(state, own, log, Runnable::run, () -> now, () -> 7, () -> FeatureLevel.OURS);
+      new Editor(state, proposedVersions, log, Runnable::run, () -> now, () -> 7, () -> FeatureLevel.OURS);
   private long requests;
   private long nanos;
   private final StallDetector detector = new StallDetector(editor, () -> nanos);
 
   /// Applies entries one by one.
-  private final class SlowLog extends UnaskedLog {
-    private final Deque<Runnable> underWay = new ArrayDeque<>();
+  private final class ManualLog extends UnaskedLog {
+    private final Deque<Runnable> inFlight = new ArrayDeque<>();
     private long index;
     private boolean broken;
 
@@ -76,7 +76,7 @@ final class EditorTest {
         throw new IllegalStateException("injected");
       }
       var committed = new CompletableFuture<Long>();
-      underWay.add(() -> {
+      inFlight.add(() -> {
         state.apply(1, ++index, entry);
         committed.complete(index);
       });
@@ -84,8 +84,8 @@ final class EditorTest {
     }
 
     void commit() {
-      while (!underWay.isEmpty()) {
-        underWay.remove().run();
+      while (!inFlight.isEmpty()) {
+        inFlight.remove().run();
       }
     }
 
@@ -100,7 +100,7 @@ final class EditorTest {
     }
 
     @Override
-    public CompletableFuture<Void> spreadCommit() {
+    public CompletableFuture<Void> broadcastCommit() {
       return CompletableFuture.completedFuture(null);
     }
   }
@@ -115,7 +115,7 @@ final class EditorTest {
     var changeset =
         Changeset.newBuilder().setRequestId(requestId()).addZones(edit.setOrigin(ZONE)).build();
     return editor.submit(
-        parser.parse(changeset, "alice", Scope.ALL).taken("", new EditSource.Move(move)));
+        parser.parse(changeset, "alice", ZoneScope.ALL).receivedBy("", new EditSource.Move(move)));
   }
 
   private static ZoneEdit.Builder creation() {
@@ -143,47 +143,47 @@ final class EditorTest {
 
   private Refused.Kind refusal(CompletableFuture<EditOutcome> outcome) {
     log.commit();
-    return assertInstanceOf(EditOutcome.NotMade.class, outcome.join()).refused().getKind();
+    return assertInstanceOf(EditOutcome.Rejected.class, outcome.join()).refused().getKind();
   }
 
-  private void isMade(CompletableFuture<EditOutcome> outcome) {
+  private void assertCommitted(CompletableFuture<EditOutcome> outcome) {
     log.commit();
     assertInstanceOf(EditOutcome.Committed.class, outcome.join());
   }
 
   @BeforeEach
-  void aZone() throws ChangesetRefused {
-    isMade(edit(creation(), ByteString.EMPTY));
+  void createZone() throws ChangesetRefused {
+    assertCommitted(edit(creation(), ByteString.EMPTY));
   }
 
   /// Else an edit could follow the settings in the log that forbid it.
   @Test
-  void anEditIsDecidedByTheSettingsThatWereAskedForBeforeIt() throws ChangesetRefused {
+  void anEditWaitsForEarlierSettingsChanges() throws ChangesetRefused {
     var moving = place(PlacedZone.newBuilder().setMovesTo(2).setMove(MOVE));
     var edit = edit(anotherAddress(), ByteString.EMPTY);
-    assertEquals(1, log.underWay.size(), "entries under way");
+    assertEquals(1, log.inFlight.size(), "entries under way");
     assertFalse(edit.isDone());
-    isMade(moving);
+    assertCommitted(moving);
     assertEquals(Refused.Kind.MOVING, refusal(edit));
   }
 
   @Test
-  void aZoneThatMovesIsEditedByItsMoveAlone() throws ChangesetRefused {
-    isMade(place(PlacedZone.newBuilder().setMovesTo(2).setMove(MOVE)));
+  void aMovingZoneAcceptsOnlyEditsOfItsMove() throws ChangesetRefused {
+    assertCommitted(place(PlacedZone.newBuilder().setMovesTo(2).setMove(MOVE)));
     assertEquals(Refused.Kind.MOVING, refusal(edit(anotherAddress(), ByteString.EMPTY)));
     assertEquals(
         Refused.Kind.STALE, refusal(edit(anotherAddress(), ByteString.copyFromUtf8("another"))));
-    isMade(edit(anotherAddress(), MOVE));
+    assertCommitted(edit(anotherAddress(), MOVE));
   }
 
   @Test
-  void aMoveThatIsOverEditsNothing() throws ChangesetRefused {
+  void aFinishedMoveCannotEdit() throws ChangesetRefused {
     assertEquals(Refused.Kind.STALE, refusal(edit(ZoneEdit.newBuilder().setRemove(true), MOVE)));
   }
 
   @Test
   void aZoneOfAnotherGroupIsNotEditedHere() throws ChangesetRefused {
-    isMade(place(PlacedZone.newBuilder().setGroup(3)));
+    assertCommitted(place(PlacedZone.newBuilder().setGroup(3)));
     assertEquals(Refused.Kind.MOVING, refusal(edit(anotherAddress(), ByteString.EMPTY)));
     assertEquals(Refused.Kind.ZONE_EXISTS, refusal(edit(creation(), ByteString.EMPTY)));
   }
@@ -197,54 +197,54 @@ final class EditorTest {
             .setRequestId(request)
             .setMadeMillis(made.toEpochMilli())
             .addZones(ZoneEdit.newBuilder().setOrigin(ZONE).setOperations(operations));
-    return editor.submit(parser.parse(changeset.build(), "alice", Scope.ALL));
+    return editor.submit(parser.parse(changeset.build(), "alice", ZoneScope.ALL));
   }
 
-  private void expired(CompletableFuture<EditOutcome> outcome) {
+  private void assertExpired(CompletableFuture<EditOutcome> outcome) {
     log.commit();
-    var refused = assertInstanceOf(EditOutcome.NotMade.class, outcome.join()).refused();
+    var refused = assertInstanceOf(EditOutcome.Rejected.class, outcome.join()).refused();
     assertEquals(Refused.Kind.EXPIRED, refused.getKind());
     assertEquals(now.toEpochMilli(), refused.getNowMillis());
   }
 
-  private void isRepeated(CompletableFuture<EditOutcome> outcome) {
+  private void assertRepeated(CompletableFuture<EditOutcome> outcome) {
     assertTrue(assertInstanceOf(EditOutcome.Committed.class, outcome.join()).repeated());
   }
 
   /// Else it would undo newer edits.
   @Test
-  void aRequestThatIsForgottenIsNotDoneAgain() throws ChangesetRefused {
+  void anExpiredRequestIsNotAppliedAgain() throws ChangesetRefused {
     var request = requestId();
     var made = now;
-    isMade(setAddress(request, "192.0.2.1", made));
+    assertCommitted(setAddress(request, "192.0.2.1", made));
     now = now.plus(Duration.ofMinutes(9));
-    isRepeated(setAddress(request, "192.0.2.1", made));
+    assertRepeated(setAddress(request, "192.0.2.1", made));
     now = now.plus(Duration.ofMinutes(2));
-    isMade(setAddress(requestId(), "192.0.2.2", now));
-    expired(setAddress(request, "192.0.2.1", made));
-    isMade(setAddress(request, "192.0.2.1", Instant.EPOCH)); // as clients do that tell no time
+    assertCommitted(setAddress(requestId(), "192.0.2.2", now));
+    assertExpired(setAddress(request, "192.0.2.1", made));
+    assertCommitted(setAddress(request, "192.0.2.1", Instant.EPOCH)); // as clients do that tell no time
   }
 
   /// A clock that is ahead makes a request look young for longer than it is remembered.
   @Test
-  void aClockThatIsAheadHasNothingDoneTwice() throws ChangesetRefused {
-    expired(setAddress(requestId(), "192.0.2.1", now.plusSeconds(3)));
-    expired(setAddress(requestId(), "192.0.2.1", Instant.ofEpochMilli(-1)));
+  void aFastClientClockCausesNoDuplicates() throws ChangesetRefused {
+    assertExpired(setAddress(requestId(), "192.0.2.1", now.plusSeconds(3)));
+    assertExpired(setAddress(requestId(), "192.0.2.1", Instant.ofEpochMilli(-1)));
     var request = requestId();
-    var made = now.plusMillis(RequestAge.AHEAD_MAX_MILLIS);
-    isMade(setAddress(request, "192.0.2.1", made));
+    var made = now.plusMillis(RequestAge.CLOCK_SKEW_MAX_MILLIS);
+    assertCommitted(setAddress(request, "192.0.2.1", made));
     now = now.plusMillis(RequestLedger.KEPT_MILLIS + 1);
-    isMade(setAddress(requestId(), "192.0.2.2", now));
-    expired(setAddress(request, "192.0.2.1", made));
+    assertCommitted(setAddress(requestId(), "192.0.2.2", now));
+    assertExpired(setAddress(request, "192.0.2.1", made));
   }
 
   @Test
-  void aClockThatIsBehindIsPutRightByTheRefusal() throws ChangesetRefused {
+  void aRejectionReportsTheTimeToASlowClock() throws ChangesetRefused {
     now = now.plus(Duration.ofMinutes(15));
-    isMade(setAddress(requestId(), "192.0.2.2", now)); // the zone's creation is forgotten
+    assertCommitted(setAddress(requestId(), "192.0.2.2", now)); // the zone's creation is forgotten
     var request = requestId();
-    expired(setAddress(request, "192.0.2.1", now.minus(Duration.ofMinutes(20))));
-    isMade(setAddress(request, "192.0.2.1", now));
+    assertExpired(setAddress(request, "192.0.2.1", now.minus(Duration.ofMinutes(20))));
+    assertCommitted(setAddress(request, "192.0.2.1", now));
   }
 
   /// Nor does it go on writing times of the future once it was put right.
@@ -252,21 +252,21 @@ final class EditorTest {
   void aLeaderWhoseClockWasAheadDoesNotStopEdits() throws ChangesetRefused {
     var right = now.plusSeconds(10);
     now = now.plus(Duration.ofDays(27));
-    isMade(setAddress(requestId(), "192.0.2.1", now));
+    assertCommitted(setAddress(requestId(), "192.0.2.1", now));
     now = right;
-    isMade(setAddress(requestId(), "192.0.2.2", now));
+    assertCommitted(setAddress(requestId(), "192.0.2.2", now));
     assertEquals(right.toEpochMilli(), state.position().timeMillis());
     now = right.minusSeconds(1);
-    isMade(setAddress(requestId(), "192.0.2.3", now));
+    assertCommitted(setAddress(requestId(), "192.0.2.3", now));
     assertEquals(right.toEpochMilli(), state.position().timeMillis());
-    expired(setAddress(requestId(), "192.0.2.4", right.minus(Duration.ofMinutes(1))));
+    assertExpired(setAddress(requestId(), "192.0.2.4", right.minus(Duration.ofMinutes(1))));
   }
 
   /// It came here: what is left elsewhere does not matter to edits.
   @Test
   void aZoneThatHasMovedHereIsEdited() throws ChangesetRefused {
-    isMade(place(PlacedZone.newBuilder().setMovesFrom(3).setMove(MOVE)));
-    isMade(edit(anotherAddress(), ByteString.EMPTY));
+    assertCommitted(place(PlacedZone.newBuilder().setMovesFrom(3).setMove(MOVE)));
+    assertCommitted(edit(anotherAddress(), ByteString.EMPTY));
   }
 
   /// Queues three edits behind a change of settings, so that they are prepared for one entry.
@@ -282,10 +282,10 @@ final class EditorTest {
                     .addZones(creation().setOrigin(BROKEN.toString()))
                     .build(),
                 "alice",
-                Scope.ALL));
+                ZoneScope.ALL));
     var last = setAddress(requestId(), "192.0.2.3", now);
     breakTheMiddleEdit.run();
-    isMade(settings);
+    assertCommitted(settings);
     assertTrue(first.isDone() && failing.isDone() && last.isDone());
     assertEquals(Refused.Kind.INTERNAL, refusal(failing));
     var before = assertInstanceOf(EditOutcome.Committed.class, first.join());
@@ -323,8 +323,8 @@ final class EditorTest {
   @Test
   void aFailedRetryOfACommittedRequestIsNotRejected() throws ChangesetRefused {
     var request = requestId();
-    isMade(setAddress(request, "192.0.2.1", now));
-    isRepeated(editor.reject(request, new IllegalStateException("injected")));
+    assertCommitted(setAddress(request, "192.0.2.1", now));
+    assertRepeated(editor.reject(request, new IllegalStateException("injected")));
   }
 
   private void checkAfter(Duration time) {
@@ -341,7 +341,7 @@ final class EditorTest {
       var edit = setAddress(requestId(), "192.0.2." + i, now);
       checkAfter(StallDetector.STALL_AFTER.minusSeconds(1));
       assertFalse(detector.isStalled());
-      isMade(edit);
+      assertCommitted(edit);
     }
   }
 
@@ -359,7 +359,7 @@ final class EditorTest {
     }
     log.commit();
     assertEquals(3, log.index, "the zone's creation and the two proposed edits");
-    isRepeated(setAddress(request, "192.0.2.1", now));
+    assertRepeated(setAddress(request, "192.0.2.1", now));
     detector.check();
     assertFalse(detector.isStalled());
   }
@@ -375,7 +375,7 @@ final class EditorTest {
     checkAfter(StallDetector.STALL_AFTER);
     assertTrue(detector.isStalled());
     log.broken = false;
-    isMade(setAddress(requestId(), "192.0.2.1", now));
+    assertCommitted(setAddress(requestId(), "192.0.2.1", now));
     detector.check();
     assertFalse(detector.isStalled());
   }

@@ -54,7 +54,7 @@ final class LeaderClientTest {
   private static final long PATIENCE_SECONDS = 60;
   private static final EditOutcome DONE = new EditOutcome.Committed(7, List.of(), true);
   private static final EditOutcome OVERLOADED =
-      new EditOutcome.NotMade(
+      new EditOutcome.Rejected(
           ZoneMessages.refused(Refused.Kind.OVERLOADED, Optional.empty(), "much to do"));
   private static final EditOutcome FAILED = new EditOutcome.Unknown("the stream breaks");
 

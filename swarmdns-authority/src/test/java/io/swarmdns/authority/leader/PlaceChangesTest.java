@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class PlaceChangesTest {
   private static final EditOutcome MADE = new EditOutcome.Committed(1, List.of(), false);
   private static final EditOutcome REFUSED =
-      new EditOutcome.NotMade(Refused.newBuilder().setKind(Refused.Kind.PRECONDITION).build());
+      new EditOutcome.Rejected(Refused.newBuilder().setKind(Refused.Kind.PRECONDITION).build());
 
   private final CompletableFuture<EditOutcome> first = new CompletableFuture<>();
   private final List<String> sent = new ArrayList<>();

@@ -21,14 +21,14 @@ import java.util.concurrent.CompletableFuture;
 final class EditorFaults {
   enum Stage {
     LEADERSHIP("Editor.begin", 3),
-    ORDERING("Editor.needsRest", 2),
-    AGE_CHECK("Editor.objectionToAge", 40),
+    ORDERING("Editor.needsEmptyPipeline", 2),
+    AGE_CHECK("Editor.checkAge", 40),
     TRANSLATION("RequestTranslator.translate", 100),
     PRECONDITIONS("RequestTranslator.preconditions", 3),
     SIGNING("OwnEntries.propose", 30),
     SERIAL("OwnEntries.propose", 30),
     VALIDATION("OwnEntries.propose", 20),
-    ENCODING("RequestTranslator.finished", 15),
+    ENCODING("RequestTranslator.toLogMessage", 15),
     ENTRY_TIME("Editor.nextTimeMillis", 40),
     ENTRY_FORMAT("Editor.format", 40),
     APPEND("Editor.propose", 40),

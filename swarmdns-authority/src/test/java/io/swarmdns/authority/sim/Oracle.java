@@ -342,7 +342,7 @@ final class Oracle {
         }
         acknowledged.merge(edit.id(), 1, Integer::sum);
       }
-      case EditOutcome.NotMade _ -> {
+      case EditOutcome.Rejected _ -> {
         refused.add(edit.id());
         if (done.containsKey(edit.id())) {
           throw new Violation(SwarmModel.idText(edit.id()) + " was refused after it was done");

@@ -53,7 +53,7 @@ final class RestProbe {
     done(zones(holding(FIRST_SERIAL), steps(set(THERE, "new"))), 1);
     for (var condition : broken()) {
       var outcome = swarm.askAtRest(zones(List.of(condition), steps(set(THERE, "never"))));
-      if (!(outcome instanceof EditOutcome.NotMade(var why))
+      if (!(outcome instanceof EditOutcome.Rejected(var why))
           || !BY_PRECONDITION.contains(why.getKind())) {
         throw new Violation("at rest, against " + condition + ": " + outcome);
       }
@@ -154,7 +154,7 @@ final class RestProbe {
 
   private void refused(SimEdit edit, Refused.Kind kind) {
     var outcome = swarm.askAtRest(edit);
-    if (!(outcome instanceof EditOutcome.NotMade(var why)) || why.getKind() != kind) {
+    if (!(outcome instanceof EditOutcome.Rejected(var why)) || why.getKind() != kind) {
       throw new Violation("at rest, not refused as " + kind + ": " + edit.text() + ": " + outcome);
     }
   }

@@ -113,7 +113,7 @@ final class SimClient {
         }
         finish(then);
       }
-      case EditOutcome.NotMade _ -> finish(then);
+      case EditOutcome.Rejected _ -> finish(then);
       case EditOutcome.NotLeader _, EditOutcome.Unknown _ -> again(edit, live, then);
     }
   }

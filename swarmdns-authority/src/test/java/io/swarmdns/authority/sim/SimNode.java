@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressBoard;
@@ -237,8 +237,8 @@ final class SimNode {
 
   /// How many times in a row this node was seen to act as a leader that it is not.
   int falseLeads() {
-    boolean keepsProposals = !editor.leads() && store.proposalCount() > 0;
-    boolean leadsAlone = editor.leads() && log.status().role() != LogRole.LEADER;
+    boolean keepsProposals = !editor.isLeader() && store.proposalCount() > 0;
+    boolean leadsAlone = editor.isLeader() && log.status().role() != LogRole.LEADER;
     falseLeads = runs() && (keepsProposals || leadsAlone) ? falseLeads + 1 : 0;
     return falseLeads;
   }
@@ -248,7 +248,7 @@ final class SimNode {
   }
 
   boolean leads() {
-    return editor.leads();
+    return editor.isLeader();
   }
 
   GossipView.Facts facts() {
@@ -299,7 +299,7 @@ final class SimNode {
 
   private void tellLeader() {
     reportPlanned = false;
-    if (editor.leads()) {
+    if (editor.isLeader()) {
       return;
     }
     log.status()
@@ -311,7 +311,7 @@ final class SimNode {
 
   /// The leader tells all how far all are.
   private void news() {
-    if (editor.leads() && !newsPlanned) {
+    if (editor.isLeader() && !newsPlanned) {
       newsPlanned = true;
       process.after(process.random().nextLong(NEWS_MICROS), this::tellAll);
     }
@@ -337,7 +337,7 @@ final class SimNode {
   /// Once a second: what was lost on the way is said again.
   void repeatNews() {
     tellLeader();
-    if (editor.leads()) {
+    if (editor.isLeader()) {
       tellAll();
     }
   }
@@ -363,7 +363,7 @@ final class SimNode {
   }
 
   private void hear(AppliedReport report, long theirs) {
-    if (!editor.leads()) {
+    if (!editor.isLeader()) {
       return;
     }
     Long before = sessions.put(report.getNode(), theirs);
@@ -375,7 +375,7 @@ final class SimNode {
   }
 
   private void hear(SwarmProgress progress) {
-    if (progress.getTerm() < progressTerm || editor.leads()) {
+    if (progress.getTerm() < progressTerm || editor.isLeader()) {
       return;
     }
     if (progress.getTerm() > progressTerm) {
@@ -417,7 +417,7 @@ final class SimNode {
 
   /// A client's call: the edit goes to whoever leads.
   CompletableFuture<EditOutcome> edit(SimEdit edit, boolean live, long deadlineMicros) {
-    if (editor.leads()) {
+    if (editor.isLeader()) {
       return submit(edit, live);
     }
     var leader = log.status().leader();
@@ -535,16 +535,16 @@ final class SimNode {
           switch (zone) {
             case SimEdit.Steps(var origin, var operations, boolean byUpdate) ->
                 byUpdate
-                    ? new ZoneEditRequest.Dynamic(origin, operations)
-                    : new ZoneEditRequest.Steps(origin, operations);
+                    ? new ZoneEditRequest.DnsUpdate(origin, operations)
+                    : new ZoneEditRequest.Incremental(origin, operations);
             case SimEdit.Whole(var origin, var content, boolean mustBeNew) ->
-                new ZoneEditRequest.Whole(content.build(origin, hasher), mustBeNew, upload);
+                new ZoneEditRequest.FullZone(content.build(origin, hasher), mustBeNew, upload);
             case SimEdit.Removal(var origin) -> new ZoneEditRequest.Removal(origin);
             case SimEdit.RollBack(var origin, int serial) ->
                 new ZoneEditRequest.RollBack(origin, serial);
           });
     }
-    return new EditRequest(edit.id(), "sim", Scope.ALL, "", edit.preconditions(), zones);
+    return new EditRequest(edit.id(), "sim", ZoneScope.ALL, "", edit.preconditions(), zones);
   }
 
   /// After the process died: gives back what a dead process's memory would not hold any more.

@@ -341,7 +341,7 @@ final class SimSwarm {
         }
         if (outcome.isDone()
             && (outcome.join() instanceof EditOutcome.Committed
-                || outcome.join() instanceof EditOutcome.NotMade)) {
+                || outcome.join() instanceof EditOutcome.Rejected)) {
           oracle.told(edit, outcome.join());
           return outcome.join();
         }

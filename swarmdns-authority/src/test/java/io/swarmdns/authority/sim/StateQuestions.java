@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.edit.Scope;
+import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.state.Applied;
 import io.swarmdns.authority.state.FeatureLevel;
@@ -111,7 +111,7 @@ final class StateQuestions {
     run();
     edit(
         editor,
-        new ZoneEditRequest.Whole(
+        new ZoneEditRequest.FullZone(
             ModelZone.of(ORIGIN, 1).build(ORIGIN, leader.store.hasher()), true, ByteString.EMPTY));
     for (int i = 0; i < STEPS; i++) {
       edit(editor, set("n" + i % 20, i, 1 + random.nextInt(10)));
@@ -129,7 +129,7 @@ final class StateQuestions {
 
   private static ZoneEditRequest set(String label, int ttl, int bytes) {
     var owner = DomainName.parse(label + "." + ORIGIN);
-    return new ZoneEditRequest.Steps(
+    return new ZoneEditRequest.Incremental(
         ORIGIN,
         List.of(new EditOperation.SetRRset(owner, TYPE_TXT, ttl, List.of(text(bytes, ttl)))));
   }
@@ -154,7 +154,7 @@ final class StateQuestions {
 
   private void edit(Editor editor, ZoneEditRequest zone) {
     var outcome =
-        editor.submit(new EditRequest(requestId(), "a", Scope.ALL, "", List.of(), List.of(zone)));
+        editor.submit(new EditRequest(requestId(), "a", ZoneScope.ALL, "", List.of(), List.of(zone)));
     now += random.nextInt(3);
     run();
     if (!(outcome.getNow(new EditOutcome.Unknown("it waits")) instanceof EditOutcome.Committed)) {

@@ -59,11 +59,11 @@ public final class BroughtZones {
           LOG.info("zone {}, which this node had when it was alone, is the swarm's", zone.origin());
           yield true;
         }
-        case EditOutcome.NotMade(var why) when why.getKind() == Refused.Kind.ZONE_EXISTS -> {
+        case EditOutcome.Rejected(var why) when why.getKind() == Refused.Kind.ZONE_EXISTS -> {
           LOG.warn("zone {} stays what the swarm has, not what this node had", zone.origin());
           yield true;
         }
-        case EditOutcome.NotMade(var why) -> {
+        case EditOutcome.Rejected(var why) -> {
           LOG.warn("zone {} is not taken now: {}", zone.origin(), why.getProblemsList());
           yield false;
         }

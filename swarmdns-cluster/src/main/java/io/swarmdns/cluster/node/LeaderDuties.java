@@ -59,7 +59,7 @@ final class LeaderDuties {
   }
 
   void tick() {
-    if (!editor.leads() || (underWay != null && !underWay.isDone())) {
+    if (!editor.isLeader() || (underWay != null && !underWay.isDone())) {
       return;
     }
     var settings = parts.state().settings();

@@ -139,7 +139,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
         var _ = group.waits().awaitAll(committed.index(), LIVE_MILLIS_MAX);
         yield new Result(Rcode.NOERROR, committed.zones().isEmpty() ? NOTHING_CHANGED : "");
       }
-      case EditOutcome.NotMade(var refused) ->
+      case EditOutcome.Rejected(var refused) ->
           new Result(rcode(refused), isOfSigned(refused, update, group) ? SIGNED : text(refused));
       case EditOutcome.NotLeader _ -> new Result(Rcode.SERVFAIL, "no node leads now");
       case EditOutcome.Unknown(var why) -> new Result(Rcode.SERVFAIL, why);

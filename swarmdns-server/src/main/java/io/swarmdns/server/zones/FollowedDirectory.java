@@ -318,7 +318,7 @@ public final class FollowedDirectory {
           LOG.warn("{}: {}", file.path(), stage.warning());
         }
       }
-      case EditOutcome.NotMade(var refused) -> {
+      case EditOutcome.Rejected(var refused) -> {
         known.computeIfPresent(file.origin(), (_, zone) -> zone.refused());
         if (last != null && last.problems().refuse()) {
           account.failed(file.origin(), LoadAccount.firstError(file, last));
@@ -398,7 +398,7 @@ public final class FollowedDirectory {
   private static Optional<Refused> refusal(EditOutcome outcome) throws NoEdits {
     return switch (outcome) {
       case EditOutcome.Committed _ -> Optional.empty();
-      case EditOutcome.NotMade(var refused) -> {
+      case EditOutcome.Rejected(var refused) -> {
         checkWhetherTaken(refused);
         yield Optional.of(refused);
       }

@@ -19,13 +19,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Takes one change out of a zone's past, and leaves those that came after it.
-record Undoing(GroupState state, DomainName origin) {
+record ChangeUndo(GroupState state, DomainName origin) {
 
   /// The changes that do it.
   ///
   /// @param serial that the change led to
   /// @throws ChangesetRefused when that would also take back some of a later change
-  List<RRsetChange> of(int serial) throws ChangesetRefused {
+  List<RRsetChange> inverseOf(int serial) throws ChangesetRefused {
     var later = new HashMap<UpdatedRRsets.Key, HistoryRecord>();
     var steps = state.history(origin).orElse(List.of());
     for (var step : steps.stream().takeWhile(HistoryRecord::hasChanges).toList()) {
@@ -59,7 +59,7 @@ record Undoing(GroupState state, DomainName origin) {
       throws ChangesetRefused {
     for (var change : changes) {
       var step = later.get(key(change));
-      if (step != null && data(step).stream().noneMatch(newer -> leadsTo(newer, change))) {
+      if (step != null && data(step).stream().noneMatch(newer -> hasSameResult(newer, change))) {
         throw refused(
             Refused.Kind.PRECONDITION,
             "%s %s was changed again by %s, at serial %s: undo that first"
@@ -73,7 +73,7 @@ record Undoing(GroupState state, DomainName origin) {
   }
 
   /// Whether both leave the RRset the same: what came between was undone.
-  private static boolean leadsTo(RRsetChange newer, RRsetChange older) {
+  private static boolean hasSameResult(RRsetChange newer, RRsetChange older) {
     return key(newer).equals(key(older)) && Objects.equals(newer.after(), older.after());
   }
 
@@ -81,7 +81,7 @@ record Undoing(GroupState state, DomainName origin) {
     return new UpdatedRRsets.Key(change.owner(), change.type());
   }
 
-  private ChangesetRefused refused(Refused.Kind kind, String why) {
-    return new ChangesetRefused(ZoneMessages.refused(kind, Optional.of(origin), why));
+  private ChangesetRefused refused(Refused.Kind kind, String reason) {
+    return new ChangesetRefused(ZoneMessages.refused(kind, Optional.of(origin), reason));
   }
 }

@@ -6,11 +6,11 @@ import java.util.List;
 /// Which zones an author may edit: these and all below them.
 ///
 /// @param all whether it is every zone
-public record Scope(boolean all, List<DomainName> zones) {
+public record ZoneScope(boolean all, List<DomainName> zones) {
   /// Every zone.
-  public static final Scope ALL = new Scope(true, List.of());
+  public static final ZoneScope ALL = new ZoneScope(true, List.of());
 
-  public Scope {
+  public ZoneScope {
     zones = List.copyOf(zones);
   }
 
