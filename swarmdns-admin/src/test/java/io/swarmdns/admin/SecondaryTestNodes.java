@@ -1,7 +1,7 @@
 package io.swarmdns.admin;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
@@ -59,7 +59,7 @@ final class SecondaryTestNodes {
         context.settings(),
         new DnsClient(
             TransferLimits.DEFAULT, new SystemSockets(List.of()), context.clock(), context.random()),
-        new ZoneTurns());
+        new ZoneLocks());
   }
 
   /// Waits until the primaries were asked as somebody wanted it, and tells how the zone stands

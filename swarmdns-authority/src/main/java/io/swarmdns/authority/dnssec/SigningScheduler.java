@@ -3,10 +3,10 @@ package io.swarmdns.authority.dnssec;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.jobs.DueZones;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -43,14 +43,14 @@ public final class SigningScheduler {
   private final SigningContext context;
   private final ZonePlaces locator;
   private final SigningJob job;
-  private final ZoneTurns locks;
+  private final ZoneLocks locks;
   private final ZonemdJob digests;
   private final AtomicBoolean started = new AtomicBoolean();
 
   private final RrsigRenewals renewals = new RrsigRenewals();
 
   // Guarded by this.
-  private final DueZones due = new DueZones();
+  private final ZoneDeadlineQueue due = new ZoneDeadlineQueue();
   private final Set<DomainName> inFlight = new HashSet<>();
   private final Set<DomainName> rerun = new HashSet<>();
   private Set<Integer> ledGroups = Set.of();
@@ -75,12 +75,12 @@ public final class SigningScheduler {
       ClusterSigner signer,
       ZoneKeyGenerator keys,
       RRsetClient parents,
-      ZoneTurns locks,
+      ZoneLocks locks,
       DnskeyCheck servers) {
     this.context = context;
     this.locks = locks;
     locator = new ZonePlaces(this::cluster, context.rootGroup().store());
-    digests = new ZonemdJob(this::cluster, context.workers(), keys.random(), new DueZones());
+    digests = new ZonemdJob(this::cluster, context.workers(), keys.random(), new ZoneDeadlineQueue());
     signer.onZonemdDeferred(digests::schedule);
     job =
         new SigningJob(
@@ -213,7 +213,7 @@ public final class SigningScheduler {
   private void run(DomainName zone, GroupParts group) {
     var next = POLL_INTERVAL;
     try {
-      next = locks.during(zone, () -> job.run(zone, group));
+      next = locks.withLock(zone, () -> job.run(zone, group));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the node is closing
     } catch (RuntimeException e) {

@@ -4,7 +4,7 @@ import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SigningDoor;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.jobs.DueZones;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.OwnerNode;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param workers run what blocks
 record ZonemdJob(
-    Supplier<Settings> cluster, ExecutorService workers, RandomGenerator random, DueZones due) {
+    Supplier<Settings> cluster, ExecutorService workers, RandomGenerator random, ZoneDeadlineQueue due) {
   private static final Logger LOG = LoggerFactory.getLogger(ZonemdJob.class);
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(5);
 

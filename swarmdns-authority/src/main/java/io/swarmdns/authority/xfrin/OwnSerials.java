@@ -2,7 +2,7 @@ package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.PrimaryDoor;
-import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.zone.canonical.ZoneDiff;
 import io.swarmdns.zone.name.RrType;
@@ -18,7 +18,7 @@ import java.util.OptionalInt;
 /// has is data alone.
 ///
 /// @param taken serial of the primary's version that the zone is made of; empty: not known
-record OwnSerials(OptionalInt taken, GroupParts group, ZoneTurns turns) {
+record OwnSerials(OptionalInt taken, GroupParts group, ZoneLocks turns) {
   /// An edit of what is there.
   @FunctionalInterface
   private interface Edit<T> {
@@ -55,7 +55,7 @@ record OwnSerials(OptionalInt taken, GroupParts group, ZoneTurns turns) {
   /// Edits the zone as it is by then: whoever signs it edits it, too. Where its data are others,
   /// the edit is refused, as one of what was there.
   private <T> T attempt(ZoneVersion here, Edit<T> edit) throws InterruptedException {
-    return turns.during(
+    return turns.withLock(
         here.origin(),
         () -> {
           try (var now = group.store().lease(here.origin()).orElse(null)) {

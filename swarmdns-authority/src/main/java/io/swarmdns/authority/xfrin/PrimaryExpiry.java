@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.jobs.DueZones;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.state.Settings;
@@ -35,7 +35,7 @@ final class PrimaryExpiry {
 
   private final ZonePlaces places;
   private final IntFunction<Optional<GroupParts>> groups;
-  private final DueZones due = new DueZones();
+  private final ZoneDeadlineQueue due = new ZoneDeadlineQueue();
 
   /// The zones that have expired, by the placement group that they were in then.
   private final Map<DomainName, Integer> expired = new HashMap<>();

@@ -1,14 +1,14 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.jobs.DueZones;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.grpc.Channel;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.PrimaryDoor;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZoneNames;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.acl.Acl;
@@ -65,7 +65,7 @@ public final class PrimaryWatch {
   private final Set<DomainName> told = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
-  private final DueZones plan = new DueZones();
+  private final ZoneDeadlineQueue plan = new ZoneDeadlineQueue();
   private final AskingTurns turns;
 
   /// Those that were due once more while their primaries were asked.
@@ -100,7 +100,7 @@ public final class PrimaryWatch {
   /// @param settings changes the swarm's
   /// @param zoneTurns with others who edit zones by themselves
   public PrimaryWatch(
-      Surroundings around, SettingsDoor settings, DnsClient line, ZoneTurns zoneTurns) {
+      Surroundings around, SettingsDoor settings, DnsClient line, ZoneLocks zoneTurns) {
     this.around = around;
     this.settings = settings;
     this.line = line;

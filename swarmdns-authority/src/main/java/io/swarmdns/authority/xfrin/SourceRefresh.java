@@ -4,7 +4,7 @@ import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.XotAuthentication;
 import io.swarmdns.authority.submit.PrimaryDoor;
-import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
@@ -29,7 +29,7 @@ record SourceRefresh(
     DnsClient line,
     Detours ways,
     SilentPrimaries silent,
-    ZoneTurns turns,
+    ZoneLocks turns,
     Semaphore transfers,
     Map<Fetched, Long> counts) {
   private static final Logger LOG = LoggerFactory.getLogger(SourceRefresh.class);
@@ -37,7 +37,7 @@ record SourceRefresh(
   /// Zones that are on their way at the same time.
   private static final int TRANSFERS_MAX = 32;
 
-  SourceRefresh(DnsClient line, Detours ways, SilentPrimaries silent, ZoneTurns turns) {
+  SourceRefresh(DnsClient line, Detours ways, SilentPrimaries silent, ZoneLocks turns) {
     this(line, ways, silent, turns, new Semaphore(TRANSFERS_MAX), new ConcurrentHashMap<>());
   }
 

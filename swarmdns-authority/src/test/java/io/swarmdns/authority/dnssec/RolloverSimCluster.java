@@ -9,7 +9,7 @@ import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.sim.SimRandom;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.jobs.DueZones;
+import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.proto.Changeset;
@@ -76,7 +76,7 @@ final class RolloverSimCluster {
               delegations,
               new KeyPropagation(new DnskeyCheck(group.state()::settings, Map::of, delegations)),
               new ZonemdJob(
-                  group.state()::settings, ForkJoinPool.commonPool(), random, new DueZones()),
+                  group.state()::settings, ForkJoinPool.commonPool(), random, new ZoneDeadlineQueue()),
               new DnssecBootstrapping(
                   group.state()::settings,
                   new ZonePlaces(group.state()::settings, group.store()),

@@ -2,7 +2,7 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
@@ -112,7 +112,7 @@ final class NodeTransfers {
                 timer),
             new SettingsDoor(leader, state, new AppliedLog(log, threads), random),
             new DnsClient(TransferLimits.DEFAULT, sockets, clock, random),
-            new ZoneTurns());
+            new ZoneLocks());
     primaries.start();
     answers = new ZoneTransfers(hasher, state::changesBetween);
   }

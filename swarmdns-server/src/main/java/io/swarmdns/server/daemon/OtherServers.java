@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.catalog.CatalogContext;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.jobs.ZoneTurns;
+import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.notify.SecondaryLine;
@@ -58,7 +58,7 @@ final class OtherServers {
   private final ServedZones served;
   private final QueryServer queries;
   private final ClientSockets sockets;
-  private final ZoneTurns turns = new ZoneTurns();
+  private final ZoneLocks turns = new ZoneLocks();
   private volatile @Nullable RequestDesk desk;
   private volatile Optional<PrimaryWatch> primaries = Optional.empty();
   private volatile Optional<Secondaries> secondaries = Optional.empty();

@@ -6,8 +6,8 @@ import java.util.Set;
 
 /// One at a time for each zone, among those at this node that edit zones by themselves: what one of
 /// them has looked at stays until its edit is made. Thread-safe.
-public final class ZoneTurns {
-  private final Set<DomainName> taken = new HashSet<>();
+public final class ZoneLocks {
+  private final Set<DomainName> locked = new HashSet<>();
 
   /// What is done with a zone.
   @FunctionalInterface
@@ -16,23 +16,23 @@ public final class ZoneTurns {
   }
 
   /// Works once nobody else does. Blocks.
-  public <T> T during(DomainName zone, Work<T> work) throws InterruptedException {
-    begin(zone);
+  public <T> T withLock(DomainName zone, Work<T> work) throws InterruptedException {
+    lock(zone);
     try {
       return work.run();
     } finally {
-      end(zone);
+      unlock(zone);
     }
   }
 
-  private synchronized void begin(DomainName zone) throws InterruptedException {
-    while (!taken.add(zone)) {
+  private synchronized void lock(DomainName zone) throws InterruptedException {
+    while (!locked.add(zone)) {
       wait();
     }
   }
 
-  private synchronized void end(DomainName zone) {
-    taken.remove(zone);
+  private synchronized void unlock(DomainName zone) {
+    locked.remove(zone);
     notifyAll();
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// Zones in the order in which something is due for them. Not thread-safe.
-public final class DueZones {
+public final class ZoneDeadlineQueue {
   private record Due(long atMillis, DomainName origin) {}
 
   private final TreeSet<Due> order =
