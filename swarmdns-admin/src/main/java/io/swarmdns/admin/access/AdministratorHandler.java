@@ -9,7 +9,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.identity.Certificates;
@@ -39,7 +39,7 @@ public record AdministratorHandler(AdminContext context, SettingsDoor settings, 
 
   public CreateAdminReply create(Actor actor, CreateAdminRequest request) throws InterruptedException {
     var name = Arguments.name(request.getName());
-    if (name.equals(NodeRights.LOCAL)) {
+    if (name.equals(NodePermissions.LOCAL)) {
       throw Arguments.invalid(
           "'" + name + "' stands in histories for the socket on a node: choose another name");
     }

@@ -3,7 +3,7 @@ package io.swarmdns.admin.rpc;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ZoneScope;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.channel.Caller;
@@ -38,7 +38,7 @@ public record AccessControl(Supplier<Settings> settings) {
 
   private Actor actor() {
     return switch (Caller.current()) {
-      case Caller.LocalOwner _ -> new Actor(NodeRights.LOCAL, Level.OWNER, ZoneScope.ALL, forwardedBy());
+      case Caller.LocalOwner _ -> new Actor(NodePermissions.LOCAL, Level.OWNER, ZoneScope.ALL, forwardedBy());
       case Caller.Certified(CertifiedSubject subject) ->
           switch (subject.kind()) {
             case ADMIN -> adminActor(subject);

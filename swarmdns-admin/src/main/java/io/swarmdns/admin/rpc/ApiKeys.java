@@ -3,7 +3,7 @@ package io.swarmdns.admin.rpc;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
@@ -213,7 +213,7 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
   /// Writes down that keys are in use, where this node can.
   public void recordUse(Collection<String> names) throws InterruptedException {
     settings.attempt(
-        NodeRights.LOCAL,
+        NodePermissions.LOCAL,
         now -> {
           var change = SettingsChange.newBuilder();
           names.stream()

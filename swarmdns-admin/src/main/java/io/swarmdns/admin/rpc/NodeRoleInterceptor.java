@@ -7,7 +7,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.log.LogStatus;
@@ -116,7 +116,7 @@ public record NodeRoleInterceptor(String node, Supplier<Settings> settings, Supp
   private Optional<String> restrictedNode() {
     var now = settings.get();
     return ForwardedCallInterceptor.forwardedBy()
-        .filter(other -> NodeRights.isBound(now, other))
+        .filter(other -> NodePermissions.isRestricted(now, other))
         .or(() -> Optional.of(node).filter(_ -> isRestricted(now)));
   }
 
@@ -124,7 +124,7 @@ public record NodeRoleInterceptor(String node, Supplier<Settings> settings, Supp
   /// A node that was made the only voter, after all others were lost, is all that there is.
   private boolean isRestricted(Settings now) {
     return now.get(Kind.NODE, node).isPresent()
-        && NodeRights.isBound(now, node)
+        && NodePermissions.isRestricted(now, node)
         && !isOnlyVoter(log.get());
   }
 
@@ -136,6 +136,6 @@ public record NodeRoleInterceptor(String node, Supplier<Settings> settings, Supp
   private Status denial(String bound) {
     var now = settings.get();
     return Status.PERMISSION_DENIED.withDescription(
-        NodeRights.refusal(now, bound, nodes.otherPrimaryHint(bound, now)));
+        NodePermissions.refusal(now, bound, nodes.otherPrimaryHint(bound, now)));
   }
 }

@@ -25,8 +25,8 @@ public final class EditCounts {
     switch (outcome) {
       case null -> unknown.increment();
       case EditOutcome.Unknown _, EditOutcome.NotLeader _ -> unknown.increment();
-      case EditOutcome.Rejected(var why) ->
-          refused.computeIfAbsent(why.getKind(), _ -> new LongAdder()).increment();
+      case EditOutcome.Rejected(var reason) ->
+          refused.computeIfAbsent(reason.getKind(), _ -> new LongAdder()).increment();
       case EditOutcome.Committed _ -> {
         committed.increment();
         buckets.incrementAndGet(bucket(tookNanos));

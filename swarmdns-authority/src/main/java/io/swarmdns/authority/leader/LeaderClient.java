@@ -32,66 +32,66 @@ import org.jspecify.annotations.Nullable;
 /// open is asked for again, which its id makes safe. Thread-safe.
 public final class LeaderClient {
   /// How long a leader is looked for.
-  static final Duration NO_LEADER_MAX = Duration.ofMillis(1_900);
+  static final Duration NO_LEADER_TIMEOUT = Duration.ofMillis(1_900);
 
   /// How long an edit may take in all before its outcome is called unknown.
-  private static final Duration EDIT_MAX = Duration.ofSeconds(10);
+  private static final Duration EDIT_TIMEOUT = Duration.ofSeconds(10);
 
   /// How long one leader is waited for before it is asked again, or another one is.
-  private static final Duration TRY_MAX = Duration.ofMillis(2_500);
+  private static final Duration TRY_TIMEOUT = Duration.ofMillis(2_500);
 
-  /// The same for one edit of many, which waits in the [BulkLane]: asked for again, it would wait
+  /// The same for one edit of many, which waits in the [BulkEditQueue]: asked for again, it would wait
   /// there twice.
-  private static final Duration BULK_TRY_MAX = Duration.ofSeconds(8);
+  private static final Duration BULK_TRY_TIMEOUT = Duration.ofSeconds(8);
 
   /// How long somebody is looked for who takes an upload.
-  private static final Duration UPLOAD_MAX = Duration.ofMinutes(5);
+  private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(5);
 
   /// How long one leader may take for an upload. A leader that is dead or cut off is noticed by its
   /// connection, long before.
-  static final Duration UPLOAD_TRY_MAX = Duration.ofHours(2);
+  static final Duration UPLOAD_TRY_TIMEOUT = Duration.ofHours(2);
 
   private static final long RETRY_MILLIS = 50;
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   private final String self;
-  private final Supplier<Optional<String>> leading;
-  private final Optional<Here> here;
+  private final Supplier<Optional<String>> currentLeader;
+  private final Optional<LocalLeader> localLeader;
   private final Function<String, Optional<PeerGrpc.PeerStub>> peers;
   private final ScheduledExecutorService timer;
   private final Executor sender;
   private final LongSupplier nanos;
-  private final Set<Attempt> onTheirWay = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean looking = new AtomicBoolean();
+  private final Set<Attempt> inFlight = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean checkScheduled = new AtomicBoolean();
   private final EditCounts counts = new EditCounts();
-  private final PlaceChanges places = new PlaceChanges(this::send);
+  private final PlacementBatcher placementBatcher = new PlacementBatcher(this::send);
   private final Object streamLock = new Object();
   private @Nullable SubmitStream stream;
   private String streamTo = "";
 
   /// What takes the edits when this node leads.
-  private record Here(PeerService service, Uploader uploader) {}
+  private record LocalLeader(PeerService service, Uploader uploader) {}
 
   /// @param self this node's name
-  /// @param here takes the edits when this node leads
+  /// @param localLeader takes the edits when this node leads
   /// @param peers how to reach a node, by name
   /// @param sender runs the sending, which does not block
   public LeaderClient(
       String self,
       ReplicatedLog log,
-      PeerService here,
+      PeerService localLeader,
       Uploader uploader,
       Function<String, Optional<PeerGrpc.PeerStub>> peers,
       ScheduledExecutorService timer,
       Executor sender) {
-    this(self, log, here, uploader, peers, timer, sender, System::nanoTime);
+    this(self, log, localLeader, uploader, peers, timer, sender, System::nanoTime);
   }
 
   /// @param nanos a clock that only goes forward, as the timer's does
   public LeaderClient(
       String self,
       ReplicatedLog log,
-      PeerService here,
+      PeerService localLeader,
       Uploader uploader,
       Function<String, Optional<PeerGrpc.PeerStub>> peers,
       ScheduledExecutorService timer,
@@ -100,7 +100,7 @@ public final class LeaderClient {
     this(
         self,
         () -> log.leader().map(PeerIds::node),
-        Optional.of(new Here(here, uploader)),
+        Optional.of(new LocalLeader(localLeader, uploader)),
         peers,
         timer,
         sender,
@@ -112,7 +112,7 @@ public final class LeaderClient {
   /// @param members somebody of the group, who may know who leads; another one now and then
   /// @param peers how to reach a node, by name
   /// @param sender runs the sending, which does not block
-  public static LeaderClient toOthers(
+  public static LeaderClient forRemoteGroup(
       Supplier<Optional<String>> members,
       Function<String, Optional<PeerGrpc.PeerStub>> peers,
       ScheduledExecutorService timer,
@@ -122,32 +122,32 @@ public final class LeaderClient {
 
   private LeaderClient(
       String self,
-      Supplier<Optional<String>> leading,
-      Optional<Here> here,
+      Supplier<Optional<String>> currentLeader,
+      Optional<LocalLeader> localLeader,
       Function<String, Optional<PeerGrpc.PeerStub>> peers,
       ScheduledExecutorService timer,
       Executor sender,
       LongSupplier nanos) {
     this.self = self;
-    this.leading = leading;
-    this.here = here;
+    this.currentLeader = currentLeader;
+    this.localLeader = localLeader;
     this.peers = peers;
     this.timer = timer;
     this.sender = sender;
     this.nanos = nanos;
   }
 
-  private void lookLater() {
-    if (!looking.get() && looking.compareAndSet(false, true)) {
-      var _ = timer.schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  private void scheduleTimeoutCheck() {
+    if (!checkScheduled.get() && checkScheduled.compareAndSet(false, true)) {
+      var _ = timer.schedule(this::checkTimeouts, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private void look() {
-    looking.set(false);
-    onTheirWay.forEach(Attempt::look);
-    if (!onTheirWay.isEmpty()) {
-      lookLater();
+  private void checkTimeouts() {
+    checkScheduled.set(false);
+    inFlight.forEach(Attempt::checkTimeout);
+    if (!inFlight.isEmpty()) {
+      scheduleTimeoutCheck();
     }
   }
 
@@ -157,51 +157,51 @@ public final class LeaderClient {
   }
 
   /// This node has taken the request, unless another one has handed it on to it.
-  private SubmitRequest taken(SubmitRequest request) {
+  private SubmitRequest withReceiver(SubmitRequest request) {
     return request.getNode().isEmpty() ? request.toBuilder().setNode(self).build() : request;
   }
 
   /// Edits zones.
   public CompletableFuture<EditOutcome> submit(SubmitRequest request) {
-    var taken = taken(request);
+    var taken = withReceiver(request);
     return new Attempt(
-            EDIT_MAX,
-            request.getBulk() ? BULK_TRY_MAX : TRY_MAX,
-            () -> here(now -> now.service().submit(taken)),
+            EDIT_TIMEOUT,
+            request.getBulk() ? BULK_TRY_TIMEOUT : TRY_TIMEOUT,
+            () -> localLeader(now -> now.service().submit(taken)),
             (leader, stub, _) -> stream(leader, stub).submit(taken))
         .begin();
   }
 
   /// Changes settings.
   public CompletableFuture<EditOutcome> change(SettingsChange change) {
-    return places.submit(change);
+    return placementBatcher.submit(change);
   }
 
   private CompletableFuture<EditOutcome> send(SettingsChange change) {
     var taken = change.toBuilder().setNode(self).build();
     return new Attempt(
-            EDIT_MAX,
-            TRY_MAX,
-            () -> here(now -> now.service().change(taken)),
+            EDIT_TIMEOUT,
+            TRY_TIMEOUT,
+            () -> localLeader(now -> now.service().change(taken)),
             (_, stub, millis) ->
-                one(millis, stub, (timed, observer) -> timed.changeSettings(change, observer)))
+                callUnary(millis, stub, (timed, observer) -> timed.changeSettings(change, observer)))
         .begin();
   }
 
   /// Asks up to which index edits may have been acknowledged.
-  public CompletableFuture<EditOutcome> newest() {
+  public CompletableFuture<EditOutcome> readIndex() {
     var attempt =
         new Attempt(
-            NO_LEADER_MAX,
-            TRY_MAX,
-            () -> here(now -> now.service().newest()),
+            NO_LEADER_TIMEOUT,
+            TRY_TIMEOUT,
+            () -> localLeader(now -> now.service().newest()),
             (_, stub, millis) ->
-                one(
+                callUnary(
                     millis,
                     stub,
                     (timed, observer) ->
                         timed.newest(NewestRequest.getDefaultInstance(), observer)));
-    attempt.step(); // it is not counted among the edits
+    attempt.send(); // it is not counted among the edits
     return attempt.outcome;
   }
 
@@ -211,19 +211,19 @@ public final class LeaderClient {
   /// @param zone the same, if it is built already, and held until then: this node may lead
   public CompletableFuture<EditOutcome> upload(
       SubmitRequest header, SpoolFile stream, Optional<ZoneVersion> zone) {
-    var taken = taken(header);
+    var taken = withReceiver(header);
     return new Attempt(
-            UPLOAD_MAX,
-            UPLOAD_TRY_MAX,
-            () -> here(now -> now.uploader().upload(taken, stream, zone)),
+            UPLOAD_TIMEOUT,
+            UPLOAD_TRY_TIMEOUT,
+            () -> localLeader(now -> now.uploader().upload(taken, stream, zone)),
             (_, stub, millis) ->
                 UploadStream.send(
                     stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS), taken, stream))
         .begin();
   }
 
-  private CompletableFuture<EditOutcome> here(Function<Here, CompletableFuture<EditOutcome>> call) {
-    return here.map(call)
+  private CompletableFuture<EditOutcome> localLeader(Function<LocalLeader, CompletableFuture<EditOutcome>> call) {
+    return localLeader.map(call)
         .orElseGet(
             () -> CompletableFuture.completedFuture(new EditOutcome.NotLeader(Optional.empty())));
   }
@@ -247,19 +247,19 @@ public final class LeaderClient {
 
   /// A call with one reply.
   @FunctionalInterface
-  private interface OneReply {
+  private interface UnaryCall {
     void call(PeerGrpc.PeerStub stub, StreamObserver<SubmitReply> observer);
   }
 
-  private static CompletableFuture<EditOutcome> one(
-      long millis, PeerGrpc.PeerStub stub, OneReply call) {
+  private static CompletableFuture<EditOutcome> callUnary(
+      long millis, PeerGrpc.PeerStub stub, UnaryCall call) {
     var outcome = new CompletableFuture<EditOutcome>();
     call.call(
         stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS),
         new StreamObserver<>() {
           @Override
           public void onNext(SubmitReply reply) {
-            outcome.complete(Replies.of(reply));
+            outcome.complete(SubmitReplies.of(reply));
           }
 
           @Override
@@ -294,23 +294,23 @@ public final class LeaderClient {
 
     /// Since when somebody is looked for who takes it: the start, or the end of an upload that went
     /// on for longer than one may look.
-    private long soughtNanos = startNanos;
+    private long searchStartNanos = startNanos;
 
-    private final Duration max;
-    private final Duration tryMax;
+    private final Duration timeout;
+    private final Duration tryTimeout;
     private final Local local;
     private final Remote remote;
-    private String hint = "";
+    private String leaderHint = "";
 
     /// Whether some leader may have begun to do it.
-    private boolean begun;
+    private boolean maybeStarted;
 
-    private volatile @Nullable CompletableFuture<EditOutcome> tried;
-    private volatile long triedNanos;
+    private volatile @Nullable CompletableFuture<EditOutcome> currentTry;
+    private volatile long tryStartNanos;
 
-    Attempt(Duration max, Duration tryMax, Local local, Remote remote) {
-      this.max = max;
-      this.tryMax = tryMax;
+    Attempt(Duration timeout, Duration tryTimeout, Local local, Remote remote) {
+      this.timeout = timeout;
+      this.tryTimeout = tryTimeout;
       this.local = local;
       this.remote = remote;
     }
@@ -318,81 +318,81 @@ public final class LeaderClient {
     CompletableFuture<EditOutcome> begin() {
       var _ =
           outcome.whenComplete((result, _) -> counts.count(result, nanos.getAsLong() - startNanos));
-      step();
+      send();
       return outcome;
     }
 
-    private void step() {
-      String leader = hint.isEmpty() ? leading.get().orElse("") : hint;
-      hint = "";
+    private void send() {
+      String leader = leaderHint.isEmpty() ? currentLeader.get().orElse("") : leaderHint;
+      leaderHint = "";
       if (leader.isEmpty()) {
-        again("no node leads now");
+        retry("no node leads now");
         return;
       }
-      triedNanos = nanos.getAsLong();
+      tryStartNanos = nanos.getAsLong();
       if (leader.equals(self)) {
-        var _ = local.call().whenComplete(this::got);
+        var _ = local.call().whenComplete(this::onResult);
         return;
       }
       var stub = peers.apply(leader);
       if (stub.isEmpty()) {
-        again("the leader, " + leader + ", is not known to gossip");
+        retry("the leader, " + leader + ", is not known to gossip");
         return;
       }
-      long left = Math.max(tryMax.toMillis(), max.toMillis() - soughtMillis());
+      long left = Math.max(tryTimeout.toMillis(), timeout.toMillis() - searchMillis());
       var answer = remote.call(leader, stub.get(), left);
-      tried = answer;
-      onTheirWay.add(this);
-      lookLater();
-      var _ = answer.whenComplete(this::got);
+      currentTry = answer;
+      inFlight.add(this);
+      scheduleTimeoutCheck();
+      var _ = answer.whenComplete(this::onResult);
     }
 
     /// Gives a try up that takes too long: its leader hangs, stopped, or cut off without knowing
     /// it.
-    void look() {
-      var answer = tried;
-      if (answer != null && nanos.getAsLong() - triedNanos > tryMax.toNanos()) {
+    void checkTimeout() {
+      var answer = currentTry;
+      if (answer != null && nanos.getAsLong() - tryStartNanos > tryTimeout.toNanos()) {
         answer.complete(new EditOutcome.Unknown("the leader has not answered in time"));
       }
     }
 
-    private void got(@Nullable EditOutcome result, @Nullable Throwable failure) {
-      onTheirWay.remove(this);
-      if (tryMax.compareTo(max) > 0 && nanos.getAsLong() - triedNanos > max.toNanos()) {
-        soughtNanos = nanos.getAsLong();
+    private void onResult(@Nullable EditOutcome result, @Nullable Throwable failure) {
+      inFlight.remove(this);
+      if (tryTimeout.compareTo(timeout) > 0 && nanos.getAsLong() - tryStartNanos > timeout.toNanos()) {
+        searchStartNanos = nanos.getAsLong();
       }
       switch (result) {
         case null -> {
-          begun = true;
-          again(String.valueOf(failure));
+          maybeStarted = true;
+          retry(String.valueOf(failure));
         }
         case EditOutcome.NotLeader(Optional<String> leader) -> {
-          hint = leader.map(PeerIds::node).filter(name -> !name.equals(self)).orElse("");
-          again("no node leads now");
+          leaderHint = leader.map(PeerIds::node).filter(name -> !name.equals(self)).orElse("");
+          retry("no node leads now");
         }
         case EditOutcome.Unknown(String reason) -> {
-          begun = true;
-          again(reason);
+          maybeStarted = true;
+          retry(reason);
         }
         case EditOutcome.Rejected(var refused)
-            when begun && refused.getKind() == Refused.Kind.OVERLOADED ->
+            when maybeStarted && refused.getKind() == Refused.Kind.OVERLOADED ->
             // Said before the leader looked whether an earlier try had done it.
-            again("the leader has too much to do");
+            retry("the leader has too much to do");
         case EditOutcome.Committed _, EditOutcome.Rejected _ -> outcome.complete(result);
       }
     }
 
-    private long soughtMillis() {
-      return Duration.ofNanos(nanos.getAsLong() - soughtNanos).toMillis();
+    private long searchMillis() {
+      return Duration.ofNanos(nanos.getAsLong() - searchStartNanos).toMillis();
     }
 
-    private void again(String reason) {
-      long limit = begun ? max.toMillis() : Math.min(max.toMillis(), NO_LEADER_MAX.toMillis());
-      if (soughtMillis() + RETRY_MILLIS > limit) {
-        outcome.complete(begun ? new EditOutcome.Unknown(reason) : noLeader(reason));
+    private void retry(String reason) {
+      long limit = maybeStarted ? timeout.toMillis() : Math.min(timeout.toMillis(), NO_LEADER_TIMEOUT.toMillis());
+      if (searchMillis() + RETRY_MILLIS > limit) {
+        outcome.complete(maybeStarted ? new EditOutcome.Unknown(reason) : noLeader(reason));
         return;
       }
-      var _ = timer.schedule(this::step, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(this::send, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /// swarmctl recognizes this refusal by its first words, and retries.

@@ -17,7 +17,7 @@ final class Outbox<T> {
   /// Bytes of a message, but for its last part.
   private static final int MESSAGE_BYTES = 1 << 20;
 
-  private static final long GATHER_MILLIS = 10;
+  private static final long LINGER_MILLIS = 10;
 
   private final Executor sender;
   private final BooleanSupplier ready;
@@ -50,13 +50,13 @@ final class Outbox<T> {
   }
 
   /// Sends it with the next that is in a hurry, or with all that come within a moment.
-  synchronized void addToMore(T part) {
+  synchronized void addDelayed(T part) {
     if (ended) {
       return;
     }
     queue.addLast(part);
     if (queue.size() == 1) {
-      CompletableFuture.delayedExecutor(GATHER_MILLIS, TimeUnit.MILLISECONDS, sender)
+      CompletableFuture.delayedExecutor(LINGER_MILLIS, TimeUnit.MILLISECONDS, sender)
           .execute(this::ready);
     }
   }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers other nodes on the peer port: takes edits where this node leads, hears how far others
 /// are, and renews their certificates where it can issue. Callers have proven to be nodes; what is
-/// taken from them is for [NodeRights] to say.
+/// taken from them is for [NodePermissions] to say.
 public final class PeerService extends PeerGrpc.PeerImplBase {
   /// Zones that a submission may name as its author's.
   private static final int ZONES_ALLOWED_MAX = 1_000;
@@ -58,8 +58,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private final Supplier<Settings> settings;
   private final Executor sender;
   private final Supplier<Optional<SwarmAuthority>> authority;
-  private final CommitSpreading spreading;
-  private final BulkLane lane;
+  private final CommitBroadcaster broadcaster;
+  private final BulkEditQueue bulkQueue;
 
   /// @param authority empty where this node has no issuer's key
   /// @param sender runs the sending of replies, which does not block
@@ -80,44 +80,44 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     this.settings = settings;
     this.authority = authority;
     this.sender = sender;
-    spreading = new CommitSpreading(log);
-    lane = new BulkLane(this::edit, editor::runSerially);
+    broadcaster = new CommitBroadcaster(log);
+    bulkQueue = new BulkEditQueue(this::edit, editor::runSerially);
   }
 
   @Override
   public StreamObserver<SubmitBatch> submit(StreamObserver<ReplyBatch> observer) {
     var caller = Caller.currentNode();
-    return new SubmitInlet(
+    return new SubmitRequestStream(
         (ServerCallStreamObserver<ReplyBatch>) observer,
         request ->
-            obstacle(caller, request)
+            rejection(caller, request)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> submit(taken(caller, request))),
+                .orElseGet(() -> submit(withReceiver(caller, request))),
         sender);
   }
 
   /// Why this node does not do what another one hands on; empty when it does.
-  private Optional<EditOutcome> obstacle(Optional<CertifiedSubject> caller, SubmitRequest request) {
+  private Optional<EditOutcome> rejection(Optional<CertifiedSubject> caller, SubmitRequest request) {
     if (!editor.isLeader()) {
       return Optional.of(notLeader());
     }
-    return speaksFor(caller, request)
-        ? NodeRights.obstacle(settings.get(), name(caller), request).map(EditOutcome.Rejected::new)
-        : Optional.of(notItsFile());
+    return ownsFile(caller, request)
+        ? NodePermissions.rejection(settings.get(), name(caller), request).map(EditOutcome.Rejected::new)
+        : Optional.of(foreignFileRejection());
   }
 
   /// A node speaks for its own files alone.
-  private static boolean speaksFor(Optional<CertifiedSubject> caller, SubmitRequest request) {
+  private static boolean ownsFile(Optional<CertifiedSubject> caller, SubmitRequest request) {
     return request.getFileAt().isEmpty()
         || caller.map(CertifiedSubject::name).equals(Optional.of(request.getFileAt()));
   }
 
   /// The node that took the request is the one that hands it on; a primary may have it from another
   /// one, and is believed that.
-  private SubmitRequest taken(Optional<CertifiedSubject> caller, SubmitRequest request) {
+  private SubmitRequest withReceiver(Optional<CertifiedSubject> caller, SubmitRequest request) {
     var by = name(caller);
-    boolean isBelieved = !request.getNode().isEmpty() && !NodeRights.isBound(settings.get(), by);
-    var node = isBelieved ? request.getNode() : by;
+    boolean isTrusted = !request.getNode().isEmpty() && !NodePermissions.isRestricted(settings.get(), by);
+    var node = isTrusted ? request.getNode() : by;
     var author = author(by, request.getAuthor());
     return request.getNode().equals(node) && request.getAuthor().equals(author)
         ? request
@@ -125,15 +125,15 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   /// Primaries are believed who has asked them.
-  private String author(String node, String said) {
-    return NodeRights.isBound(settings.get(), node) ? NodeRights.author(node, said) : said;
+  private String author(String node, String claimed) {
+    return NodePermissions.isRestricted(settings.get(), node) ? NodePermissions.author(node, claimed) : claimed;
   }
 
   private static String name(Optional<CertifiedSubject> caller) {
     return caller.map(CertifiedSubject::name).orElse("");
   }
 
-  private static EditOutcome notItsFile() {
+  private static EditOutcome foreignFileRejection() {
     return new EditOutcome.Rejected(
         ZoneMessages.refused(
             Refused.Kind.NOT_ALLOWED,
@@ -144,9 +144,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   /// Takes an edit, from here or from another node.
   CompletableFuture<EditOutcome> submit(SubmitRequest request) {
     if (request.getLive()) {
-      progress.hurry();
+      progress.markUrgent();
     }
-    return lane.submit(request);
+    return bulkQueue.submit(request);
   }
 
   /// Never throws: an exception would end the stream that carries other nodes' edits.
@@ -161,21 +161,21 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     if (!editor.isLeader()) {
       return CompletableFuture.completedFuture(notLeader());
     }
-    var full = HeapRoom.OWN.obstacle(request, progress::fullVoter);
+    var full = HeapGuard.INSTANCE.rejection(request, progress::fullVoter);
     if (full.isPresent() && !editor.isKnown(request.getChangeset().getRequestId())) {
       return CompletableFuture.completedFuture(new EditOutcome.Rejected(full.get()));
     }
     if (!request.getStream().isEmpty()) {
-      return uploader.submitWhole(request);
+      return uploader.submitInline(request);
     }
     try {
       var outcome =
           editor.submit(
               uploader
-                  .signed(request, parsed(request))
+                  .signIfNeeded(request, parse(request))
                   .receivedBy(request.getNode(), EditSource.of(request)));
       if (request.getLive()) {
-        var _ = outcome.thenRun(spreading::soon);
+        var _ = outcome.thenRun(broadcaster::request);
       }
       return outcome;
     } catch (ChangesetRefused e) {
@@ -183,7 +183,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
   }
 
-  private EditRequest parsed(SubmitRequest request) throws ChangesetRefused {
+  private EditRequest parse(SubmitRequest request) throws ChangesetRefused {
     var changeset = request.getChangeset();
     var author = request.getAuthor();
     var scope = scope(request);
@@ -217,13 +217,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     return new ZoneScope(false, zones);
   }
 
-  private static void answer(
+  private static void reply(
       CompletableFuture<EditOutcome> outcome, StreamObserver<SubmitReply> observer) {
     var _ =
         outcome.whenComplete((result, failure) -> {
           try {
             observer.onNext(
-                Replies.of(result == null ? new EditOutcome.Unknown(text(failure)) : result));
+                SubmitReplies.of(result == null ? new EditOutcome.Unknown(text(failure)) : result));
             observer.onCompleted();
           } catch (StatusRuntimeException | IllegalStateException e) {
             // The caller is gone; the edit stands, and its request id tells.
@@ -238,9 +238,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   @Override
   public void changeSettings(SettingsChange change, StreamObserver<SubmitReply> observer) {
     var node = name(Caller.currentNode());
-    var refused = NodeRights.obstacle(settings.get(), node, change);
+    var refused = NodePermissions.rejection(settings.get(), node, change);
     var author = author(node, change.getAuthor());
-    answer(
+    reply(
         refused.isPresent() && editor.isLeader()
             ? CompletableFuture.completedFuture(new EditOutcome.Rejected(refused.get()))
             : change(change.toBuilder().setNode(node).setAuthor(author).build()),
@@ -249,7 +249,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public void newest(NewestRequest request, StreamObserver<SubmitReply> observer) {
-    answer(newest(), observer);
+    reply(newest(), observer);
   }
 
   /// Raft's read index (Ongaro 2014, §6.4).
@@ -273,11 +273,11 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   @Override
   public StreamObserver<UploadRequest> upload(StreamObserver<SubmitReply> observer) {
     var caller = Caller.currentNode();
-    return new UploadInlet(
+    return new UploadRequestStream(
         (ServerCallStreamObserver<SubmitReply>) observer,
         uploader,
-        header -> taken(caller, header),
-        header -> obstacle(caller, header));
+        header -> withReceiver(caller, header),
+        header -> rejection(caller, header));
   }
 
   @Override
@@ -293,14 +293,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   public void renew(RenewRequest request, StreamObserver<RenewReply> observer) {
     try {
       var subject = Caller.currentNode().orElseThrow(() -> new GeneralSecurityException("no node"));
-      observer.onNext(renewed(subject, request));
+      observer.onNext(renewCertificate(subject, request));
       observer.onCompleted();
     } catch (GeneralSecurityException | IOException e) {
       observer.onError(CallFailure.of(Status.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
     }
   }
 
-  private RenewReply renewed(CertifiedSubject subject, RenewRequest request)
+  private RenewReply renewCertificate(CertifiedSubject subject, RenewRequest request)
       throws GeneralSecurityException, IOException {
     if (!settings.get().nodes().containsKey(subject.name())) {
       throw new GeneralSecurityException("no node " + subject.name() + " is enrolled");

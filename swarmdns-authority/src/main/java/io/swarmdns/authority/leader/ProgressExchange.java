@@ -40,30 +40,30 @@ public final class ProgressExchange implements AutoCloseable {
   private static final long RETRY_MILLIS = 100;
 
   /// How often it looks whether there is anything that nobody has told it.
-  private static final long LOOK_MILLIS = 2_000;
+  private static final long POLL_MILLIS = 2_000;
 
   private static final long PAUSE_MILLIS = 50;
 
   /// For how many looks another edit is expected that somebody waits for.
-  private static final int HURRIED_LOOKS = 2;
+  private static final int URGENT_POLLS = 2;
 
   private final String self;
   private final ReplicatedLog log;
   private final GroupState state;
-  private final ProgressBoard board;
+  private final ProgressBoard tracker;
   private final Function<String, Optional<PeerGrpc.PeerStub>> peers;
   private final ScheduledExecutorService thread;
   private final AtomicBoolean sending = new AtomicBoolean();
-  private final AtomicInteger hurriedLooks = new AtomicInteger();
-  private volatile boolean leaderUnhurried;
-  private volatile boolean news;
-  private final Map<String, Follower> listening = new ConcurrentHashMap<>();
+  private final AtomicInteger urgentPolls = new AtomicInteger();
+  private volatile boolean leaderThrottles;
+  private volatile boolean dirty;
+  private final Map<String, Follower> followers = new ConcurrentHashMap<>();
 
   // Of the thread alone.
   private String leader = "";
   private @Nullable ClientCallStreamObserver<AppliedReport> toLeader;
-  private long told = -1;
-  private boolean toldFull;
+  private long reportedIndex = -1;
+  private boolean reportedHeapFull;
   private boolean retrying;
 
   private volatile long committedAtLeader = -1;
@@ -74,13 +74,13 @@ public final class ProgressExchange implements AutoCloseable {
       String self,
       ReplicatedLog log,
       GroupState state,
-      ProgressBoard board,
+      ProgressBoard tracker,
       Function<String, Optional<PeerGrpc.PeerStub>> peers) {
     this(
         self,
         log,
         state,
-        board,
+        tracker,
         peers,
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("swarm-progress").daemon().factory()));
@@ -91,42 +91,42 @@ public final class ProgressExchange implements AutoCloseable {
       String self,
       ReplicatedLog log,
       GroupState state,
-      ProgressBoard board,
+      ProgressBoard tracker,
       Function<String, Optional<PeerGrpc.PeerStub>> peers,
       ScheduledExecutorService thread) {
     this.thread = thread;
     this.self = self;
     this.log = log;
     this.state = state;
-    this.board = board;
+    this.tracker = tracker;
     this.peers = peers;
     state.subscribe((position, _) -> {
-      board.own(report(position));
-      soon();
+      tracker.own(report(position));
+      scheduleSend();
     });
     if (state.position().index() >= 0) {
-      board.own(report(state.position())); // what was read from disk, until something changes
+      tracker.own(report(state.position())); // what was read from disk, until something changes
     }
     log.subscribe(
         new LogListener() {
           @Override
           public void leaderChanged() {
-            soon();
+            scheduleSend();
           }
 
           @Override
           public void leadershipGained(long term) {
-            soon();
+            scheduleSend();
           }
         });
     var _ =
         thread.scheduleWithFixedDelay(
             () -> {
-              hurriedLooks.updateAndGet(left -> Math.max(0, left - 1));
-              look();
+              urgentPolls.updateAndGet(left -> Math.max(0, left - 1));
+              poll();
             },
-            LOOK_MILLIS,
-            LOOK_MILLIS,
+            POLL_MILLIS,
+            POLL_MILLIS,
             TimeUnit.MILLISECONDS);
   }
 
@@ -146,7 +146,7 @@ public final class ProgressExchange implements AutoCloseable {
 
   /// On the leader: a voter that says that its heap is full. Who has no vote holds nobody up.
   Optional<String> fullVoter() {
-    return listening.entrySet().stream()
+    return followers.entrySet().stream()
         .filter(follower -> follower.getValue().heapFull)
         .map(Map.Entry::getKey)
         .filter(this::votes)
@@ -160,33 +160,33 @@ public final class ProgressExchange implements AutoCloseable {
   }
 
   /// Somebody will wait until an edit is live.
-  void hurry() {
-    if (hurriedLooks.getAndSet(HURRIED_LOOKS) == 0) {
-      execute(this::turn);
+  void markUrgent() {
+    if (urgentPolls.getAndSet(URGENT_POLLS) == 0) {
+      execute(this::sendRound);
     }
   }
 
-  private void soon() {
-    news = true;
+  private void scheduleSend() {
+    dirty = true;
     if (sending.compareAndSet(false, true)) {
-      execute(this::turn);
+      execute(this::sendRound);
     }
   }
 
-  private void turn() {
-    news = false;
-    look();
-    if (log.status().leads() ? hurriedLooks.get() == 0 : leaderUnhurried) {
-      var _ = thread.schedule(this::endTurn, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+  private void sendRound() {
+    dirty = false;
+    poll();
+    if (log.status().leads() ? urgentPolls.get() == 0 : leaderThrottles) {
+      var _ = thread.schedule(this::endRound, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     } else {
-      endTurn();
+      endRound();
     }
   }
 
-  private void endTurn() {
+  private void endRound() {
     sending.set(false);
-    if (news) {
-      soon();
+    if (dirty) {
+      scheduleSend();
     }
   }
 
@@ -199,7 +199,7 @@ public final class ProgressExchange implements AutoCloseable {
   }
 
   /// A timer's task that throws is not run again: then nobody would notice a new leader.
-  private void look() {
+  private void poll() {
     try {
       send();
     } catch (RuntimeException e) {
@@ -211,7 +211,7 @@ public final class ProgressExchange implements AutoCloseable {
     var status = log.status();
     if (status.leads()) {
       disconnect();
-      tellAll(status.committedIndex(), status.term());
+      broadcast(status.committedIndex(), status.term());
       return;
     }
     String now = status.leader().map(PeerIds::node).orElse("");
@@ -224,10 +224,10 @@ public final class ProgressExchange implements AutoCloseable {
       retry();
     }
     var position = state.position();
-    boolean full = HeapRoom.OWN.isFull();
-    if (toLeader != null && toLeader.isReady() && (position.index() != told || full != toldFull)) {
-      told = position.index();
-      toldFull = full;
+    boolean full = HeapGuard.INSTANCE.isFull();
+    if (toLeader != null && toLeader.isReady() && (position.index() != reportedIndex || full != reportedHeapFull)) {
+      reportedIndex = position.index();
+      reportedHeapFull = full;
       toLeader.onNext(report(position).toBuilder().setHeapFull(full).build());
     }
   }
@@ -235,17 +235,17 @@ public final class ProgressExchange implements AutoCloseable {
   private void retry() {
     if (!retrying && !thread.isShutdown()) {
       retrying = true;
-      var _ = thread.schedule(this::lookAgain, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = thread.schedule(this::retryNow, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private void lookAgain() {
+  private void retryNow() {
     retrying = false;
-    look();
+    poll();
   }
 
-  private void tellAll(long committed, long term) {
-    if (listening.isEmpty()) {
+  private void broadcast(long committed, long term) {
+    if (followers.isEmpty()) {
       return;
     }
     var progress =
@@ -253,27 +253,27 @@ public final class ProgressExchange implements AutoCloseable {
             .setCommittedIndex(committed)
             .setTerm(term)
             .setLeader(self)
-            .setUnhurried(hurriedLooks.get() == 0)
-            .addAllNodes(board.all())
+            .setUnhurried(urgentPolls.get() == 0)
+            .addAllNodes(tracker.all())
             .build();
-    listening.forEach((_, follower) -> follower.tell(progress));
+    followers.forEach((_, follower) -> follower.sendIfChanged(progress));
   }
 
   /// A node that listens to this one. Told by the thread alone.
   private static final class Follower {
     private final ServerCallStreamObserver<SwarmProgress> stream;
     private volatile boolean heapFull;
-    private SwarmProgress told = SwarmProgress.getDefaultInstance();
+    private SwarmProgress lastSent = SwarmProgress.getDefaultInstance();
 
     Follower(ServerCallStreamObserver<SwarmProgress> stream) {
       this.stream = stream;
     }
 
-    void tell(SwarmProgress progress) {
-      if (!stream.isReady() || progress.equals(told)) {
+    void sendIfChanged(SwarmProgress progress) {
+      if (!stream.isReady() || progress.equals(lastSent)) {
         return;
       }
-      told = progress;
+      lastSent = progress;
       try {
         stream.onNext(progress);
       } catch (RuntimeException e) {
@@ -286,8 +286,8 @@ public final class ProgressExchange implements AutoCloseable {
     if (leader.isEmpty() || leader.equals(self)) {
       return;
     }
-    told = -1;
-    peers.apply(leader).ifPresent(stub -> stub.progress(new FromLeader()));
+    reportedIndex = -1;
+    peers.apply(leader).ifPresent(stub -> stub.progress(new LeaderObserver()));
   }
 
   private void disconnect() {
@@ -299,26 +299,26 @@ public final class ProgressExchange implements AutoCloseable {
   }
 
   /// The leader's side of the stream, here at a follower.
-  private final class FromLeader implements ClientResponseObserver<AppliedReport, SwarmProgress> {
+  private final class LeaderObserver implements ClientResponseObserver<AppliedReport, SwarmProgress> {
     private @Nullable ClientCallStreamObserver<AppliedReport> call;
 
     @Override
     public void beforeStart(ClientCallStreamObserver<AppliedReport> stream) {
       call = stream;
       toLeader = stream;
-      stream.setOnReadyHandler(ProgressExchange.this::soon);
+      stream.setOnReadyHandler(ProgressExchange.this::scheduleSend);
     }
 
     @Override
     public void onNext(SwarmProgress progress) {
       committedAtLeader = progress.getCommittedIndex();
-      if (leaderUnhurried != progress.getUnhurried()) {
-        leaderUnhurried = progress.getUnhurried();
-        execute(ProgressExchange.this::turn);
+      if (leaderThrottles != progress.getUnhurried()) {
+        leaderThrottles = progress.getUnhurried();
+        execute(ProgressExchange.this::sendRound);
       }
       for (var report : progress.getNodesList()) {
         if (!report.getNode().equals(self)) {
-          board.heard(report);
+          tracker.heard(report);
         }
       }
     }
@@ -344,29 +344,29 @@ public final class ProgressExchange implements AutoCloseable {
   StreamObserver<AppliedReport> serve(
       String node, ServerCallStreamObserver<SwarmProgress> observer) {
     var follower = new Follower(observer);
-    listening.put(node, follower);
-    board.forget(node);
-    observer.setOnReadyHandler(this::soon);
-    observer.setOnCancelHandler(() -> listening.remove(node, follower));
-    soon();
+    followers.put(node, follower);
+    tracker.forget(node);
+    observer.setOnReadyHandler(this::scheduleSend);
+    observer.setOnCancelHandler(() -> followers.remove(node, follower));
+    scheduleSend();
     return new StreamObserver<>() {
       @Override
       public void onNext(AppliedReport report) {
         if (report.getNode().equals(node)) {
           follower.heapFull = report.getHeapFull();
-          board.heard(report);
-          soon();
+          tracker.heard(report);
+          scheduleSend();
         }
       }
 
       @Override
       public void onError(Throwable failure) {
-        listening.remove(node, follower);
+        followers.remove(node, follower);
       }
 
       @Override
       public void onCompleted() {
-        listening.remove(node, follower);
+        followers.remove(node, follower);
         observer.onCompleted();
       }
     };

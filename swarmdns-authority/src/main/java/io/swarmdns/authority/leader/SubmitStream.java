@@ -34,7 +34,7 @@ final class SubmitStream {
   SubmitStream(String leader, PeerGrpc.PeerStub stub, Executor sender) {
     this.leader = leader;
     outbox = new Outbox<>(sender, this::isReady, NumberedSubmit::getSerializedSize, this::send);
-    stub.submit(new Replies());
+    stub.submit(new ReplyObserver());
   }
 
   /// Whether it can take more: else another is to be opened.
@@ -58,7 +58,7 @@ final class SubmitStream {
     }
     var numbered = NumberedSubmit.newBuilder().setNumber(number).setRequest(request).build();
     if (request.getBulk()) {
-      outbox.addToMore(numbered);
+      outbox.addDelayed(numbered);
     } else {
       outbox.add(numbered);
     }
@@ -103,7 +103,7 @@ final class SubmitStream {
     left.forEach(outcome -> outcome.complete(unknown));
   }
 
-  private final class Replies implements ClientResponseObserver<SubmitBatch, ReplyBatch> {
+  private final class ReplyObserver implements ClientResponseObserver<SubmitBatch, ReplyBatch> {
     @Override
     public void beforeStart(ClientCallStreamObserver<SubmitBatch> call) {
       stream = call;
@@ -118,7 +118,7 @@ final class SubmitStream {
           outcome = waiting.remove(reply.getNumber());
         }
         if (outcome != null) {
-          outcome.complete(io.swarmdns.authority.leader.Replies.of(reply.getReply()));
+          outcome.complete(io.swarmdns.authority.leader.SubmitReplies.of(reply.getReply()));
         }
       }
     }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// Sends a zone's stream to a leader, as fast as it takes it: what is on its way is in a file, not
 /// in memory.
 final class UploadStream implements ClientResponseObserver<UploadRequest, SubmitReply> {
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int CHUNK_BYTES = 64 << 10;
 
   /// How often somebody who waits for the leader looks whether the call is over, if nobody says so.
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
 
   private final CompletableFuture<EditOutcome> outcome = new CompletableFuture<>();
   private @Nullable ClientCallStreamObserver<UploadRequest> call;
@@ -43,9 +43,9 @@ final class UploadStream implements ClientResponseObserver<UploadRequest, Submit
     try (var in = stream.open()) {
       to.onNext(
           UploadRequest.newBuilder().setHeader(header).setStreamBytes(stream.bytes()).build());
-      for (byte[] piece = in.readNBytes(PIECE_BYTES);
+      for (byte[] piece = in.readNBytes(CHUNK_BYTES);
           piece.length > 0;
-          piece = in.readNBytes(PIECE_BYTES)) {
+          piece = in.readNBytes(CHUNK_BYTES)) {
         if (!awaitReady(to)) {
           return;
         }
@@ -65,7 +65,7 @@ final class UploadStream implements ClientResponseObserver<UploadRequest, Submit
   private synchronized boolean awaitReady(ClientCallStreamObserver<UploadRequest> to)
       throws InterruptedException {
     while (!to.isReady() && !outcome.isDone()) {
-      wait(LOOK_MILLIS);
+      wait(POLL_MILLIS);
     }
     return !outcome.isDone();
   }
@@ -82,7 +82,7 @@ final class UploadStream implements ClientResponseObserver<UploadRequest, Submit
 
   @Override
   public void onNext(SubmitReply reply) {
-    end(Replies.of(reply));
+    end(SubmitReplies.of(reply));
   }
 
   @Override

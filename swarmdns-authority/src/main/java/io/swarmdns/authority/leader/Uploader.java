@@ -54,15 +54,15 @@ public final class Uploader {
 
   /// Mebibytes of zones that go into the log at the same time; a larger one goes alone. Each takes
   /// as much memory as it will when it is served, and a while twice that.
-  private static final int TOGETHER_MIB = 512;
+  private static final int CONCURRENT_MIB = 512;
 
   private final Editor editor;
   private final ChangesetParser parser;
   private final GroupState state;
   private final NameHash hasher;
   private final Executor workers;
-  private final Semaphore room = new Semaphore(TOGETHER_MIB, true);
-  private final Map<ByteString, CompletableFuture<EditOutcome>> underWay =
+  private final Semaphore memoryPermits = new Semaphore(CONCURRENT_MIB, true);
+  private final Map<ByteString, CompletableFuture<EditOutcome>> inFlight =
       new ConcurrentHashMap<>();
 
   /// @param state what the editor edits
@@ -90,7 +90,7 @@ public final class Uploader {
   /// Why a zone is not taken; asked before any of it is in the log.
   ///
   /// @param bytes of its stream
-  Optional<EditOutcome> obstacle(long bytes) {
+  Optional<EditOutcome> rejection(long bytes) {
     if (bytes > BYTES_MAX) {
       return refused(
           Refused.Kind.TOO_LARGE,
@@ -134,20 +134,20 @@ public final class Uploader {
       SubmitRequest header, SpoolFile stream, Optional<ZoneVersion> zone) {
     var request = header.getChangeset().getRequestId();
     var outcome = new CompletableFuture<EditOutcome>();
-    var before = underWay.putIfAbsent(request, outcome);
+    var before = inFlight.putIfAbsent(request, outcome);
     if (before != null) {
       return before;
     }
     zone.ifPresent(ZoneVersion::retain);
     var _ =
-        CompletableFuture.supplyAsync(() -> uploadInTurn(header, stream, zone), workers)
+        CompletableFuture.supplyAsync(() -> uploadWithPermit(header, stream, zone), workers)
             .exceptionallyCompose(failure -> {
               abandon(request);
               return editor.reject(request, failure);
             })
             .whenComplete((result, failure) -> {
               zone.ifPresent(ZoneVersion::release);
-              underWay.remove(request);
+              inFlight.remove(request);
               if (failure == null) {
                 outcome.complete(result);
               } else {
@@ -158,7 +158,7 @@ public final class Uploader {
   }
 
   /// An edit with its one zone's whole stream in it, small enough for one entry.
-  CompletableFuture<EditOutcome> submitWhole(SubmitRequest request) {
+  CompletableFuture<EditOutcome> submitInline(SubmitRequest request) {
     if (isSigned(request)) {
       return uploadSigned(request);
     }
@@ -174,7 +174,7 @@ public final class Uploader {
 
   private boolean isSigned(SubmitRequest request) {
     try {
-      return !isComplete(request)
+      return !needsNoSigning(request)
           && request.getChangeset().getZonesCount() == 1
           && state.isSignedHere(DomainName.parse(request.getChangeset().getZones(0).getOrigin()));
     } catch (IllegalArgumentException e) {
@@ -219,7 +219,7 @@ public final class Uploader {
     return CanonicalZoneReader.read(stream, hasher, BYTES_MAX);
   }
 
-  private static ZoneVersion counted(ZoneVersion zone) {
+  private static ZoneVersion retained(ZoneVersion zone) {
     zone.retain();
     return zone;
   }
@@ -242,7 +242,7 @@ public final class Uploader {
       return new Refusal(unreadable(e));
     }
     return new Request(
-        signed(
+        signIfNeeded(
             header,
             new EditRequest(
                 changeset.getRequestId(),
@@ -262,15 +262,15 @@ public final class Uploader {
   }
 
   /// Whether a zone comes as it is to be: from another group, or its signer.
-  private static boolean isComplete(SubmitRequest request) {
+  private static boolean needsNoSigning(SubmitRequest request) {
     return !request.getMove().isEmpty() || request.hasSigning();
   }
 
   /// The same with the zones of texts signed that the swarm signs.
   ///
   /// @throws IllegalStateException when this node has no access to the keys
-  EditRequest signed(SubmitRequest request, EditRequest edit) {
-    return isComplete(request) ? edit : edit.withVersions(state::signed);
+  EditRequest signIfNeeded(SubmitRequest request, EditRequest edit) {
+    return needsNoSigning(request) ? edit : edit.withVersions(state::signed);
   }
 
   private static EditOutcome unreadable(IOException cause) {
@@ -283,33 +283,33 @@ public final class Uploader {
             ZoneMessages.refused(Refused.Kind.MALFORMED, Optional.empty(), problem)));
   }
 
-  private EditOutcome uploadInTurn(
+  private EditOutcome uploadWithPermit(
       SubmitRequest header, SpoolFile stream, Optional<ZoneVersion> zone) {
-    var obstacle = obstacle(stream.bytes());
-    if (obstacle.isPresent()) {
-      return obstacle.get();
+    var rejection = rejection(stream.bytes());
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
-    int taken = Math.clamp(mebibytes(stream.bytes()), 1, TOGETHER_MIB);
-    room.acquireUninterruptibly(taken);
+    int taken = Math.clamp(mebibytes(stream.bytes()), 1, CONCURRENT_MIB);
+    memoryPermits.acquireUninterruptibly(taken);
     try {
       return editor.isLeader()
           ? uploadNow(header, stream, zone)
           : new EditOutcome.NotLeader(Optional.empty());
     } finally {
-      room.release(taken);
+      memoryPermits.release(taken);
     }
   }
 
   private EditOutcome uploadNow(
       SubmitRequest header, SpoolFile stream, Optional<ZoneVersion> zone) {
     var request = header.getChangeset().getRequestId();
-    ZoneSource source = () -> zone.isPresent() ? counted(zone.get()) : zone(stream.open());
+    ZoneSource source = () -> zone.isPresent() ? retained(zone.get()) : zone(stream.open());
     return switch (read(header, source, request)) {
       case Refusal(var refused) -> refused;
       case Request(var edit) -> {
         Optional<EditOutcome> failed;
         try {
-          abandonLeft();
+          abandonStale();
           failed = editor.tooOld(edit).or(() -> sendParts(header, stream, edit));
         } catch (RuntimeException | Error e) {
           edit.release();
@@ -337,9 +337,9 @@ public final class Uploader {
 
   /// What another leader has left half way takes room that this upload may need, and whoever asked
   /// for it begins again here.
-  private void abandonLeft() {
+  private void abandonStale() {
     for (var upload : state.uploads()) {
-      if (!underWay.containsKey(upload)) {
+      if (!inFlight.containsKey(upload)) {
         abandon(upload);
       }
     }
@@ -350,7 +350,7 @@ public final class Uploader {
       SubmitRequest header, SpoolFile stream, EditRequest edit) {
     var upload = header.getChangeset().getRequestId();
     var zone = ((ZoneEditRequest.FullZone) edit.zones().getFirst()).version();
-    if (!state.isSignedHere(zone.origin()) || isComplete(header)) {
+    if (!state.isSignedHere(zone.origin()) || needsNoSigning(header)) {
       return sendParts(upload, stream.open());
     }
     try (var signed = newFile()) {

@@ -44,7 +44,7 @@ public record GroupParts(
     long end = System.nanoTime() + CATCHING_UP_MAX.toNanos();
     var newest =
         leader
-            .newest()
+            .readIndex()
             .completeOnTimeout(
                 new EditOutcome.NotLeader(Optional.empty()),
                 CATCHING_UP_MAX.toMillis(),

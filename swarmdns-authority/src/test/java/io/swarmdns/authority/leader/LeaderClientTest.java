@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 
 /// A node that follows, beside a leader that answers as the test says.
 final class LeaderClientTest {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final EditOutcome DONE = new EditOutcome.Committed(7, List.of(), true);
   private static final EditOutcome OVERLOADED =
       new EditOutcome.Rejected(
@@ -85,7 +85,7 @@ final class LeaderClientTest {
                     .addReplies(
                         NumberedReply.newBuilder()
                             .setNumber(submit.getNumber())
-                            .setReply(Replies.of(outcome)))
+                            .setReply(SubmitReplies.of(outcome)))
                     .build());
           }
         }
@@ -117,7 +117,7 @@ final class LeaderClientTest {
   }
 
   private LeaderClient follower() {
-    var log = new FollowedLog("b.1");
+    var log = new FollowerLog("b.1");
     var hasher = new NameHash(5);
     var store = new ZoneStore(hasher, ZoneValidator.NONE);
     var own = new OwnEntries(store);
@@ -149,7 +149,7 @@ final class LeaderClientTest {
     server.shutdownNow();
     timer.shutdownNow();
     workers.close();
-    assertTrue(server.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS));
+    assertTrue(server.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     assertEquals(0, script.outcomes.size(), "what the leader was not asked for");
   }
 
@@ -157,22 +157,22 @@ final class LeaderClientTest {
     script.outcomes.addAll(List.of(leaderSays));
     return client
         .submit(SubmitRequest.getDefaultInstance())
-        .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Test
-  void whatTheLeaderSaysIsTheOutcome() throws Exception {
+  void theLeadersReplyIsTheOutcome() throws Exception {
     assertEquals(DONE, outcome(DONE));
     assertEquals(OVERLOADED, outcome(OVERLOADED));
   }
 
   @Test
-  void aFailureIsAskedAbout() throws Exception {
+  void anUnknownOutcomeIsRetried() throws Exception {
     assertEquals(DONE, outcome(FAILED, FAILED, DONE));
   }
 
   @Test
-  void aLeaderThatHasMuchToDoDoesNotSayThatAnEarlierTryDidNothing() throws Exception {
+  void overloadAfterAnUnknownOutcomeIsRetried() throws Exception {
     assertEquals(DONE, outcome(FAILED, OVERLOADED, OVERLOADED, DONE));
   }
 
@@ -184,10 +184,10 @@ final class LeaderClientTest {
   }
 
   /// A log that another node leads.
-  private static final class FollowedLog extends UnaskedLog {
+  private static final class FollowerLog extends UnaskedLog {
     private final String leader;
 
-    FollowedLog(String leader) {
+    FollowerLog(String leader) {
       this.leader = leader;
     }
 

@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A large zone on its way from a node to a leader, and into the log there.
 final class UploadStreamTest {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final DomainName ORIGIN = DomainName.parse("large.test.");
 
   /// Half of G1's smallest region: from there on an array takes whole ones.
@@ -70,9 +70,9 @@ final class UploadStreamTest {
   @TempDir Path directory;
   private final NameHash hasher = new NameHash(5);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
-  private final OwnEntries own = new OwnEntries(store);
-  private final GroupState state = new GroupState(store, own);
-  private final QuickLog log = new QuickLog();
+  private final OwnEntries proposedVersions = new OwnEntries(store);
+  private final GroupState state = new GroupState(store, proposedVersions);
+  private final ImmediateLog log = new ImmediateLog();
   private final ExecutorService serial = Executors.newSingleThreadExecutor();
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
   private Uploader uploader;
@@ -80,7 +80,7 @@ final class UploadStreamTest {
   private ManagedChannel channel;
 
   /// Commits and applies at once, and remembers how large entries were.
-  private final class QuickLog extends UnaskedLog {
+  private final class ImmediateLog extends UnaskedLog {
     final List<Integer> sizes = new CopyOnWriteArrayList<>();
 
     @Override
@@ -92,7 +92,7 @@ final class UploadStreamTest {
     }
 
     @Override
-    public CompletableFuture<Void> spreadCommit() {
+    public CompletableFuture<Void> broadcastCommit() {
       return CompletableFuture.completedFuture(null);
     }
 
@@ -114,7 +114,7 @@ final class UploadStreamTest {
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
-    var editor = new Editor(state, own, log, serial, clock, () -> 7, () -> FeatureLevel.FIRST);
+    var editor = new Editor(state, proposedVersions, log, serial, clock, () -> 7, () -> FeatureLevel.FIRST);
     uploader = new Uploader(editor, parser, state, hasher, workers);
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -122,7 +122,7 @@ final class UploadStreamTest {
                 new PeerGrpc.PeerImplBase() {
                   @Override
                   public StreamObserver<UploadRequest> upload(StreamObserver<SubmitReply> replies) {
-                    return new UploadInlet(
+                    return new UploadRequestStream(
                         (ServerCallStreamObserver<SubmitReply>) replies,
                         uploader,
                         header -> header,
@@ -142,7 +142,7 @@ final class UploadStreamTest {
   void stop() throws Exception {
     channel.shutdownNow();
     server.shutdownNow();
-    assertTrue(server.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS));
+    assertTrue(server.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     workers.close();
     serial.close();
     state.clear();
@@ -186,13 +186,13 @@ final class UploadStreamTest {
   }
 
   @Test
-  void aLargeZoneGoesInByPartsThatAreNotHumongous() throws Exception {
+  void uploadPartsAreNotHumongousAllocations() throws Exception {
     var version = zone(60_000);
     try (var stream = stream(version)) {
       version.release();
       var outcome =
           UploadStream.send(PeerGrpc.newStub(channel), header(), stream)
-              .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+              .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertInstanceOf(EditOutcome.Committed.class, outcome);
       assertEquals(
           1 + (stream.bytes() + Uploader.PART_BYTES - 1) / Uploader.PART_BYTES, log.sizes.size());
@@ -210,13 +210,13 @@ final class UploadStreamTest {
   }
 
   @Test
-  void aZoneThatTheLeaderHasBuiltIsServedAsItIs() throws Exception {
+  void theLeaderReusesTheZoneItHasBuilt() throws Exception {
     var version = zone(60_000);
     try (var stream = stream(version)) {
       var outcome = uploader.upload(header(), stream, Optional.of(version));
       version.release();
       assertInstanceOf(
-          EditOutcome.Committed.class, outcome.get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+          EditOutcome.Committed.class, outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
     try (var zone = store.lease(ORIGIN).orElseThrow()) {
       assertSame(version, zone.get());
@@ -226,7 +226,7 @@ final class UploadStreamTest {
   }
 
   @Test
-  void whatIsTooLargeIsRefusedBeforeAnyOfItIsInTheLog() throws Exception {
+  void anOversizedZoneIsRejectedBeforeUpload() throws Exception {
     var replies = new ArrayList<SubmitReply>();
     var ended = new CompletableFuture<Void>();
     var to =
@@ -253,7 +253,7 @@ final class UploadStreamTest {
             .setHeader(header())
             .setStreamBytes(Uploader.BYTES_MAX + 1)
             .build());
-    ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     var refused = replies.getFirst().getRefused();
     assertEquals(Refused.Kind.TOO_LARGE, refused.getKind());
     assertTrue(refused.getProblems(0).getMessage().contains("2048 MiB"), refused.toString());

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.leader.GroupCalls;
+import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.placement.HeardNode;
 import io.swarmdns.proto.PeerGrpc;
@@ -47,9 +47,9 @@ final class GroupLeaders implements IntFunction<LeaderClient> {
   }
 
   private LeaderClient toOthers(int group) {
-    return LeaderClient.toOthers(
+    return LeaderClient.forRemoteGroup(
         () -> member(group),
-        node -> nodes.apply(node).map(stub -> GroupCalls.about(group, stub)),
+        node -> nodes.apply(node).map(stub -> PeerGroupDispatcher.forGroup(group, stub)),
         timer,
         workers);
   }

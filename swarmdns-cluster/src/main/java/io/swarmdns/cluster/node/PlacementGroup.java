@@ -5,7 +5,7 @@ import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.StallDetector;
-import io.swarmdns.authority.leader.GroupCalls;
+import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.leader.ProgressExchange;
@@ -199,7 +199,7 @@ final class PlacementGroup implements AutoCloseable {
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
       Supplier<Optional<SwarmAuthority>> authority) {
     Function<String, Optional<PeerGrpc.PeerStub>> stubs =
-        node -> nodes.apply(node).map(stub -> GroupCalls.about(number, stub));
+        node -> nodes.apply(node).map(stub -> PeerGroupDispatcher.forGroup(number, stub));
     var open = opened();
     var log = new CurrentLog(open.first);
     var editor =

@@ -6,7 +6,7 @@ import io.swarmdns.authority.dnssec.hsm.Hsm;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.leader.EditCounts;
-import io.swarmdns.authority.leader.GroupCalls;
+import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.dnssec.HsmMonitor;
@@ -432,7 +432,7 @@ public final class SwarmNode implements AutoCloseable {
   /// What other nodes can ask of this one.
   private List<ServerServiceDefinition> forPeers(List<BindableService> more) {
     var services = new ArrayList<ServerServiceDefinition>();
-    services.add(GroupCalls.service(number -> groups.get(number).flatMap(HeldGroup::service)));
+    services.add(PeerGroupDispatcher.service(number -> groups.get(number).flatMap(HeldGroup::service)));
     services.add(new IssuingKeys(trust, this::settings).bindService());
     services.add(new RecoveryService(groups, duplicates, workers).bindService());
     relaying.ifPresent(both -> services.add(both.service().bindService()));

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.request;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.gossip.channel.Caller;
@@ -31,7 +31,7 @@ public final class DetourService extends PrimaryDetourGrpc.PrimaryDetourImplBase
     var outlet = new Outlet<>(observer);
     // Primaries may trust this node's address, which is not lent to witnesses and backup nodes.
     if (Caller.currentNode()
-        .filter(node -> !NodeRights.isBound(settings.get(), node.name()))
+        .filter(node -> !NodePermissions.isRestricted(settings.get(), node.name()))
         .isEmpty()) {
       outlet.fail(Status.PERMISSION_DENIED.withDescription("this is for primary nodes"));
       return;

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.request;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
@@ -41,7 +41,7 @@ public final class RequestService extends RequestsGrpc.RequestsImplBase {
   /// Whoever is root at a backup node could name any client, and so get any zone: only signatures
   /// count there, and no grant fits the address `::`.
   private Client client(RelayedQuery query, String node) {
-    boolean isBelieved = !NodeRights.isBound(settings.get(), node);
+    boolean isBelieved = !NodePermissions.isRestricted(settings.get(), node);
     return new Client(
         Transport.valueOf(query.getWay().name()),
         isBelieved ? query.getClientHigh() : 0,

@@ -3,7 +3,7 @@ package io.swarmdns.server.daemon;
 import io.grpc.BindableService;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneNames;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.DirectoryVault;
@@ -101,7 +101,7 @@ final class SwarmTasks {
             new VaultService(
                 vault,
                 () -> member.state().settings().backupSigner(),
-                other -> NodeRights.isBound(member.state().settings(), other),
+                other -> NodePermissions.isRestricted(member.state().settings(), other),
                 InstantSource.system()),
             new FileSigning(member::authority)),
         parts -> {

@@ -8,7 +8,7 @@ import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.leader.NodeRights;
+import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Changeset;
@@ -203,7 +203,7 @@ public final class FollowedDirectory {
       throws InterruptedException, NoEdits {
     var sorted = files.stream().sorted(Comparator.comparing(ZoneFile::origin)).toList();
     var fresh = new ArrayList<Setting>();
-    boolean creates = !NodeRights.isBound(door.state().settings(), door.node());
+    boolean creates = !NodePermissions.isRestricted(door.state().settings(), door.node());
     for (var file : sorted) {
       if (creates && isNew(door.state().settings(), file.origin())) {
         fresh.add(mark(file.origin()));

@@ -24,7 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// What a leader takes from nodes, by their roles.
-class NodeRightsTest {
+class NodePermissionsTest {
   private static final Setting BACKUP = node("b", Role.BACKUP);
   private static final Setting WITNESS = node("w", Role.WITNESS);
   private static final Setting FOLLOWED =
@@ -66,12 +66,12 @@ class NodeRightsTest {
     return SettingsChange.newBuilder().addSet(setting).addAllExpected(List.of(expected)).build();
   }
 
-  private static boolean takes(Settings swarm, String node, SubmitRequest edit) {
-    return NodeRights.obstacle(swarm, node, edit).isEmpty();
+  private static boolean accepts(Settings cluster, String node, SubmitRequest edit) {
+    return NodePermissions.rejection(cluster, node, edit).isEmpty();
   }
 
-  private static boolean takes(Settings swarm, String node, SettingsChange change) {
-    return NodeRights.obstacle(swarm, node, change).isEmpty();
+  private static boolean accepts(Settings cluster, String node, SettingsChange change) {
+    return NodePermissions.rejection(cluster, node, change).isEmpty();
   }
 
   private static Setting withKey(Setting node, String key) {
@@ -85,67 +85,67 @@ class NodeRightsTest {
   }
 
   @Test
-  void primariesHandOnWhatPeopleAskFor() {
+  void onlyPrimaryNodesMayForwardChanges() {
     var token =
         Setting.newBuilder()
             .setKey(Settings.key(Kind.TOKEN, "t"))
             .setToken(JoinToken.getDefaultInstance())
             .build();
     for (var node : List.of("b", "w", "nobody")) {
-      assertFalse(takes(GUARDED, node, edit("example.org.", "")), node);
-      assertFalse(takes(GUARDED, node, set(token)), node);
-      assertTrue(takes(OPEN, node, edit("example.org.", "")), "as in swarms of the first version");
-      assertTrue(takes(OPEN, node, set(token)));
+      assertFalse(accepts(GUARDED, node, edit("example.org.", "")), node);
+      assertFalse(accepts(GUARDED, node, set(token)), node);
+      assertTrue(accepts(OPEN, node, edit("example.org.", "")), "as in swarms of the first version");
+      assertTrue(accepts(OPEN, node, set(token)));
     }
-    assertTrue(takes(GUARDED, "p", edit("example.org.", "")));
-    assertTrue(takes(GUARDED, "p", set(token)));
-    var refused = NodeRights.obstacle(GUARDED, "w", set(token)).orElseThrow();
+    assertTrue(accepts(GUARDED, "p", edit("example.org.", "")));
+    assertTrue(accepts(GUARDED, "p", set(token)));
+    var refused = NodePermissions.rejection(GUARDED, "w", set(token)).orElseThrow();
     assertEquals(Refused.Kind.NOT_ALLOWED, refused.getKind());
     assertTrue(refused.toString().contains("w is a witness"), refused.toString());
   }
 
   @Test
   void aNodeEditsZonesThatFollowItsFiles() {
-    assertTrue(takes(GUARDED, "b", edit("followed.example.", "b")));
-    assertFalse(takes(GUARDED, "w", edit("followed.example.", "w")));
-    assertFalse(takes(GUARDED, "b", edit("example.org.", "b")));
+    assertTrue(accepts(GUARDED, "b", edit("followed.example.", "b")));
+    assertFalse(accepts(GUARDED, "w", edit("followed.example.", "w")));
+    assertFalse(accepts(GUARDED, "b", edit("example.org.", "b")));
     var move = edit("followed.example.", "b").toBuilder().setMove(ByteString.copyFromUtf8("m"));
-    assertFalse(takes(GUARDED, "b", move.build()));
+    assertFalse(accepts(GUARDED, "b", move.build()));
 
     var end = SettingsChange.newBuilder().addRemove(FOLLOWED.getKey());
-    assertFalse(takes(GUARDED, "b", end.build()), "it does not say what it has seen");
-    assertTrue(takes(GUARDED, "b", end.addExpected(FOLLOWED).build()));
-    assertFalse(takes(GUARDED, "w", end.build()));
-    assertFalse(takes(GUARDED, "b", set(FOLLOWED)), "which zones follow is for administrators");
+    assertFalse(accepts(GUARDED, "b", end.build()), "it does not say what it has seen");
+    assertTrue(accepts(GUARDED, "b", end.addExpected(FOLLOWED).build()));
+    assertFalse(accepts(GUARDED, "w", end.build()));
+    assertFalse(accepts(GUARDED, "b", set(FOLLOWED)), "which zones follow is for administrators");
   }
 
   @Test
-  void aNodeDrainsItselfAndNothingElseOfItChanges() {
-    assertTrue(takes(GUARDED, "b", set(draining(BACKUP), BACKUP)));
-    assertTrue(takes(GUARDED, "b", set(BACKUP, draining(BACKUP))));
-    assertFalse(takes(GUARDED, "b", set(draining(BACKUP))), "it does not say what it has seen");
-    assertFalse(takes(GUARDED, "b", set(draining(WITNESS), WITNESS)));
-    assertTrue(takes(GUARDED, "b", set(withKey(BACKUP, "its"), BACKUP)));
-    assertFalse(takes(GUARDED, "b", set(withKey(BACKUP, "other"), withKey(BACKUP, "its"))));
-    assertFalse(takes(GUARDED, "b", set(node("b", Role.PRIMARY), BACKUP)));
+  void aNodeMayOnlyDrainItselfAndSetItsKeyOnce() {
+    assertTrue(accepts(GUARDED, "b", set(draining(BACKUP), BACKUP)));
+    assertTrue(accepts(GUARDED, "b", set(BACKUP, draining(BACKUP))));
+    assertFalse(accepts(GUARDED, "b", set(draining(BACKUP))), "it does not say what it has seen");
+    assertFalse(accepts(GUARDED, "b", set(draining(WITNESS), WITNESS)));
+    assertTrue(accepts(GUARDED, "b", set(withKey(BACKUP, "its"), BACKUP)));
+    assertFalse(accepts(GUARDED, "b", set(withKey(BACKUP, "other"), withKey(BACKUP, "its"))));
+    assertFalse(accepts(GUARDED, "b", set(node("b", Role.PRIMARY), BACKUP)));
   }
 
   @Test
-  void aNodeTellsWhatItHasSavedOfItsOwnFiles() {
+  void aNodeMayReportOnlyItsOwnFileBackups() {
     var saved =
         Setting.newBuilder()
             .setKey(Settings.key(Kind.SAVED_FILES, "b"))
             .setSavedGroup(SavedGroup.getDefaultInstance())
             .build();
-    assertTrue(takes(GUARDED, "b", set(saved)));
-    assertFalse(takes(GUARDED, "w", set(saved)));
+    assertTrue(accepts(GUARDED, "b", set(saved)));
+    assertFalse(accepts(GUARDED, "w", set(saved)));
     var zones = saved.toBuilder().setKey(Settings.key(Kind.SAVED_GROUP, "b")).build();
-    assertFalse(takes(GUARDED, "b", set(zones)));
+    assertFalse(accepts(GUARDED, "b", set(zones)));
   }
 
   @Test
-  void aNodeDoesNotSpeakForAnAdministrator() {
-    assertEquals("node b", NodeRights.author("b", "alice"));
-    assertEquals("local", NodeRights.author("b", "local"));
+  void aNodeCannotImpersonateAnAdministrator() {
+    assertEquals("node b", NodePermissions.author("b", "alice"));
+    assertEquals("local", NodePermissions.author("b", "local"));
   }
 }

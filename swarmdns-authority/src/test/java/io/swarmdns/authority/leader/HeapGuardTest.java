@@ -12,14 +12,14 @@ import io.swarmdns.proto.ZoneText;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class HeapRoomTest {
+final class HeapGuardTest {
   private double used = 0.95;
   private double alive = 0.9;
   private long nanos;
   private int collections;
   private Optional<String> fullVoter = Optional.empty();
-  private final HeapRoom room =
-      new HeapRoom(
+  private final HeapGuard guard =
+      new HeapGuard(
           () -> used,
           () -> {
             used = alive;
@@ -27,8 +27,8 @@ final class HeapRoomTest {
           },
           () -> nanos);
 
-  private boolean takes(ZoneEdit.Builder zone, boolean bulk) {
-    return room.obstacle(
+  private boolean accepts(ZoneEdit.Builder zone, boolean bulk) {
+    return guard.rejection(
             SubmitRequest.newBuilder()
                 .setBulk(bulk)
                 .setChangeset(Changeset.newBuilder().addZones(zone))
@@ -38,40 +38,40 @@ final class HeapRoomTest {
   }
 
   @Test
-  void aFullHeapStopsGrowthUntilThereIsRoom() {
+  void aFullHeapRejectsGrowthUntilMemoryIsFreed() {
     var creation = ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance());
     var change = ZoneEdit.newBuilder().setOperations(Operations.getDefaultInstance());
-    assertTrue(takes(creation, false), "it may be garbage");
+    assertTrue(accepts(creation, false), "it may be garbage");
 
-    nanos += HeapRoom.TIGHT_NANOS;
-    assertFalse(takes(creation, false));
-    assertFalse(takes(change, true));
-    assertTrue(takes(change, false));
-    assertTrue(takes(ZoneEdit.newBuilder().setRemove(true), true));
+    nanos += HeapGuard.GC_DELAY_NANOS;
+    assertFalse(accepts(creation, false));
+    assertFalse(accepts(change, true));
+    assertTrue(accepts(change, false));
+    assertTrue(accepts(ZoneEdit.newBuilder().setRemove(true), true));
     assertEquals(1, collections);
 
     alive = 0.5;
-    nanos += HeapRoom.MEASURE_NANOS;
-    assertTrue(takes(creation, true));
+    nanos += HeapGuard.MEASURE_NANOS;
+    assertTrue(accepts(creation, true));
   }
 
   @Test
   void anotherVotersFullHeapStopsGrowthToo() {
     used = 0.1;
     fullVoter = Optional.of("n2");
-    assertFalse(takes(ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance()), false));
-    assertTrue(takes(ZoneEdit.newBuilder().setRemove(true), true));
+    assertFalse(accepts(ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance()), false));
+    assertTrue(accepts(ZoneEdit.newBuilder().setRemove(true), true));
   }
 
   @Test
-  void aFullFollowerIsNotStoppedAgainAndAgain() {
-    assertFalse(room.isFull());
+  void aFullFollowerDoesNotCollectRepeatedly() {
+    assertFalse(guard.isFull());
     for (int i = 0; i < 20; i++) {
-      nanos += HeapRoom.MEASURE_NANOS;
-      assertTrue(room.isFull());
+      nanos += HeapGuard.MEASURE_NANOS;
+      assertTrue(guard.isFull());
     }
     used = 0.7;
-    assertFalse(room.isFull());
+    assertFalse(guard.isFull());
     assertEquals(1, collections);
   }
 }

@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 
 /// The other end of a [SubmitStream], at the leader: takes changesets, gives back what became of
 /// each, as many replies in a message as have come while the one before it was sent.
-final class SubmitInlet implements StreamObserver<SubmitBatch> {
+final class SubmitRequestStream implements StreamObserver<SubmitBatch> {
   private final ServerCallStreamObserver<ReplyBatch> observer;
-  private final Function<SubmitRequest, CompletableFuture<EditOutcome>> editing;
+  private final Function<SubmitRequest, CompletableFuture<EditOutcome>> submitter;
   private final Outbox<NumberedReply> outbox;
 
-  /// @param editing takes a changeset
+  /// @param submitter takes a changeset
   /// @param sender runs the sending of replies
-  SubmitInlet(
+  SubmitRequestStream(
       ServerCallStreamObserver<ReplyBatch> observer,
-      Function<SubmitRequest, CompletableFuture<EditOutcome>> editing,
+      Function<SubmitRequest, CompletableFuture<EditOutcome>> submitter,
       Executor sender) {
     this.observer = observer;
-    this.editing = editing;
+    this.submitter = submitter;
     outbox = new Outbox<>(sender, observer::isReady, NumberedReply::getSerializedSize, this::send);
     observer.setOnReadyHandler(outbox::ready);
     observer.setOnCancelHandler(outbox::end);
@@ -37,7 +37,7 @@ final class SubmitInlet implements StreamObserver<SubmitBatch> {
   public void onNext(SubmitBatch batch) {
     for (var submit : batch.getSubmitsList()) {
       var _ =
-          editing
+          submitter
               .apply(submit.getRequest())
               .whenComplete((outcome, failure) -> reply(submit.getNumber(), outcome, failure));
     }
@@ -46,7 +46,7 @@ final class SubmitInlet implements StreamObserver<SubmitBatch> {
   private void reply(long number, @Nullable EditOutcome outcome, @Nullable Throwable failure) {
     var result = outcome == null ? new EditOutcome.Unknown(String.valueOf(failure)) : outcome;
     // When the caller is gone, the edit stands, and its request id tells.
-    outbox.add(NumberedReply.newBuilder().setNumber(number).setReply(Replies.of(result)).build());
+    outbox.add(NumberedReply.newBuilder().setNumber(number).setReply(SubmitReplies.of(result)).build());
   }
 
   private void send(List<NumberedReply> replies) {

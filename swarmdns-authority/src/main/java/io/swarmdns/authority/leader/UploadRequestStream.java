@@ -23,12 +23,12 @@ import org.slf4j.LoggerFactory;
 /// The other end of an [UploadStream], at the leader: puts what comes into a file, and asks for
 /// more when that is done. The connection's own thread waits for no disk. Messages come one after
 /// the other.
-final class UploadInlet implements StreamObserver<UploadRequest> {
-  private static final Logger LOG = LoggerFactory.getLogger(UploadInlet.class);
+final class UploadRequestStream implements StreamObserver<UploadRequest> {
+  private static final Logger LOG = LoggerFactory.getLogger(UploadRequestStream.class);
 
   private final ServerCallStreamObserver<SubmitReply> observer;
   private final Uploader uploader;
-  private final UnaryOperator<SubmitRequest> taking;
+  private final UnaryOperator<SubmitRequest> completeHeader;
   private final Function<SubmitRequest, Optional<EditOutcome>> admission;
   private @Nullable SubmitRequest header;
 
@@ -39,21 +39,21 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
   private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
 
   /// Whether nothing more is taken: the caller has its answer, or is gone.
-  private volatile boolean over;
+  private volatile boolean finished;
 
-  /// @param taking completes the header by who has sent it
+  /// @param completeHeader completes the header by who has sent it
   /// @param admission says why an upload is not taken, if it is not
-  UploadInlet(
+  UploadRequestStream(
       ServerCallStreamObserver<SubmitReply> observer,
       Uploader uploader,
-      UnaryOperator<SubmitRequest> taking,
+      UnaryOperator<SubmitRequest> completeHeader,
       Function<SubmitRequest, Optional<EditOutcome>> admission) {
     this.observer = observer;
     this.uploader = uploader;
-    this.taking = taking;
+    this.completeHeader = completeHeader;
     this.admission = admission;
     observer.disableAutoRequest();
-    observer.setOnCancelHandler(() -> then(this::end));
+    observer.setOnCancelHandler(() -> enqueue(this::end));
     observer.request(1);
   }
 
@@ -62,14 +62,14 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
     void run() throws IOException;
   }
 
-  private synchronized void then(Step step) {
+  private synchronized void enqueue(Step step) {
     work =
         work.thenRunAsync(
             () -> {
               try {
                 step.run();
               } catch (IOException e) {
-                answer(new EditOutcome.Unknown("the leader cannot keep what it is sent: " + e));
+                reply(new EditOutcome.Unknown("the leader cannot keep what it is sent: " + e));
               }
             },
             uploader.workers());
@@ -77,8 +77,8 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
 
   @Override
   public void onNext(UploadRequest request) {
-    then(() -> {
-      if (over) {
+    enqueue(() -> {
+      if (finished) {
         return;
       }
       if (request.hasHeader()) {
@@ -86,19 +86,19 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
       } else {
         append(request.getStream());
       }
-      if (!over) {
+      if (!finished) {
         observer.request(1);
       }
     });
   }
 
   private void begin(SubmitRequest first, long bytes) throws IOException {
-    var obstacle = admission.apply(first).or(() -> uploader.obstacle(bytes));
-    if (obstacle.isPresent()) {
-      answer(obstacle.get());
+    var rejection = admission.apply(first).or(() -> uploader.rejection(bytes));
+    if (rejection.isPresent()) {
+      reply(rejection.get());
       return;
     }
-    header = taking.apply(first);
+    header = completeHeader.apply(first);
     file = uploader.newFile();
   }
 
@@ -109,7 +109,7 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
       return;
     }
     if (to.bytes() + piece.size() > Uploader.BYTES_MAX) { // its sender did not tell before
-      answer(uploader.obstacle(to.bytes() + piece.size()).orElseThrow());
+      reply(uploader.rejection(to.bytes() + piece.size()).orElseThrow());
       return;
     }
     to.append(piece);
@@ -117,10 +117,10 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
 
   @Override
   public void onCompleted() {
-    then(() -> {
+    enqueue(() -> {
       var first = header;
       var whole = file;
-      if (over) {
+      if (finished) {
         return;
       }
       if (first == null || whole == null) {
@@ -134,7 +134,7 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
               .upload(first, whole, Optional.empty())
               .whenComplete((outcome, failure) -> {
                 close(whole);
-                answer(
+                reply(
                     outcome == null ? new EditOutcome.Unknown(String.valueOf(failure)) : outcome);
               });
     });
@@ -142,11 +142,11 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
 
   @Override
   public void onError(Throwable failure) {
-    then(this::end);
+    enqueue(this::end);
   }
 
   private void end() {
-    over = true;
+    finished = true;
     var received = file;
     if (received != null) {
       file = null;
@@ -162,18 +162,18 @@ final class UploadInlet implements StreamObserver<UploadRequest> {
     }
   }
 
-  private void answer(EditOutcome outcome) {
+  private void reply(EditOutcome outcome) {
     end();
     try {
-      observer.onNext(Replies.of(outcome));
+      observer.onNext(SubmitReplies.of(outcome));
       observer.onCompleted();
     } catch (StatusRuntimeException | IllegalStateException e) {
       // The caller is gone; the edit stands, and its request id tells.
     }
   }
 
-  private void fail(String why) {
+  private void fail(String reason) {
     end();
-    observer.onError(CallFailure.of(Status.INVALID_ARGUMENT, why));
+    observer.onError(CallFailure.of(Status.INVALID_ARGUMENT, reason));
   }
 }

@@ -9,8 +9,8 @@ import io.swarmdns.proto.Unknown;
 import java.util.Optional;
 
 /// Between outcomes and the messages that carry them to other nodes.
-final class Replies {
-  private Replies() {}
+final class SubmitReplies {
+  private SubmitReplies() {}
 
   static SubmitReply of(EditOutcome outcome) {
     var reply = SubmitReply.newBuilder();

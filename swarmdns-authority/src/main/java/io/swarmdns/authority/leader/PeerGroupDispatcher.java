@@ -29,14 +29,14 @@ import java.util.function.IntFunction;
 
 /// Calls between nodes that are about a placement group: a header says about which, none stands for
 /// group 0. Hands each to the group's own [PeerService].
-public final class GroupCalls extends PeerGrpc.PeerImplBase {
+public final class PeerGroupDispatcher extends PeerGrpc.PeerImplBase {
   private static final Metadata.Key<String> HEADER =
       Metadata.Key.of("swarmdns-group", Metadata.ASCII_STRING_MARSHALLER);
   private static final Context.Key<Integer> GROUP = Context.keyWithDefault("swarmdns-group", 0);
 
   private final IntFunction<Optional<PeerService>> groups;
 
-  private GroupCalls(IntFunction<Optional<PeerService>> groups) {
+  private PeerGroupDispatcher(IntFunction<Optional<PeerService>> groups) {
     this.groups = groups;
   }
 
@@ -44,12 +44,12 @@ public final class GroupCalls extends PeerGrpc.PeerImplBase {
   ///
   /// @param groups the parts that this node has in placement groups, by number
   public static ServerServiceDefinition service(IntFunction<Optional<PeerService>> groups) {
-    BindableService calls = new GroupCalls(groups);
-    return ServerInterceptors.intercept(calls, new Reader());
+    BindableService calls = new PeerGroupDispatcher(groups);
+    return ServerInterceptors.intercept(calls, new HeaderInterceptor());
   }
 
   /// A stub whose calls are about this group.
-  public static PeerGrpc.PeerStub about(int group, PeerGrpc.PeerStub stub) {
+  public static PeerGrpc.PeerStub forGroup(int group, PeerGrpc.PeerStub stub) {
     if (group == 0) {
       return stub;
     }
@@ -59,7 +59,7 @@ public final class GroupCalls extends PeerGrpc.PeerImplBase {
   }
 
   /// Puts the header's group into the call's context.
-  private static final class Reader implements ServerInterceptor {
+  private static final class HeaderInterceptor implements ServerInterceptor {
     private static final int NONE = -1;
 
     @Override

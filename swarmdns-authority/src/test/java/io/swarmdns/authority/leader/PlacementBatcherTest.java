@@ -18,24 +18,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-final class PlaceChangesTest {
-  private static final EditOutcome MADE = new EditOutcome.Committed(1, List.of(), false);
+final class PlacementBatcherTest {
+  private static final EditOutcome COMMITTED = new EditOutcome.Committed(1, List.of(), false);
   private static final EditOutcome REFUSED =
       new EditOutcome.Rejected(Refused.newBuilder().setKind(Refused.Kind.PRECONDITION).build());
 
   private final CompletableFuture<EditOutcome> first = new CompletableFuture<>();
   private final List<String> sent = new ArrayList<>();
   private final Set<ByteString> ids = new HashSet<>();
-  private final PlaceChanges changes = new PlaceChanges(this::lead);
+  private final PlacementBatcher changes = new PlacementBatcher(this::leaderReceives);
 
-  private CompletableFuture<EditOutcome> lead(SettingsChange change) {
+  private CompletableFuture<EditOutcome> leaderReceives(SettingsChange change) {
     var zones =
         change.getRemoveList().stream().map(SettingKey::getName).collect(Collectors.joining());
     sent.add(change.getAuthor() + ":" + zones);
     assertTrue(ids.add(change.getRequestId()));
     return sent.size() == 1
         ? first
-        : CompletableFuture.completedFuture(zones.contains("x") ? REFUSED : MADE);
+        : CompletableFuture.completedFuture(zones.contains("x") ? REFUSED : COMMITTED);
   }
 
   /// All come while the first is under way.
@@ -50,20 +50,20 @@ final class PlaceChangesTest {
                   .addRemove(Settings.key(SettingKey.Kind.PLACED_ZONE, each.substring(2)))
                   .build()));
     }
-    first.complete(MADE);
+    first.complete(COMMITTED);
     return outcomes.stream().map(CompletableFuture::resultNow).toList();
   }
 
   @Test
-  void thoseOfOneAuthorAndOtherZonesGoTogether() {
-    assertEquals(Collections.nCopies(5, MADE), submit("1:a", "1:b", "2:c", "1:d", "1:b"));
+  void changesOfOneAuthorToDifferentZonesAreBatched() {
+    assertEquals(Collections.nCopies(5, COMMITTED), submit("1:a", "1:b", "2:c", "1:d", "1:b"));
     assertEquals(List.of("1:a", "1:bd", "1:b", "2:c"), sent);
   }
 
   @Test
-  void oneThatIsRefusedTakesNoOtherAlong() {
+  void aRejectedChangeDoesNotFailItsBatch() {
     assertEquals(
-        List.of(MADE, MADE, MADE, MADE, REFUSED), submit("1:a", "1:b", "1:c", "1:d", "1:x"));
+        List.of(COMMITTED, COMMITTED, COMMITTED, COMMITTED, REFUSED), submit("1:a", "1:b", "1:c", "1:d", "1:x"));
     assertEquals(List.of("1:a", "1:bcdx", "1:bc", "1:dx", "1:d", "1:x"), sent);
   }
 }

@@ -20,17 +20,17 @@ import java.util.function.Function;
 /// was under way. Each takes an entry of the log during which no zone is edited, and a move needs
 /// seven: so zones that are made or moved at the same time go through their steps together.
 /// Thread-safe.
-final class PlaceChanges {
+final class PlacementBatcher {
   /// Well within an entry of the log.
   private static final int BYTES_MAX = 128 << 10;
 
   private final Function<SettingsChange, CompletableFuture<EditOutcome>> leader;
   private final List<Waiting> waiting = new ArrayList<>();
-  private boolean underWay;
+  private boolean inFlight;
 
   private record Waiting(SettingsChange change, CompletableFuture<EditOutcome> outcome) {}
 
-  PlaceChanges(Function<SettingsChange, CompletableFuture<EditOutcome>> leader) {
+  PlacementBatcher(Function<SettingsChange, CompletableFuture<EditOutcome>> leader) {
     this.leader = leader;
   }
 
@@ -42,10 +42,10 @@ final class PlaceChanges {
     var outcome = new CompletableFuture<EditOutcome>();
     synchronized (this) {
       waiting.add(new Waiting(change, outcome));
-      if (underWay) {
+      if (inFlight) {
         return outcome;
       }
-      underWay = true;
+      inFlight = true;
     }
     // What is sent for many must not end with the call of one.
     Context.ROOT.run(this::sendAll);
@@ -53,59 +53,59 @@ final class PlaceChanges {
   }
 
   private void sendAll() {
-    var sent = takeBundles().stream().map(this::send).toArray(CompletableFuture<?>[]::new);
+    var sent = takeBatches().stream().map(this::send).toArray(CompletableFuture<?>[]::new);
     if (sent.length > 0) {
       var _ = CompletableFuture.allOf(sent).thenRun(Context.ROOT.wrap(this::sendAll));
     }
   }
 
   /// In a bundle all have one author, and no two are about one zone.
-  private synchronized List<List<Waiting>> takeBundles() {
-    var bundles = new ArrayList<List<Waiting>>();
+  private synchronized List<List<Waiting>> takeBatches() {
+    var batches = new ArrayList<List<Waiting>>();
     var keys = new HashSet<SettingKey>();
     int bytes = 0;
     waiting.sort(Comparator.comparing(each -> each.change.getAuthor()));
     for (var next : waiting) {
       var own = Settings.keys(next.change).toList();
-      if (bundles.isEmpty()
+      if (batches.isEmpty()
           || bytes + next.change.getSerializedSize() > BYTES_MAX
-          || !bundles.getLast().getFirst().change.getAuthor().equals(next.change.getAuthor())
+          || !batches.getLast().getFirst().change.getAuthor().equals(next.change.getAuthor())
           || !Collections.disjoint(keys, own)) {
-        bundles.add(new ArrayList<>());
+        batches.add(new ArrayList<>());
         keys.clear();
         bytes = 0;
       }
-      bundles.getLast().add(next);
+      batches.getLast().add(next);
       keys.addAll(own);
       bytes += next.change.getSerializedSize();
     }
     waiting.clear();
-    underWay = !bundles.isEmpty();
-    return bundles;
+    inFlight = !batches.isEmpty();
+    return batches;
   }
 
   /// Where a condition of one does not hold, halves are tried until it stands alone.
-  private CompletableFuture<Void> send(List<Waiting> bundle) {
-    return CompletableFuture.completedFuture(merged(bundle))
+  private CompletableFuture<Void> send(List<Waiting> batch) {
+    return CompletableFuture.completedFuture(merged(batch))
         .thenCompose(leader)
         .exceptionally(failure -> new EditOutcome.Unknown(failure.toString()))
         .thenCompose(outcome -> {
-          int half = bundle.size() / 2;
+          int half = batch.size() / 2;
           if (half > 0
               && outcome instanceof EditOutcome.Rejected(var refused)
               && refused.getKind() == Refused.Kind.PRECONDITION) {
             return CompletableFuture.allOf(
-                send(bundle.subList(0, half)), send(bundle.subList(half, bundle.size())));
+                send(batch.subList(0, half)), send(batch.subList(half, batch.size())));
           }
-          bundle.forEach(each -> each.outcome.complete(outcome));
+          batch.forEach(each -> each.outcome.complete(outcome));
           return CompletableFuture.allOf();
         });
   }
 
-  private static SettingsChange merged(List<Waiting> bundle) {
+  private static SettingsChange merged(List<Waiting> batch) {
     var all = SettingsChange.newBuilder();
-    bundle.forEach(each -> all.mergeFrom(each.change));
-    if (bundle.size() > 1) {
+    batch.forEach(each -> all.mergeFrom(each.change));
+    if (batch.size() > 1) {
       all.setRequestId(EditRequest.newId(new SecureRandom())); // a refusal is remembered by it
     }
     return all.build();

@@ -13,59 +13,59 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class BulkLaneTest {
+final class BulkEditQueueTest {
   private static final SubmitRequest BULK = SubmitRequest.newBuilder().setBulk(true).build();
-  private static final EditOutcome MADE = new EditOutcome.Committed(1, List.of(), false);
+  private static final EditOutcome COMMITTED = new EditOutcome.Committed(1, List.of(), false);
 
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
   private final List<CompletableFuture<EditOutcome>> atEditor = new ArrayList<>();
 
   @Test
-  void anotherEditPassesAllThatWaitAndMakesPortionsSmall() throws Exception {
-    var lane =
-        new BulkLane(
+  void aSingleEditBypassesTheQueueAndShrinksBatches() throws Exception {
+    var queue =
+        new BulkEditQueue(
             _ -> {
               atEditor.add(new CompletableFuture<>());
               return atEditor.getLast();
             },
             tasks::add);
-    var outcomes = Stream.generate(() -> lane.submit(BULK)).limit(512).toList();
+    var outcomes = Stream.generate(() -> queue.submit(BULK)).limit(512).toList();
     tasks.take().run();
-    assertEquals(BulkLane.PORTION_ALONE, atEditor.size());
+    assertEquals(BulkEditQueue.BATCH_WHEN_IDLE, atEditor.size());
 
-    var small = lane.submit(SubmitRequest.getDefaultInstance());
-    atEditor.forEach(edit -> edit.complete(MADE));
+    var small = queue.submit(SubmitRequest.getDefaultInstance());
+    atEditor.forEach(edit -> edit.complete(COMMITTED));
     atEditor.clear();
     tasks.take().run();
 
-    assertEquals(MADE, small.resultNow());
+    assertEquals(COMMITTED, small.resultNow());
     assertEquals(
-        BulkLane.PORTION_ALONE, outcomes.stream().filter(CompletableFuture::isDone).count());
-    assertEquals(BulkLane.PORTION_BESIDE_OTHERS, atEditor.size());
+        BulkEditQueue.BATCH_WHEN_IDLE, outcomes.stream().filter(CompletableFuture::isDone).count());
+    assertEquals(BulkEditQueue.BATCH_WHEN_BUSY, atEditor.size());
   }
 
   @Test
-  void aFailureDoesNotStopIt() throws Exception {
-    var lane =
-        new BulkLane(
+  void aFailureDoesNotStopTheQueue() throws Exception {
+    var queue =
+        new BulkEditQueue(
             _ -> {
               throw new IllegalStateException("broken");
             },
             tasks::add);
     for (int i = 0; i < 2; i++) {
-      var outcome = lane.submit(BULK);
+      var outcome = queue.submit(BULK);
       tasks.take().run();
       assertInstanceOf(EditOutcome.Unknown.class, outcome.resultNow());
     }
   }
 
   @Test
-  void aLongQueueMakesPortionsLargeAgain() throws Exception {
-    var lane = new BulkLane(_ -> CompletableFuture.completedFuture(MADE), tasks::add);
-    var outcomes = Stream.generate(() -> lane.submit(BULK)).limit(4_000).toList();
-    assertEquals(MADE, lane.submit(SubmitRequest.getDefaultInstance()).resultNow());
+  void aLongQueueRestoresLargeBatches() throws Exception {
+    var queue = new BulkEditQueue(_ -> CompletableFuture.completedFuture(COMMITTED), tasks::add);
+    var outcomes = Stream.generate(() -> queue.submit(BULK)).limit(4_000).toList();
+    assertEquals(COMMITTED, queue.submit(SubmitRequest.getDefaultInstance()).resultNow());
     tasks.take().run();
     assertEquals(
-        BulkLane.PORTION_ALONE, outcomes.stream().filter(CompletableFuture::isDone).count());
+        BulkEditQueue.BATCH_WHEN_IDLE, outcomes.stream().filter(CompletableFuture::isDone).count());
   }
 }

@@ -22,19 +22,19 @@ import java.util.Optional;
 ///
 /// This is about what is asked of a leader. A witness votes, and may lead for a moment until a
 /// primary takes over: nodes believe what is in the log, whoever led when it was written.
-public final class NodeRights {
+public final class NodePermissions {
   /// The author of what is done on a node's Unix socket; no administrator may be called so.
   public static final String LOCAL = "local";
 
-  private NodeRights() {}
+  private NodePermissions() {}
 
   /// Whether a node may change nothing but itself. So it is with one that the settings do not know.
-  public static boolean isBound(Settings swarm, String node) {
-    return swarm.isGuarded() && role(swarm, node) != Role.PRIMARY;
+  public static boolean isRestricted(Settings cluster, String node) {
+    return cluster.isGuarded() && role(cluster, node) != Role.PRIMARY;
   }
 
-  private static Role role(Settings swarm, String node) {
-    return swarm
+  private static Role role(Settings cluster, String node) {
+    return cluster
         .get(Kind.NODE, node)
         .map(setting -> setting.getNode().getRole())
         .orElse(Role.ROLE_UNSPECIFIED);
@@ -43,9 +43,9 @@ public final class NodeRights {
   /// Why such a node is refused, and the way out.
   ///
   /// @param primary one to ask, such as ", such as n1 at 192.0.2.1:7530"; or nothing
-  public static String refusal(Settings swarm, String node, String primary) {
+  public static String refusal(Settings cluster, String node, String primary) {
     var what =
-        switch (role(swarm, node)) {
+        switch (role(cluster, node)) {
           case WITNESS -> "a witness";
           case BACKUP -> "a backup node";
           case PRIMARY, ROLE_UNSPECIFIED, UNRECOGNIZED -> "no primary";
@@ -58,34 +58,34 @@ public final class NodeRights {
         + ", with an administrator's identity";
   }
 
-  private static Refused refused(Settings swarm, String node) {
+  private static Refused refused(Settings cluster, String node) {
     return ZoneMessages.refused(
-        Refused.Kind.NOT_ALLOWED, Optional.empty(), refusal(swarm, node, ""));
+        Refused.Kind.NOT_ALLOWED, Optional.empty(), refusal(cluster, node, ""));
   }
 
   /// What a node that is bound may say of who asks: not that it is an administrator.
-  static String author(String node, String said) {
-    return said.equals(LOCAL) ? LOCAL : "node " + node;
+  static String author(String node, String claimed) {
+    return claimed.equals(LOCAL) ? LOCAL : "node " + node;
   }
 
   /// Why an edit is not taken from a node; empty when it is.
-  static Optional<Refused> obstacle(Settings swarm, String node, SubmitRequest request) {
+  static Optional<Refused> rejection(Settings cluster, String node, SubmitRequest request) {
     var zones = request.getChangeset().getZonesList();
     boolean isOwn =
         request.getMove().isEmpty()
             && request.getFileAt().equals(node)
             && !zones.isEmpty()
             && zones.stream()
-                .allMatch(zone -> swarm.followedAt(zone.getOrigin()).equals(Optional.of(node)));
-    return isOwn || !isBound(swarm, node) ? Optional.empty() : Optional.of(refused(swarm, node));
+                .allMatch(zone -> cluster.followedAt(zone.getOrigin()).equals(Optional.of(node)));
+    return isOwn || !isRestricted(cluster, node) ? Optional.empty() : Optional.of(refused(cluster, node));
   }
 
   /// Why a change of settings is not taken from a node; empty when it is.
-  static Optional<Refused> obstacle(Settings swarm, String node, SettingsChange change) {
+  static Optional<Refused> rejection(Settings cluster, String node, SettingsChange change) {
     boolean isOwn =
         change.getSetList().stream().allMatch(setting -> maySet(node, setting, change))
             && change.getRemoveList().stream().allMatch(key -> mayRemove(node, key, change));
-    return isOwn || !isBound(swarm, node) ? Optional.empty() : Optional.of(refused(swarm, node));
+    return isOwn || !isRestricted(cluster, node) ? Optional.empty() : Optional.of(refused(cluster, node));
   }
 
   private static boolean maySet(String node, Setting setting, SettingsChange change) {
@@ -96,7 +96,7 @@ public final class NodeRights {
       case SAVED_FILES -> true;
       case NODE ->
           expected(change, setting.getKey())
-              .filter(seen -> isOwnNews(seen.getNode(), setting.getNode()))
+              .filter(seen -> isAllowedSelfUpdate(seen.getNode(), setting.getNode()))
               .isPresent();
       default -> false;
     };
@@ -109,7 +109,7 @@ public final class NodeRights {
 
   /// Whether a node's setting tells nothing new but whether it drains, and a key that was not
   /// known.
-  private static boolean isOwnNews(EnrolledNode before, EnrolledNode now) {
+  private static boolean isAllowedSelfUpdate(EnrolledNode before, EnrolledNode now) {
     return before.toBuilder()
         .setDraining(now.getDraining())
         .setKey(before.getKey().isEmpty() ? now.getKey() : before.getKey())

@@ -4,41 +4,41 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 
 /// Has the leader tell the others at once how far the log is committed, one question to them for
 /// all edits that were committed while the one before was under way. Thread-safe.
-final class CommitSpreading {
+final class CommitBroadcaster {
   private final ReplicatedLog log;
-  private boolean underWay;
-  private boolean again;
+  private boolean inFlight;
+  private boolean requestedAgain;
 
-  CommitSpreading(ReplicatedLog log) {
+  CommitBroadcaster(ReplicatedLog log) {
     this.log = log;
   }
 
   /// What is committed now is told soon; when this node stops to lead meanwhile, its successor
   /// does.
-  void soon() {
+  void request() {
     synchronized (this) {
-      if (underWay) {
-        again = true;
+      if (inFlight) {
+        requestedAgain = true;
         return;
       }
-      underWay = true;
+      inFlight = true;
     }
-    spread();
+    broadcast();
   }
 
-  private void spread() {
+  private void broadcast() {
     var _ =
         log.spreadCommit()
             .whenComplete((_, _) -> {
-              if (isWantedAgain()) {
-                spread();
+              if (takeRequest()) {
+                broadcast();
               }
             });
   }
 
-  private synchronized boolean isWantedAgain() {
-    underWay = again;
-    again = false;
-    return underWay;
+  private synchronized boolean takeRequest() {
+    inFlight = requestedAgain;
+    requestedAgain = false;
+    return inFlight;
   }
 }
