@@ -90,13 +90,13 @@ class StatusTest {
     assertWarning("2 nodes vote, and no more of them may fail than of 1");
     assertWarning("in one region (eu)");
 
-    node.board.own(
+    node.board.recordLocal(
         AppliedReport.newBuilder()
             .setNode("n1")
             .setIndex(1_000)
             .setDigest(ByteString.copyFromUtf8("a"))
             .build());
-    node.board.heard(
+    node.board.recordPeer(
         AppliedReport.newBuilder()
             .setNode("n2")
             .setIndex(1_000)

@@ -9,7 +9,7 @@ import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
@@ -32,7 +32,7 @@ final class TestGroup implements AutoCloseable {
   final GroupState state;
   final OneNodeLog log;
   final LeaderClient leader;
-  final ProgressBoard board = new ProgressBoard();
+  final ProgressTracker board = new ProgressTracker();
   final Map<String, String> liveNodes = new ConcurrentHashMap<>(Map.of("n1", ""));
   final GroupParts context;
 

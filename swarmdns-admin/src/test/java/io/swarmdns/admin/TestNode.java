@@ -22,7 +22,7 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.notify.SecondaryLine;
 import io.swarmdns.authority.client.SystemSockets;
@@ -124,7 +124,7 @@ public final class TestNode implements AutoCloseable {
   /// Where servers in NS records answer; nobody does but for a test.
   final int nameServerPort;
 
-  final ProgressBoard board;
+  final ProgressTracker board;
   public final Map<String, GossipNodeState> gossip;
   final Map<String, String> liveNodes;
   public volatile Caller caller = OWNER;

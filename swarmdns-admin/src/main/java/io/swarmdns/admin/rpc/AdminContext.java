@@ -4,7 +4,7 @@ import io.grpc.Channel;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
@@ -84,7 +84,7 @@ public record AdminContext(
     return rootGroup.log();
   }
 
-  public ProgressBoard board() {
+  public ProgressTracker board() {
     return rootGroup.board();
   }
 

@@ -4,7 +4,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.log.LogListener;
@@ -50,7 +50,7 @@ public final class ProgressExchange implements AutoCloseable {
   private final String self;
   private final ReplicatedLog log;
   private final GroupState state;
-  private final ProgressBoard tracker;
+  private final ProgressTracker tracker;
   private final Function<String, Optional<PeerGrpc.PeerStub>> peers;
   private final ScheduledExecutorService thread;
   private final AtomicBoolean sending = new AtomicBoolean();
@@ -74,7 +74,7 @@ public final class ProgressExchange implements AutoCloseable {
       String self,
       ReplicatedLog log,
       GroupState state,
-      ProgressBoard tracker,
+      ProgressTracker tracker,
       Function<String, Optional<PeerGrpc.PeerStub>> peers) {
     this(
         self,
@@ -91,7 +91,7 @@ public final class ProgressExchange implements AutoCloseable {
       String self,
       ReplicatedLog log,
       GroupState state,
-      ProgressBoard tracker,
+      ProgressTracker tracker,
       Function<String, Optional<PeerGrpc.PeerStub>> peers,
       ScheduledExecutorService thread) {
     this.thread = thread;
@@ -101,11 +101,11 @@ public final class ProgressExchange implements AutoCloseable {
     this.tracker = tracker;
     this.peers = peers;
     state.subscribe((position, _) -> {
-      tracker.own(report(position));
+      tracker.recordLocal(report(position));
       scheduleSend();
     });
     if (state.position().index() >= 0) {
-      tracker.own(report(state.position())); // what was read from disk, until something changes
+      tracker.recordLocal(report(state.position())); // what was read from disk, until something changes
     }
     log.subscribe(
         new LogListener() {
@@ -318,7 +318,7 @@ public final class ProgressExchange implements AutoCloseable {
       }
       for (var report : progress.getNodesList()) {
         if (!report.getNode().equals(self)) {
-          tracker.heard(report);
+          tracker.recordPeer(report);
         }
       }
     }
@@ -354,7 +354,7 @@ public final class ProgressExchange implements AutoCloseable {
       public void onNext(AppliedReport report) {
         if (report.getNode().equals(node)) {
           follower.heapFull = report.getHeapFull();
-          tracker.heard(report);
+          tracker.recordPeer(report);
           scheduleSend();
         }
       }

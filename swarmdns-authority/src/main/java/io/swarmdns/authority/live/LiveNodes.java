@@ -6,5 +6,5 @@ import java.util.Map;
 @FunctionalInterface
 public interface LiveNodes {
   /// Every enrolled node by name, with why it is not waited for; empty text: it is.
-  Map<String, String> now();
+  Map<String, String> current();
 }

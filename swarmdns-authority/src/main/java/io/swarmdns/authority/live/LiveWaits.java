@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /// not waited for; the outcome says why. Thread-safe; somebody else has the clock and calls
 /// [#expire].
 public final class LiveWaits {
-  private final ProgressBoard board;
+  private final ProgressTracker tracker;
   private final LiveNodes nodes;
   private final List<Wait> waits = new ArrayList<>();
 
@@ -34,10 +34,10 @@ public final class LiveWaits {
     }
   }
 
-  public LiveWaits(ProgressBoard board, LiveNodes nodes) {
-    this.board = board;
+  public LiveWaits(ProgressTracker tracker, LiveNodes nodes) {
+    this.tracker = tracker;
     this.nodes = nodes;
-    board.subscribe(this::check);
+    tracker.subscribe(this::check);
   }
 
   /// @param index of the edit's log entry
@@ -81,11 +81,11 @@ public final class LiveWaits {
       if (waits.isEmpty()) {
         return;
       }
-      var now = nodes.now();
+      var now = nodes.current();
       waits.removeIf(wait -> {
         boolean all = true;
         for (var node : now.entrySet()) {
-          if (board.index(node.getKey()) >= wait.index) {
+          if (tracker.index(node.getKey()) >= wait.index) {
             if (wait.seen.add(node.getKey())) {
               var live = NodeLive.newBuilder().setNode(node.getKey()).setLive(true).build();
               calls.add(() -> wait.progress.accept(live));
@@ -127,12 +127,12 @@ public final class LiveWaits {
   private List<NodeLive> outcome(Wait wait, String reason) {
     var outcome = new ArrayList<NodeLive>();
     nodes
-        .now()
-        .forEach((node, excuse) -> {
-          boolean live = board.index(node) >= wait.index;
+        .current()
+        .forEach((node, skipReason) -> {
+          boolean live = tracker.index(node) >= wait.index;
           var entry = NodeLive.newBuilder().setNode(node).setLive(live);
           if (!live) {
-            entry.setReason(excuse.isEmpty() ? reason : excuse);
+            entry.setReason(skipReason.isEmpty() ? reason : skipReason);
           }
           outcome.add(entry.build());
         });

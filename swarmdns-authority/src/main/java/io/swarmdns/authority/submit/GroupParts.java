@@ -5,7 +5,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.log.ReplicatedLog;
@@ -31,7 +31,7 @@ public record GroupParts(
     ReplicatedLog log,
     LeaderClient leader,
     LiveWaits waits,
-    ProgressBoard board,
+    ProgressTracker board,
     EditPreview preview,
     BooleanSupplier editorStalled) {
 

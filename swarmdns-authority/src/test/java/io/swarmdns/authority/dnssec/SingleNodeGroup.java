@@ -9,7 +9,7 @@ import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
@@ -60,7 +60,7 @@ final class SingleNodeGroup {
     var editor =
         new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> FeatureLevel.OURS);
     var uploader = new Uploader(editor, parser, state, hasher, Runnable::run);
-    var board = new ProgressBoard();
+    var board = new ProgressTracker();
     // Nobody else is there to be told, or to be waited for.
     var never = new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
     never.shutdown();

@@ -12,7 +12,7 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
@@ -129,7 +129,7 @@ final class LeaderClientTest {
     var editor = new Editor(state, own, log, workers, clock, () -> 1, () -> FeatureLevel.OURS);
     var uploader = new Uploader(editor, parser, state, hasher, workers);
     var progress =
-        new ProgressExchange("a", log, state, new ProgressBoard(), _ -> Optional.empty());
+        new ProgressExchange("a", log, state, new ProgressTracker(), _ -> Optional.empty());
     var here =
         new PeerService(
             editor, parser, uploader, log, progress, state::settings, Optional::empty, workers);

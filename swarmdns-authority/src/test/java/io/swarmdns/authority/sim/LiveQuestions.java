@@ -2,7 +2,7 @@ package io.swarmdns.authority.sim;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.NodeLive;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/// A [ProgressBoard] and those who wait at it hear made-up news from a seed; what they say is
+/// A [ProgressTracker] and those who wait at it hear made-up news from a seed; what they say is
 /// compared with plain collections after each.
 final class LiveQuestions {
   private static final int NEWS = 120;
@@ -30,7 +30,7 @@ final class LiveQuestions {
 
   private final Random random;
   private final boolean isLong;
-  private final ProgressBoard board = new ProgressBoard();
+  private final ProgressTracker board = new ProgressTracker();
   private final Map<String, String> enrolled = new TreeMap<>();
   private final LiveWaits waits = new LiveWaits(board, () -> enrolled);
   private final Map<String, AppliedReport> reports = new TreeMap<>();
@@ -82,7 +82,7 @@ final class LiveQuestions {
       }
       case 8 -> {
         if (random.nextInt(4) == 0) {
-          board.beginAnew();
+          board.reset();
           digests.clear();
           diverged.clear();
         }
@@ -115,7 +115,7 @@ final class LiveQuestions {
   private boolean own() {
     ownIndex++;
     var report = report(SELF, ownIndex);
-    board.own(report);
+    board.recordLocal(report);
     reports.put(SELF, report);
     digests.put(ownIndex, report.getDigest());
     if (digests.size() > DIGESTS_MAX) {
@@ -140,7 +140,7 @@ final class LiveQuestions {
   }
 
   private boolean hear(AppliedReport report) {
-    board.heard(report);
+    board.recordPeer(report);
     String node = report.getNode();
     var known = reports.get(node);
     if (known != null && known.getIndex() > report.getIndex()) {

@@ -11,7 +11,7 @@ import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.Secondaries;
 import io.swarmdns.authority.notify.SecondaryLine;
@@ -45,7 +45,7 @@ final class NodeTransfers {
       Editor editor,
       ReplicatedLog log,
       LiveWaits waits,
-      ProgressBoard board) {
+      ProgressTracker board) {
     threads = new SimThreads(process, outside.queue());
     timer = new SimTimer(process, outside.queue());
     var state = node.state();

@@ -7,7 +7,7 @@ import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.MemberKeeper;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.Roster;
@@ -56,7 +56,7 @@ final class SimNode {
   private final ZoneStore store;
   private final GroupState state;
   private final Editor editor;
-  private final ProgressBoard board = new ProgressBoard();
+  private final ProgressTracker board = new ProgressTracker();
   private final LiveWaits waits;
   private final MemberKeeper keeper;
   private final GossipView gossip;
@@ -153,7 +153,7 @@ final class SimNode {
     log.subscribe(new Ears());
     process.receiveBy(this::receive);
     process.after(process.random().nextLong(KEEPER_MICROS), this::keep);
-    board.own(report());
+    board.recordLocal(report());
     transfers =
         outside.map(
             world -> new NodeTransfers(this, process, world, hasher, editor, log, waits, board));
@@ -204,7 +204,7 @@ final class SimNode {
     return log;
   }
 
-  ProgressBoard board() {
+  ProgressTracker board() {
     return board;
   }
 
@@ -289,7 +289,7 @@ final class SimNode {
   }
 
   private void applied() {
-    board.own(report());
+    board.recordLocal(report());
     if (!reportPlanned) {
       reportPlanned = true;
       process.after(process.random().nextLong(NEWS_MICROS), this::tellLeader);
@@ -370,7 +370,7 @@ final class SimNode {
     if (before == null || before != theirs) {
       board.forget(report.getNode());
     }
-    board.heard(report);
+    board.recordPeer(report);
     news();
   }
 
@@ -388,7 +388,7 @@ final class SimNode {
     }
     for (var report : progress.getNodesList()) {
       if (!report.getNode().equals(machine.name())) {
-        board.heard(report);
+        board.recordPeer(report);
       }
     }
     if (log.status().appliedIndex() >= progress.getCommittedIndex()) {

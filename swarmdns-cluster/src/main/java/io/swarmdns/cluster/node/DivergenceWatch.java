@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.log.LogStatus;
 import java.util.function.BooleanSupplier;
@@ -28,7 +28,7 @@ final class DivergenceWatch {
 
   private final String self;
   private final Supplier<LogStatus> log;
-  private final ProgressBoard board;
+  private final ProgressTracker board;
   private final Predicate<String> alive;
   private final BooleanSupplier conflicts;
   private final Consumer<String> diverged;
@@ -43,7 +43,7 @@ final class DivergenceWatch {
   DivergenceWatch(
       String self,
       Supplier<LogStatus> log,
-      ProgressBoard board,
+      ProgressTracker board,
       Predicate<String> alive,
       BooleanSupplier conflicts,
       Consumer<String> diverged) {

@@ -11,7 +11,7 @@ import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.placement.MemberKeeper;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.Roster;
@@ -81,7 +81,7 @@ final class PlacementGroup implements AutoCloseable {
   private final OwnEntries own;
   private final GroupState state;
   private final ChangesetParser parser;
-  private final ProgressBoard board = new ProgressBoard();
+  private final ProgressTracker board = new ProgressTracker();
   private final CatchUp catchUp = new CatchUp(System::nanoTime);
   private final ExecutorService editing;
 
@@ -174,7 +174,7 @@ final class PlacementGroup implements AutoCloseable {
   }
 
   /// How far each node is, as this one knows.
-  ProgressBoard board() {
+  ProgressTracker board() {
     return board;
   }
 
@@ -339,7 +339,7 @@ final class PlacementGroup implements AutoCloseable {
       isWrong = false;
       catchUp.giveUp();
     }
-    board.beginAnew();
+    board.reset();
     keeper = keeper(peers);
     begunAnew.run();
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.live.ProgressBoard;
+import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class DivergenceWatchTest {
   private static final int LONG = 40;
 
-  private final ProgressBoard board = new ProgressBoard();
+  private final ProgressTracker board = new ProgressTracker();
   private final Set<LogMember> members = new TreeSet<>();
   private final Set<String> alive = new HashSet<>(Set.of("n1", "n2", "n3"));
   private final List<String> told = new ArrayList<>();
@@ -55,8 +55,8 @@ class DivergenceWatchTest {
   }
 
   private void differ() {
-    board.own(report("n2", "one"));
-    board.heard(report("n1", "another"));
+    board.recordLocal(report("n2", "one"));
+    board.recordPeer(report("n1", "another"));
   }
 
   private static AppliedReport report(String node, String digest) {
@@ -82,7 +82,7 @@ class DivergenceWatchTest {
     assertEquals(0, toldAfter(3), "it may be over at once");
     assertEquals(1, toldAfter(6));
     assertEquals(1, toldAfter(LONG), "once: it takes a while until it is healed");
-    board.beginAnew();
+    board.reset();
     assertEquals(1, toldAfter(LONG), "it is healed");
     differ();
     assertEquals(2, toldAfter(LONG), "again");

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// How far each node has applied the log, as last heard. The leader hears it from the nodes and
 /// tells all of them. Thread-safe.
-public final class ProgressBoard {
+public final class ProgressTracker {
   /// Own digests kept: a node that is further behind is compared when it has come closer.
   private static final int DIGESTS_MAX = 4_096;
 
@@ -26,7 +26,7 @@ public final class ProgressBoard {
   }
 
   /// What this node has applied itself.
-  public void own(AppliedReport report) {
+  public void recordLocal(AppliedReport report) {
     synchronized (this) {
       reports.put(report.getNode(), report);
       ownDigests.put(report.getIndex(), report.getDigest());
@@ -41,7 +41,7 @@ public final class ProgressBoard {
 
   /// What another node has applied. Older news than what is known changes nothing, unless the node
   /// has begun anew: whoever is connected to it says so by [#forget] first.
-  public void heard(AppliedReport report) {
+  public void recordPeer(AppliedReport report) {
     synchronized (this) {
       var known = reports.get(report.getNode());
       if (known != null && known.getIndex() > report.getIndex()) {
@@ -70,7 +70,7 @@ public final class ProgressBoard {
   }
 
   /// This node begins with an empty log: what it had is not compared any more.
-  public synchronized void beginAnew() {
+  public synchronized void reset() {
     ownDigests.clear();
     diverged.clear();
   }
