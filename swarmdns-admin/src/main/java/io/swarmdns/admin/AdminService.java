@@ -60,7 +60,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.submit.ZoneAdoption;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.notify.Step;
+import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.dnssec.ExternalKeyOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.gossip.identity.EnrolmentDesk;
@@ -676,7 +676,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         actor -> {
           var origin = Arguments.origin(request.getOrigin());
           actor.requireZone(origin);
-          return sendNotify.send(Step.TELL, groupHandlers.current().group(), origin);
+          return sendNotify.send(NotifyAction.TELL, groupHandlers.current().group(), origin);
         });
   }
 
@@ -688,7 +688,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         Level.READER,
         _ ->
             sendNotify.send(
-                Step.ASK, groupHandlers.current().group(), Arguments.origin(request.getOrigin())));
+                NotifyAction.ASK, groupHandlers.current().group(), Arguments.origin(request.getOrigin())));
   }
 
   @Override

@@ -23,8 +23,8 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
-import io.swarmdns.authority.notify.Secondaries;
-import io.swarmdns.authority.notify.SecondaryLine;
+import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.notify.NotifyClient;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.ZoneKeySealer;
@@ -262,13 +262,13 @@ public final class TestNode implements AutoCloseable {
   }
 
   /// Those of the settings; nobody is looked up anywhere.
-  private Secondaries secondaries() {
+  private NotifyService secondaries() {
     var secondaries =
-        new Secondaries(
+        new NotifyService(
             state,
             number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
-            new Secondaries.Network(
-                new SecondaryLine(
+            new NotifyService.Network(
+                new NotifyClient(
                     key -> SharedKey.of(state.settings(), key),
                     new SystemSockets(List.of()),
                     clock,

@@ -5,7 +5,7 @@ import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
-import io.swarmdns.authority.notify.Secondaries;
+import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.state.GroupState;
@@ -65,7 +65,7 @@ public record AdminContext(
     ZoneTextLoader loader,
     Path dataDirectory,
     Supplier<AnsweringVaults> vaults,
-    Secondaries secondaries,
+    NotifyService secondaries,
     Executor workers,
     ScheduledExecutorService timer,
     InstantSource clock,

@@ -64,7 +64,7 @@ public record SecondaryListHandler(AdminContext context, RemoteGroupClient remot
   }
 
   private static SecondaryStatus status(SecondaryState state) {
-    var terms = state.server().terms();
+    var terms = state.server().options();
     return SecondaryStatus.newBuilder()
         .setSetting(
             SecondarySetting.newBuilder()
@@ -74,10 +74,10 @@ public record SecondaryListHandler(AdminContext context, RemoteGroupClient remot
         .setContact(
             switch (state.contact()) {
               case UNKNOWN -> Contact.CONTACT_UNSPECIFIED;
-              case REACHED -> Contact.REACHED;
-              case SILENT -> Contact.SILENT_SECONDARY;
+              case REACHABLE -> Contact.REACHED;
+              case UNREACHABLE -> Contact.SILENT_SECONDARY;
             })
-        .setZonesBehind(state.behind())
+        .setZonesBehind(state.zonesBehind())
         .setBehindSeconds(state.behindMillis() / 1_000)
         .addAllExamples(state.examples().stream().map(DomainName::toString).toList())
         .setProblem(state.problem())

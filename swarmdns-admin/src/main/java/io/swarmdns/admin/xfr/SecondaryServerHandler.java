@@ -6,7 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.tsig.SharedKey;
-import io.swarmdns.authority.notify.Audience;
+import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
@@ -29,8 +29,8 @@ public record SecondaryServerHandler(AdminContext context, SettingsDoor settings
 
   public Done add(Actor actor, SecondarySetting request) throws InterruptedException {
     var name = name(request.getAddress());
-    if (!name.equals(Audience.NAME_SERVERS)
-        && context.secondaries().isOurs(ServerAddress.parse(name))) {
+    if (!name.equals(NotifySet.NAME_SERVERS)
+        && context.secondaries().isClusterAddress(ServerAddress.parse(name))) {
       throw Arguments.failedPrecondition(
           name + " is a node of this cluster: nodes tell each other by themselves");
     }
@@ -97,7 +97,7 @@ public record SecondaryServerHandler(AdminContext context, SettingsDoor settings
 
   /// A secondary's name in the settings.
   private static String name(String address) {
-    if (address.equals(Audience.NAME_SERVERS)) {
+    if (address.equals(NotifySet.NAME_SERVERS)) {
       return address;
     }
     try {

@@ -3,20 +3,20 @@ package io.swarmdns.admin.xfr;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.ZonePlaces;
-import io.swarmdns.authority.notify.Reply;
-import io.swarmdns.authority.notify.Secondaries;
-import io.swarmdns.authority.notify.Step;
+import io.swarmdns.authority.notify.SecondaryReply;
+import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.zone.name.DomainName;
 
 /// Sends something to the secondaries of one zone at once, and shows what they answer.
-public record SendNotifyHandler(Secondaries secondaries, ZonePlaces places) {
+public record SendNotifyHandler(NotifyService secondaries, ZonePlaces places) {
 
   /// Blocks for some seconds where one does not answer.
   ///
   /// @param group that has the zone
-  public ZoneAtSecondaries send(Step step, GroupParts group, DomainName origin) {
+  public ZoneAtSecondaries send(NotifyAction step, GroupParts group, DomainName origin) {
     int serial;
     try (var zone =
         group.store().lease(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin))) {
@@ -30,13 +30,13 @@ public record SendNotifyHandler(Secondaries secondaries, ZonePlaces places) {
     return shown.build();
   }
 
-  private static ZoneAtSecondary.Builder toProto(Reply reply) {
+  private static ZoneAtSecondary.Builder toProto(SecondaryReply reply) {
     var shown = ZoneAtSecondary.newBuilder();
     return switch (reply) {
-      case Reply.Heard _ -> shown;
-      case Reply.Has(int serial) -> shown.setSerial(serial);
-      case Reply.Refused(String reason) -> shown.setProblem(reason);
-      case Reply.Silent(String reason) -> shown.setProblem(reason);
+      case SecondaryReply.Acknowledged _ -> shown;
+      case SecondaryReply.Serial(int serial) -> shown.setSerial(serial);
+      case SecondaryReply.Refused(String reason) -> shown.setProblem(reason);
+      case SecondaryReply.NoResponse(String reason) -> shown.setProblem(reason);
     };
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import io.swarmdns.authority.tsig.SharedKey;
-import io.swarmdns.authority.notify.Audience;
+import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.RRsetClient;
@@ -67,8 +67,8 @@ public record DnskeyCheck(
             serialAt(zone.serial(), history, sinceMillis));
     var questions = new ArrayList<Callable<KeysAtServer>>();
     nodes.get().forEach((name, at) -> questions.add(() -> query(name, at, Optional.empty(), wanted)));
-    for (var server : Audience.of(cluster.get()).of(zone.origin())) {
-      var key = server.terms().key().flatMap(name -> SharedKey.of(cluster.get(), name));
+    for (var server : NotifySet.of(cluster.get()).of(zone.origin())) {
+      var key = server.options().key().flatMap(name -> SharedKey.of(cluster.get(), name));
       questions.add(() -> query(server.address().toString(), server.address(), key, wanted));
     }
     var all = new ArrayList<KeysAtServer>();

@@ -6,5 +6,5 @@ import io.swarmdns.zone.name.DomainName;
 ///
 /// @param group the placement group that it is in
 /// @param serial with which every node answers
-/// @param isCertain whether it has changed; else secondaries are asked first, which may have it
-public record ChangedZone(DomainName name, int group, int serial, boolean isCertain) {}
+/// @param knownChanged whether it has changed; else secondaries are asked first, which may have it
+public record ChangedZone(DomainName name, int group, int serial, boolean knownChanged) {}

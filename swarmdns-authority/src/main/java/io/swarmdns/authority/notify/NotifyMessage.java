@@ -38,7 +38,7 @@ final class NotifyMessage {
   }
 
   /// What an answer says; empty when it is none to this question.
-  static Optional<Reply> read(byte[] query, byte[] answer) {
+  static Optional<SecondaryReply> parseReply(byte[] query, byte[] answer) {
     try {
       var asked = ByteBuffer.wrap(query);
       var in = ByteBuffer.wrap(answer);
@@ -47,26 +47,26 @@ final class NotifyMessage {
           in.getShort(0) == asked.getShort(0)
               && (flags & RESPONSE) != 0
               && (flags & OPCODE) == (asked.getShort(2) & OPCODE);
-      return fits ? read(in, flags, (flags & OPCODE) == NOTIFY) : Optional.empty();
+      return fits ? parseReply(in, flags, (flags & OPCODE) == NOTIFY) : Optional.empty();
     } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
       return Optional.empty();
     }
   }
 
-  private static Optional<Reply> read(ByteBuffer in, int flags, boolean isNotify) {
+  private static Optional<SecondaryReply> parseReply(ByteBuffer in, int flags, boolean isNotify) {
     int rcode = flags & 0xf;
     if (rcode != Rcode.NOERROR) {
-      return Optional.of(new Reply.Refused("answers " + Rcode.name(rcode)));
+      return Optional.of(new SecondaryReply.Refused("answers " + Rcode.name(rcode)));
     }
     if (isNotify) {
-      return Optional.of(new Reply.Heard());
+      return Optional.of(new SecondaryReply.Acknowledged());
     }
     if ((flags & TRUNCATED) != 0) {
-      return Optional.of(new Reply.Refused("cuts its answers short"));
+      return Optional.of(new SecondaryReply.Refused("cuts its answers short"));
     }
     var serial = (flags & AUTHORITATIVE) == 0 ? Optional.<Integer>empty() : serial(in);
     return Optional.of(
-        serial.<Reply>map(Reply.Has::new).orElseGet(() -> new Reply.Refused("lacks the zone")));
+        serial.<SecondaryReply>map(SecondaryReply.Serial::new).orElseGet(() -> new SecondaryReply.Refused("lacks the zone")));
   }
 
   private static Optional<Integer> serial(ByteBuffer in) {

@@ -53,29 +53,29 @@ class NotifyMessageTest {
   }
 
   @Test
-  void answersAreUnderstood() throws IOException {
+  void responsesAreParsed() throws IOException {
     byte[] notify = notification();
     assertEquals(
-        Optional.of(new Reply.Heard()), NotifyMessage.read(notify, answer(notify, 0).toWire()));
+        Optional.of(new SecondaryReply.Acknowledged()), NotifyMessage.parseReply(notify, answer(notify, 0).toWire()));
     assertEquals(
-        Optional.of(new Reply.Refused("answers NOTAUTH")),
-        NotifyMessage.read(notify, answer(notify, Rcode.NOTAUTH).toWire()));
+        Optional.of(new SecondaryReply.Refused("answers NOTAUTH")),
+        NotifyMessage.parseReply(notify, answer(notify, Rcode.NOTAUTH).toWire()));
 
     byte[] query = QueryBuilder.soa(7, ZONE);
     var has = answer(query, 0);
     has.addRecord(new Message(notify).getSection(Section.ANSWER).getFirst(), Section.ANSWER);
-    assertEquals(Optional.of(new Reply.Has(42)), NotifyMessage.read(query, has.toWire()));
+    assertEquals(Optional.of(new SecondaryReply.Serial(42)), NotifyMessage.parseReply(query, has.toWire()));
     has.getHeader().unsetFlag(Flags.AA); // a resolver's
     assertEquals(
-        Optional.of(new Reply.Refused("lacks the zone")), NotifyMessage.read(query, has.toWire()));
+        Optional.of(new SecondaryReply.Refused("lacks the zone")), NotifyMessage.parseReply(query, has.toWire()));
   }
 
   @Test
-  void whatFitsNoQuestionIsNoAnswer() throws IOException {
+  void mismatchedResponsesAreIgnored() throws IOException {
     byte[] query = QueryBuilder.soa(7, ZONE);
-    assertEquals(Optional.empty(), NotifyMessage.read(query, query), "a question");
+    assertEquals(Optional.empty(), NotifyMessage.parseReply(query, query), "a question");
     byte[] another = answer(QueryBuilder.soa(8, ZONE), 0).toWire();
-    assertEquals(Optional.empty(), NotifyMessage.read(query, another), "another id");
+    assertEquals(Optional.empty(), NotifyMessage.parseReply(query, another), "another id");
     byte[] good = answer(query, 0).toWire();
     var random = new Random(5);
     for (int i = 0; i < 10_000; i++) {
@@ -83,7 +83,7 @@ class NotifyMessageTest {
       for (int j = 4; j < bad.length; j++) {
         bad[j] = (byte) random.nextInt();
       }
-      var _ = NotifyMessage.read(query, bad); // nothing is thrown
+      var _ = NotifyMessage.parseReply(query, bad); // nothing is thrown
     }
   }
 }

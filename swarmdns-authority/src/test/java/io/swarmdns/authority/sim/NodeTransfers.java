@@ -13,8 +13,8 @@ import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.acl.Requester;
-import io.swarmdns.authority.notify.Secondaries;
-import io.swarmdns.authority.notify.SecondaryLine;
+import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.notify.NotifyClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.xfrout.ZoneTransfers;
 import io.swarmdns.authority.client.DnsClient;
@@ -86,11 +86,11 @@ final class NodeTransfers {
             new EditPreview(parser, state, store),
             () -> false);
     var sockets = new SimSockets(process, threads, outside::at);
-    new Secondaries(
+    new NotifyService(
             state,
             number -> number == 0 ? Optional.of(parts) : Optional.empty(),
-            new Secondaries.Network(
-                new SecondaryLine(_ -> Optional.empty(), sockets, clock, random),
+            new NotifyService.Network(
+                new NotifyClient(_ -> Optional.empty(), sockets, clock, random),
                 name -> {
                   throw new UnknownHostException(name);
                 },

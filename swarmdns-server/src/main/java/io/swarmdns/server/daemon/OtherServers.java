@@ -7,8 +7,8 @@ import io.swarmdns.authority.catalog.CatalogContext;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.tsig.SharedKey;
-import io.swarmdns.authority.notify.Secondaries;
-import io.swarmdns.authority.notify.SecondaryLine;
+import io.swarmdns.authority.notify.NotifyService;
+import io.swarmdns.authority.notify.NotifyClient;
 import io.swarmdns.authority.notify.SecondaryState;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.ClientSockets;
@@ -61,7 +61,7 @@ final class OtherServers {
   private final ZoneLocks turns = new ZoneLocks();
   private volatile @Nullable RequestDesk desk;
   private volatile Optional<PrimaryWatch> primaries = Optional.empty();
-  private volatile Optional<Secondaries> secondaries = Optional.empty();
+  private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
 
   /// @param sourceAddresses where this node's messages to them come from; none: the system chooses
@@ -90,7 +90,7 @@ final class OtherServers {
   /// Begins.
   ///
   /// @return what tells secondaries
-  Secondaries start(SwarmParts parts) {
+  NotifyService start(SwarmParts parts) {
     var asked = primaries(parts);
     asked.start();
     primaries = Optional.of(asked);
@@ -164,17 +164,17 @@ final class OtherServers {
         : Optional.empty();
   }
 
-  private Secondaries secondaries(SwarmParts parts) {
+  private NotifyService secondaries(SwarmParts parts) {
     var line =
-        new SecondaryLine(
+        new NotifyClient(
             key -> SharedKey.of(parts.state().settings(), key),
             sockets,
             parts.clock(),
             parts.random());
-    return new Secondaries(
+    return new NotifyService(
         parts.state(),
         parts.groups(),
-        new Secondaries.Network(
+        new NotifyService.Network(
             line, InetAddress::getAllByName, new OwnServers(parts), ServerAddress.DNS_PORT),
         parts.clock(),
         parts.timer(),
@@ -251,7 +251,7 @@ final class OtherServers {
       var states = told.states();
       return new SecondarySummary(
           states.stream().filter(state -> state.behindMillis() > BEHIND_MILLIS_MIN).count(),
-          states.stream().mapToLong(SecondaryState::behind).sum(),
+          states.stream().mapToLong(SecondaryState::zonesBehind).sum(),
           told.sent(),
           told.failed());
     });

@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.notify.Secondaries;
+import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.gossip.identity.EnrolmentDesk;
 import io.swarmdns.gossip.identity.Identity;
@@ -27,7 +27,7 @@ import java.util.List;
 /// @param nameServers tell which keys they have
 record SwarmServices(
     VaultsTogether backups,
-    Secondaries secondaries,
+    NotifyService secondaries,
     DnskeyCheck nameServers,
     PeerClocks clocks,
     LocalNodeInfo facts)

@@ -29,67 +29,67 @@ import org.slf4j.LoggerFactory;
 ///
 /// A new leader does not know what the one before has told. It names every zone that changed
 /// lately, as one that secondaries may have already. Thread-safe.
-final class LiveChanges {
+final class NotifyTrigger {
   /// How long nodes that lag are waited for.
-  static final Duration WAIT_MAX = Duration.ofSeconds(5);
+  static final Duration LIVE_TIMEOUT = Duration.ofSeconds(5);
 
   /// Changes before this are for secondaries to find by themselves.
-  static final Duration LATELY = Duration.ofDays(1);
+  static final Duration RECENT_WINDOW = Duration.ofDays(1);
 
   /// What changes within this time is waited for together.
-  private static final long GATHER_MILLIS = 50;
+  private static final long BATCH_MILLIS = 50;
 
-  private static final Logger LOG = LoggerFactory.getLogger(LiveChanges.class);
+  private static final Logger LOG = LoggerFactory.getLogger(NotifyTrigger.class);
 
   private final GroupParts group;
-  private final BooleanSupplier isWanted;
-  private final Consumer<List<ChangedZone>> told;
+  private final BooleanSupplier hasSecondaries;
+  private final Consumer<List<ChangedZone>> listener;
   private final InstantSource clock;
   private final ScheduledExecutorService timer;
   private final ExecutorService workers;
   private Map<DomainName, ChangedZone> changed = new HashMap<>();
-  private boolean isGathering;
+  private boolean batchScheduled;
 
   /// The end of what is told: a zone's changes must be told in their order.
   private CompletableFuture<@Nullable Void> last = CompletableFuture.completedFuture(null);
 
-  private volatile boolean leads;
+  private volatile boolean isLeader;
   private volatile boolean ended;
 
-  /// @param isWanted whether there is anybody to tell
-  /// @param told is told by a thread that may block
-  LiveChanges(
+  /// @param hasSecondaries whether there is anybody to tell
+  /// @param listener is told by a thread that may block
+  NotifyTrigger(
       GroupParts group,
-      BooleanSupplier isWanted,
-      Consumer<List<ChangedZone>> told,
+      BooleanSupplier hasSecondaries,
+      Consumer<List<ChangedZone>> listener,
       InstantSource clock,
       ScheduledExecutorService timer,
       ExecutorService workers) {
     this.group = group;
-    this.isWanted = isWanted;
-    this.told = told;
+    this.hasSecondaries = hasSecondaries;
+    this.listener = listener;
     this.clock = clock;
     this.timer = timer;
     this.workers = workers;
   }
 
   void start() {
-    leads = group.log().status().leads();
+    isLeader = group.log().status().leads();
     group.store().subscribe(this::changed);
-    group.state().subscribe((_, _) -> gatherSoon());
+    group.state().subscribe((_, _) -> scheduleBatch());
     group
         .log()
         .subscribe(
             new LogListener() {
               @Override
               public void leadershipGained(long term) {
-                leads = !ended;
-                work(() -> tellOnceLive(zones(LiveChanges.this::isRecent)));
+                isLeader = !ended;
+                execute(() -> publishWhenLive(zones(NotifyTrigger.this::isRecent)));
               }
 
               @Override
               public void leadershipLost(long term) {
-                leads = false;
+                isLeader = false;
               }
             });
   }
@@ -99,20 +99,20 @@ final class LiveChanges {
   }
 
   /// Whether this node tells of the group's zones.
-  boolean leads() {
-    return leads;
+  boolean isLeader() {
+    return isLeader;
   }
 
   /// This node does not hold the group any more.
   void end() {
     ended = true;
-    leads = false;
+    isLeader = false;
   }
 
   private void changed(
       DomainName origin, @Nullable ZoneVersion before, @Nullable ZoneVersion after) {
-    if (!leads
-        || !isWanted.getAsBoolean()
+    if (!isLeader
+        || !hasSecondaries.getAsBoolean()
         || after == null
         || (before != null && before.serial() == after.serial())) {
       return;
@@ -123,58 +123,58 @@ final class LiveChanges {
       changed.put(origin, new ChangedZone(origin, group.number(), after.serial(), before != null));
     }
     if (group.state().isOfFile(origin)) {
-      gatherSoon(); // there is no entry of the log that would bring it on
+      scheduleBatch(); // there is no entry of the log that would bring it on
     } else if (isFirst) {
-      later(this::gatherSoon, WAIT_MAX.toMillis()); // nor for a file that is read the first time
+      schedule(this::scheduleBatch, LIVE_TIMEOUT.toMillis()); // nor for a file that is read the first time
     }
   }
 
   /// Called when an entry of the log is applied, and the state says so.
-  private void gatherSoon() {
+  private void scheduleBatch() {
     synchronized (this) {
-      if (isGathering || changed.isEmpty()) {
+      if (batchScheduled || changed.isEmpty()) {
         return;
       }
-      isGathering = true;
+      batchScheduled = true;
     }
-    later(this::gather, GATHER_MILLIS);
+    schedule(this::flushBatch, BATCH_MILLIS);
   }
 
-  private void gather() {
+  private void flushBatch() {
     List<ChangedZone> zones;
     synchronized (this) {
-      isGathering = false;
+      batchScheduled = false;
       zones = List.copyOf(changed.values());
       changed = new HashMap<>();
     }
-    tellOnceLive(zones);
+    publishWhenLive(zones);
   }
 
-  private void tellOnceLive(List<ChangedZone> zones) {
+  private void publishWhenLive(List<ChangedZone> zones) {
     var live = group.waits().await(group.state().position().index(), _ -> {});
-    later(() -> group.waits().expire(live, ""), WAIT_MAX.toMillis());
+    schedule(() -> group.waits().expire(live, ""), LIVE_TIMEOUT.toMillis());
     synchronized (this) {
       last =
           last.thenCombine(live, (_, _) -> zones)
-              .thenAcceptAsync(this::tell, workers)
-              .handle((_, failure) -> afterTold(failure));
+              .thenAcceptAsync(this::publish, workers)
+              .handle((_, failure) -> logFailure(failure));
     }
   }
 
-  private static @Nullable Void afterTold(@Nullable Throwable failure) {
+  private static @Nullable Void logFailure(@Nullable Throwable failure) {
     if (failure != null && !(failure.getCause() instanceof RejectedExecutionException)) {
       LOG.error("secondaries could not be told of changes", failure);
     }
     return null;
   }
 
-  private void tell(List<ChangedZone> zones) {
-    if (leads) {
-      told.accept(zones);
+  private void publish(List<ChangedZone> zones) {
+    if (isLeader) {
+      listener.accept(zones);
     }
   }
 
-  private void later(Runnable action, long millis) {
+  private void schedule(Runnable action, long millis) {
     try {
       var _ = timer.schedule(action, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
@@ -182,7 +182,7 @@ final class LiveChanges {
     }
   }
 
-  private void work(Runnable action) {
+  private void execute(Runnable action) {
     try {
       workers.execute(action);
     } catch (RejectedExecutionException e) {
@@ -193,7 +193,7 @@ final class LiveChanges {
   /// The group's zones, as ones that secondaries may have; none unless this node leads.
   List<ChangedZone> zones(Predicate<DomainName> wanted) {
     var zones = new ArrayList<ChangedZone>();
-    if (leads) {
+    if (isLeader) {
       for (var zone : group.store().current().zones()) {
         var lease = wanted.test(zone.origin()) ? group.store().lease(zone.origin()) : null;
         if (lease != null && lease.isPresent()) {
@@ -213,7 +213,7 @@ final class LiveChanges {
             .state()
             .lastChange(zone)
             .map(HistoryRecord::getTimeMillis)
-            .filter(changed -> clock.millis() - changed < LATELY.toMillis())
+            .filter(changed -> clock.millis() - changed < RECENT_WINDOW.toMillis())
             .isPresent();
   }
 }

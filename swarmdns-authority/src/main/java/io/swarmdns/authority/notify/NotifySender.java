@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends secondaries what [Courses] decide. Wakes only when something is due. Thread-safe.
-final class Notifier {
-  private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+/// Sends secondaries what [NotifySchedule] decide. Wakes only when something is due. Thread-safe.
+final class NotifySender {
+  private static final Logger LOG = LoggerFactory.getLogger(NotifySender.class);
 
-  private final ZoneRecords records;
-  private final NameServers nameServers;
-  private final SecondaryLine line;
+  private final LocalRRsetLookup records;
+  private final NsTargets nameServers;
+  private final NotifyClient client;
   private final ScheduledExecutorService timer;
   private final ExecutorService workers;
   private final LongSupplier millis;
 
-  private final Courses courses = new Courses();
-  private Audience audience = Audience.NONE;
+  private final NotifySchedule schedule = new NotifySchedule();
+  private NotifySet notifySet = NotifySet.NONE;
   private @Nullable ScheduledFuture<?> next;
   private long nextMillis = Long.MAX_VALUE;
 
@@ -36,16 +36,16 @@ final class Notifier {
 
   /// @param workers run what blocks, a virtual thread each
   /// @param millis a clock that only goes forward
-  Notifier(
-      ZoneRecords records,
-      NameServers nameServers,
-      SecondaryLine line,
+  NotifySender(
+      LocalRRsetLookup records,
+      NsTargets nameServers,
+      NotifyClient client,
       ScheduledExecutorService timer,
       ExecutorService workers,
       LongSupplier millis) {
     this.records = records;
     this.nameServers = nameServers;
-    this.line = line;
+    this.client = client;
     this.timer = timer;
     this.workers = workers;
     this.millis = millis;
@@ -54,71 +54,71 @@ final class Notifier {
   /// Sets who is told from now on.
   ///
   /// @return those that were not, or otherwise
-  synchronized List<SecondaryServer> follow(Audience now) {
-    audience = now;
-    return courses.follow(now, millis.getAsLong());
+  synchronized List<SecondaryServer> configure(NotifySet now) {
+    notifySet = now;
+    return schedule.configure(now, millis.getAsLong());
   }
 
   /// Tells everybody whom it concerns. Blocks while name servers are looked up.
   void changed(List<ChangedZone> zones) {
     for (var zone : zones) {
-      var told = audience(zone.name());
+      var targets = notifySet(zone.name());
       synchronized (this) {
-        told.forEach(server -> courses.changed(server, zone, millis.getAsLong()));
+        targets.forEach(server -> schedule.changed(server, zone, millis.getAsLong()));
       }
     }
-    round();
+    sendDue();
   }
 
   /// Asks one server about zones that it may not have.
   void changed(SecondaryServer server, List<ChangedZone> zones) {
     synchronized (this) {
       zones.stream()
-          .filter(zone -> server.terms().concern(zone.name()))
-          .forEach(zone -> courses.changed(server, zone, millis.getAsLong()));
+          .filter(zone -> server.options().covers(zone.name()))
+          .forEach(zone -> schedule.changed(server, zone, millis.getAsLong()));
     }
-    round();
+    sendDue();
   }
 
   /// Who is told of a zone. Blocks while name servers are looked up.
-  List<SecondaryServer> audience(DomainName zone) {
-    Audience now;
+  List<SecondaryServer> notifySet(DomainName zone) {
+    NotifySet now;
     synchronized (this) {
-      now = audience;
+      now = notifySet;
     }
-    var told = new ArrayList<>(now.of(zone));
-    var terms = now.nameServers().filter(it -> it.concern(zone));
+    var targets = new ArrayList<>(now.of(zone));
+    var terms = now.nameServers().filter(it -> it.covers(zone));
     if (terms.isPresent()) {
       nameServers.of(zone).stream()
-          .filter(address -> told.stream().noneMatch(each -> each.address().equals(address)))
+          .filter(address -> targets.stream().noneMatch(each -> each.address().equals(address)))
           .map(address -> new SecondaryServer(address, terms.get()))
           .toList()
-          .forEach(told::add);
+          .forEach(targets::add);
     }
-    return told;
+    return targets;
   }
 
   /// Forgets zones that another node tells of.
   synchronized void forgetIf(Predicate<ChangedZone> gone) {
-    courses.forgetIf(gone);
+    schedule.forgetIf(gone);
   }
 
   /// Sends what is due, and plans the next round.
-  private void round() {
-    List<Errand> due;
+  private void sendDue() {
+    List<NotifyTask> due;
     synchronized (this) {
-      due = courses.due(millis.getAsLong());
-      plan();
+      due = schedule.due(millis.getAsLong());
+      scheduleNext();
     }
     try {
-      due.forEach(errand -> workers.execute(() -> run(errand)));
+      due.forEach(task -> workers.execute(() -> run(task)));
     } catch (RejectedExecutionException e) {
       LOG.debug("the node is closing");
     }
   }
 
-  private void plan() {
-    long wanted = courses.nextMillis();
+  private void scheduleNext() {
+    long wanted = schedule.nextMillis();
     if (next != null && !next.isDone() && nextMillis <= wanted) {
       return; // that round plans anew
     }
@@ -141,42 +141,42 @@ final class Notifier {
     synchronized (this) {
       next = null;
     }
-    round();
+    sendDue();
   }
 
-  private void run(Errand errand) {
-    var zone = errand.zone();
+  private void run(NotifyTask task) {
+    var zone = task.zone();
     var soa = records.soa(zone.name());
     if (soa.isEmpty()) {
       synchronized (this) {
-        courses.gone(errand);
+        schedule.onZoneGone(task);
       }
     } else {
-      var reply = line.send(errand.server(), errand.step(), zone.name(), soa.get(), zone.serial());
-      count(errand.step(), reply);
-      LOG.debug("{} {} {}: {}", errand.step(), errand.server().address(), zone, reply);
+      var reply = client.send(task.server(), task.type(), zone.name(), soa.get(), zone.serial());
+      count(task.type(), reply);
+      LOG.debug("{} {} {}: {}", task.type(), task.server().address(), zone, reply);
       synchronized (this) {
-        courses.answered(errand, reply, millis.getAsLong());
+        schedule.onReply(task, reply, millis.getAsLong());
       }
     }
-    round();
+    sendDue();
   }
 
   /// Sends one message now, whatever else is planned. Blocks.
-  Reply send(SecondaryServer server, Step step, ChangedZone zone) {
+  SecondaryReply send(SecondaryServer server, NotifyAction step, ChangedZone zone) {
     var soa = records.soa(zone.name());
     if (soa.isEmpty()) {
-      return new Reply.Silent("is not asked: the zone is gone");
+      return new SecondaryReply.NoResponse("is not asked: the zone is gone");
     }
-    var reply = line.send(server, step, zone.name(), soa.get(), zone.serial());
+    var reply = client.send(server, step, zone.name(), soa.get(), zone.serial());
     count(step, reply);
     return reply;
   }
 
-  private void count(Step step, Reply reply) {
-    if (step == Step.TELL) {
+  private void count(NotifyAction step, SecondaryReply reply) {
+    if (step == NotifyAction.TELL) {
       sent.increment();
-      if (!(reply instanceof Reply.Heard)) {
+      if (!(reply instanceof SecondaryReply.Acknowledged)) {
         failed.increment();
       }
     }
@@ -193,6 +193,6 @@ final class Notifier {
   }
 
   synchronized List<SecondaryState> states() {
-    return courses.states(millis.getAsLong());
+    return schedule.states(millis.getAsLong());
   }
 }

@@ -30,56 +30,56 @@ import org.slf4j.LoggerFactory;
 
 /// Tells other servers when zones change, and knows which of them have followed: for the placement
 /// groups that this node leads. Thread-safe.
-public final class Secondaries {
+public final class NotifyService {
   /// How often it is looked whether this node has got, or given up, a placement group.
-  private static final long LOOK_SECONDS = 5;
+  private static final long POLL_SECONDS = 5;
 
   /// How often it is looked who is behind.
   private static final long REPORT_SECONDS = 60;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Secondaries.class);
+  private static final Logger LOG = LoggerFactory.getLogger(NotifyService.class);
 
-  private final GroupState everywhere;
-  private final IntFunction<Optional<GroupParts>> held;
-  private final ZoneRecords records;
-  private final Predicate<ServerAddress> isOurs;
-  private final Notifier notifier;
+  private final GroupState rootState;
+  private final IntFunction<Optional<GroupParts>> heldGroups;
+  private final LocalRRsetLookup records;
+  private final Predicate<ServerAddress> isClusterAddress;
+  private final NotifySender sender;
   private final InstantSource clock;
   private final ScheduledExecutorService timer;
   private final ExecutorService workers;
-  private final Map<Integer, LiveChanges> groups = new TreeMap<>();
-  private final BehindWatch behind = new BehindWatch();
-  private volatile Audience audience = Audience.NONE;
+  private final Map<Integer, NotifyTrigger> triggers = new TreeMap<>();
+  private final SecondaryLagMonitor lagMonitor = new SecondaryLagMonitor();
+  private volatile NotifySet notifySet = NotifySet.NONE;
 
   /// The placement groups that this node led at the last look.
-  private Set<Integer> led = Set.of();
+  private Set<Integer> ledGroups = Set.of();
 
   /// Where other servers are, and what they are.
   ///
-  /// @param line to them
+  /// @param client to them
   /// @param resolver for the names of servers in NS records
-  /// @param isOurs whether a node of this swarm answers at an address
+  /// @param isClusterAddress whether a node of this swarm answers at an address
   /// @param nameServerPort where servers in NS records answer
   public record Network(
-      SecondaryLine line,
-      NameServers.Resolver resolver,
-      Predicate<ServerAddress> isOurs,
+      NotifyClient client,
+      NsTargets.Resolver resolver,
+      Predicate<ServerAddress> isClusterAddress,
       int nameServerPort) {}
 
-  /// @param everywhere the state of group 0, which has the settings
-  /// @param held the placement groups that this node holds, by number
+  /// @param rootState the state of group 0, which has the settings
+  /// @param heldGroups the placement groups that this node holds, by number
   /// @param timer nothing that blocks runs there
   /// @param workers run what blocks, a virtual thread each
-  public Secondaries(
-      GroupState everywhere,
-      IntFunction<Optional<GroupParts>> held,
+  public NotifyService(
+      GroupState rootState,
+      IntFunction<Optional<GroupParts>> heldGroups,
       Network network,
       InstantSource clock,
       ScheduledExecutorService timer,
       ExecutorService workers) {
     this(
-        everywhere,
-        held,
+        rootState,
+        heldGroups,
         network,
         clock,
         () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
@@ -88,55 +88,55 @@ public final class Secondaries {
   }
 
   /// @param millis a clock that only goes forward, as the timer's does
-  public Secondaries(
-      GroupState everywhere,
-      IntFunction<Optional<GroupParts>> held,
+  public NotifyService(
+      GroupState rootState,
+      IntFunction<Optional<GroupParts>> heldGroups,
       Network network,
       InstantSource clock,
       LongSupplier millis,
       ScheduledExecutorService timer,
       ExecutorService workers) {
-    this.everywhere = everywhere;
-    this.held = held;
-    this.isOurs = network.isOurs();
+    this.rootState = rootState;
+    this.heldGroups = heldGroups;
+    this.isClusterAddress = network.isClusterAddress();
     this.clock = clock;
     this.timer = timer;
     this.workers = workers;
-    records = new ZoneRecords(() -> held().map(GroupParts::store).toList());
-    notifier =
-        new Notifier(
+    records = new LocalRRsetLookup(() -> heldGroups().map(GroupParts::store).toList());
+    sender =
+        new NotifySender(
             records,
-            new NameServers(records, network.resolver(), isOurs, network.nameServerPort(), millis),
-            network.line(),
+            new NsTargets(records, network.resolver(), isClusterAddress, network.nameServerPort(), millis),
+            network.client(),
             timer,
             workers,
             millis);
   }
 
-  private Stream<GroupParts> held() {
-    return Stream.concat(Stream.of(0), everywhere.settings().groups().keySet().stream())
-        .flatMap(number -> held.apply(number).stream());
+  private Stream<GroupParts> heldGroups() {
+    return Stream.concat(Stream.of(0), rootState.settings().groups().keySet().stream())
+        .flatMap(number -> heldGroups.apply(number).stream());
   }
 
   /// Begins to tell.
   public void start() {
-    var _ = follow(); // whoever is there already is not new
-    everywhere.subscribeSettings(this::changed);
-    every(LOOK_SECONDS, this::look);
-    every(REPORT_SECONDS, () -> behind.look(notifier.states()));
+    var _ = reloadNotifySet(); // whoever is there already is not new
+    rootState.subscribeSettings(this::onSettingsChanged);
+    every(POLL_SECONDS, this::refreshGroups);
+    every(REPORT_SECONDS, () -> lagMonitor.check(sender.states()));
   }
 
   private void every(long seconds, Runnable action) {
     Runnable soon =
         () -> {
-          if (!audience.isEmpty()) {
-            work(action);
+          if (!notifySet.isEmpty()) {
+            execute(action);
           }
         };
     var _ = timer.scheduleWithFixedDelay(soon, seconds, seconds, TimeUnit.SECONDS);
   }
 
-  private void work(Runnable action) {
+  private void execute(Runnable action) {
     try {
       workers.execute(action);
     } catch (RejectedExecutionException e) {
@@ -144,40 +144,40 @@ public final class Secondaries {
     }
   }
 
-  private void changed(Settings now, Set<SettingKey> changed) {
+  private void onSettingsChanged(Settings now, Set<SettingKey> changed) {
     if (changed.stream().anyMatch(key -> key.getKind() == Kind.SECONDARY)) {
-      work(this::followNew);
+      execute(this::syncNewSecondaries);
     }
   }
 
   /// Who is new may have any version of any zone.
-  private void followNew() {
-    var before = audience;
-    var fresh = follow();
-    var zones = groups().stream().flatMap(group -> group.zones(_ -> true).stream()).toList();
-    fresh.forEach(server -> notifier.changed(server, zones));
-    if (!audience.nameServers().equals(before.nameServers())) {
-      notifier.changed(zones);
+  private void syncNewSecondaries() {
+    var before = notifySet;
+    var fresh = reloadNotifySet();
+    var zones = triggers().stream().flatMap(group -> group.zones(_ -> true).stream()).toList();
+    fresh.forEach(server -> sender.changed(server, zones));
+    if (!notifySet.nameServers().equals(before.nameServers())) {
+      sender.changed(zones);
     }
   }
 
-  private synchronized List<SecondaryServer> follow() {
-    audience = Audience.of(everywhere.settings());
-    look();
-    return notifier.follow(audience);
+  private synchronized List<SecondaryServer> reloadNotifySet() {
+    notifySet = NotifySet.of(rootState.settings());
+    refreshGroups();
+    return sender.configure(notifySet);
   }
 
-  private synchronized Collection<LiveChanges> groups() {
-    return List.copyOf(groups.values());
+  private synchronized Collection<NotifyTrigger> triggers() {
+    return List.copyOf(triggers.values());
   }
 
   /// Looks which placement groups this node has, and leads.
-  private synchronized void look() {
-    if (audience.isEmpty() && groups.isEmpty()) {
+  private synchronized void refreshGroups() {
+    if (notifySet.isEmpty() && triggers.isEmpty()) {
       return;
     }
-    var now = held().collect(Collectors.toMap(GroupParts::number, group -> group));
-    groups
+    var now = heldGroups().collect(Collectors.toMap(GroupParts::number, group -> group));
+    triggers
         .values()
         .removeIf(known -> {
           var group = now.get(known.group().number());
@@ -187,61 +187,61 @@ public final class Secondaries {
           }
           return !isSame;
         });
-    now.values().forEach(group -> groups.computeIfAbsent(group.number(), _ -> begin(group)));
-    forgetOthers();
+    now.values().forEach(group -> triggers.computeIfAbsent(group.number(), _ -> startTrigger(group)));
+    forgetLostGroups();
   }
 
-  private LiveChanges begin(GroupParts group) {
+  private NotifyTrigger startTrigger(GroupParts group) {
     var changes =
-        new LiveChanges(group, () -> !audience.isEmpty(), notifier::changed, clock, timer, workers);
+        new NotifyTrigger(group, () -> !notifySet.isEmpty(), sender::changed, clock, timer, workers);
     changes.start();
     return changes;
   }
 
   /// Zones of groups that this node leads no more are for the next leader.
-  private void forgetOthers() {
+  private void forgetLostGroups() {
     var leading =
-        groups.values().stream()
-            .filter(LiveChanges::leads)
+        triggers.values().stream()
+            .filter(NotifyTrigger::isLeader)
             .map(changes -> changes.group().number())
             .collect(Collectors.toSet());
-    if (!leading.containsAll(led)) {
-      notifier.forgetIf(zone -> !leading.contains(zone.group()));
+    if (!leading.containsAll(ledGroups)) {
+      sender.forgetIf(zone -> !leading.contains(zone.group()));
     }
-    led = leading;
+    ledGroups = leading;
   }
 
   /// How the secondaries stand, as far as this node tells them.
   public List<SecondaryState> states() {
-    return notifier.states();
+    return sender.states();
   }
 
   /// Whether a node of this swarm answers at an address.
-  public boolean isOurs(ServerAddress address) {
-    return isOurs.test(address);
+  public boolean isClusterAddress(ServerAddress address) {
+    return isClusterAddress.test(address);
   }
 
   /// NOTIFYs that this node has sent.
   public long sent() {
-    return notifier.sent();
+    return sender.sent();
   }
 
   /// Those of them that nobody has answered, or with an error.
   public long failed() {
-    return notifier.failed();
+    return sender.failed();
   }
 
   /// Sends the same to all secondaries of a zone at once, and waits for their answers.
   ///
   /// @param serial the zone's
-  public Map<SecondaryServer, Reply> send(Step step, DomainName zone, int group, int serial) {
+  public Map<SecondaryServer, SecondaryReply> send(NotifyAction step, DomainName zone, int group, int serial) {
     var about = new ChangedZone(zone, group, serial, true);
-    var replies = new LinkedHashMap<SecondaryServer, CompletableFuture<Reply>>();
-    for (var server : notifier.audience(zone)) {
+    var replies = new LinkedHashMap<SecondaryServer, CompletableFuture<SecondaryReply>>();
+    for (var server : sender.notifySet(zone)) {
       replies.put(
-          server, CompletableFuture.supplyAsync(() -> notifier.send(server, step, about), workers));
+          server, CompletableFuture.supplyAsync(() -> sender.send(server, step, about), workers));
     }
-    var all = new LinkedHashMap<SecondaryServer, Reply>();
+    var all = new LinkedHashMap<SecondaryServer, SecondaryReply>();
     replies.forEach((server, reply) -> all.put(server, reply.join()));
     return all;
   }

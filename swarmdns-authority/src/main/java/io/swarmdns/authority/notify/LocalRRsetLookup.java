@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /// Reads single RRsets of the zones that this node has.
 ///
 /// @param stores of the placement groups that it holds
-public record ZoneRecords(Supplier<List<ZoneStore>> stores) {
+public record LocalRRsetLookup(Supplier<List<ZoneStore>> stores) {
   /// A zone's SOA as it is now; empty when there is no such zone here.
   public Optional<RRsetData> soa(DomainName zone) {
     return find(zone, zone, RrType.SOA);

@@ -16,30 +16,30 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The servers in zones' NS records, without those of this swarm. Thread-safe.
-public final class NameServers {
+public final class NsTargets {
   /// How long addresses are remembered: many zones have the same servers.
-  static final Duration REMEMBERED = Duration.ofMinutes(5);
+  static final Duration CACHE_TTL = Duration.ofMinutes(5);
 
-  private static final int REMEMBERED_MAX = 10_000;
-  private static final int OF_ZONE_MAX = 20;
+  private static final int CACHE_SIZE_MAX = 10_000;
+  private static final int PER_ZONE_MAX = 20;
 
-  private final ZoneRecords records;
+  private final LocalRRsetLookup records;
   private final Resolver resolver;
-  private final Predicate<ServerAddress> isOurs;
+  private final Predicate<ServerAddress> isClusterAddress;
   private final int port;
   private final LongSupplier millis;
 
-  private final Map<DomainName, Known> known =
+  private final Map<DomainName, CacheEntry> cache =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<DomainName, Known> eldest) {
-          return size() > REMEMBERED_MAX;
+        protected boolean removeEldestEntry(Map.Entry<DomainName, CacheEntry> eldest) {
+          return size() > CACHE_SIZE_MAX;
         }
       };
 
-  private record Known(List<InetAddress> addresses, long untilMillis) {}
+  private record CacheEntry(List<InetAddress> addresses, long untilMillis) {}
 
   /// Finds the addresses of names in zones that are not here.
   @FunctionalInterface
@@ -48,17 +48,17 @@ public final class NameServers {
     InetAddress[] addresses(String name) throws UnknownHostException;
   }
 
-  /// @param isOurs whether a node of this swarm answers at an address
+  /// @param isClusterAddress whether a node of this swarm answers at an address
   /// @param port where name servers answer
-  public NameServers(
-      ZoneRecords records,
+  public NsTargets(
+      LocalRRsetLookup records,
       Resolver resolver,
-      Predicate<ServerAddress> isOurs,
+      Predicate<ServerAddress> isClusterAddress,
       int port,
       LongSupplier millis) {
     this.records = records;
     this.resolver = resolver;
-    this.isOurs = isOurs;
+    this.isClusterAddress = isClusterAddress;
     this.port = port;
     this.millis = millis;
   }
@@ -70,24 +70,24 @@ public final class NameServers {
         .flatMap(data -> addresses(DomainName.ofWire(data, 0, data.length)).stream())
         .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
         .map(address -> new ServerAddress(address, port))
-        .filter(address -> !isOurs.test(address))
+        .filter(address -> !isClusterAddress.test(address))
         .distinct()
-        .limit(OF_ZONE_MAX)
+        .limit(PER_ZONE_MAX)
         .toList();
   }
 
   private List<InetAddress> addresses(DomainName server) {
     long now = millis.getAsLong();
-    synchronized (known) {
-      var before = known.get(server);
+    synchronized (cache) {
+      var before = cache.get(server);
       if (before != null && before.untilMillis > now) {
         return before.addresses;
       }
     }
     var found = find(server);
-    synchronized (known) {
-      known.remove(server);
-      known.put(server, new Known(found, now + REMEMBERED.toMillis()));
+    synchronized (cache) {
+      cache.remove(server);
+      cache.put(server, new CacheEntry(found, now + CACHE_TTL.toMillis()));
     }
     return found;
   }

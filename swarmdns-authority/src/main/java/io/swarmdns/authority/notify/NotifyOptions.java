@@ -9,18 +9,18 @@ import java.util.Optional;
 ///
 /// @param key name of the key that signs what they are told; empty: none does
 /// @param zones these and all below; none: every zone
-public record Terms(Optional<DomainName> key, List<DomainName> zones) {
-  public Terms {
+public record NotifyOptions(Optional<DomainName> key, List<DomainName> zones) {
+  public NotifyOptions {
     zones = List.copyOf(zones);
   }
 
-  static Terms of(Secondary setting) {
-    return new Terms(
+  static NotifyOptions of(Secondary setting) {
+    return new NotifyOptions(
         Optional.of(setting.getKey()).filter(name -> !name.isEmpty()).map(DomainName::parse),
         setting.getZonesList().stream().map(DomainName::parse).toList());
   }
 
-  boolean concern(DomainName zone) {
+  boolean covers(DomainName zone) {
     return zones.isEmpty() || zones.stream().anyMatch(zone::isAtOrBelow);
   }
 }

@@ -25,71 +25,71 @@ import java.util.function.Function;
 /// for the answer. Thread-safe.
 ///
 /// @param keys of the swarm, by name
-public record SecondaryLine(
+public record NotifyClient(
     Function<DomainName, Optional<SharedKey>> keys,
     ClientSockets sockets,
     InstantSource clock,
     SecureRandom random) {
-  private static final int ANSWER_MAX_MILLIS = 3_000;
-  private static final int ANSWER_MAX_BYTES = 4_096;
+  private static final int TIMEOUT_MILLIS = 3_000;
+  private static final int RESPONSE_BYTES_MAX = 4_096;
 
   /// Tells a secondary that a zone has changed, or asks which serial it has. Blocks.
   ///
   /// @param soa the zone's
-  public Reply send(SecondaryServer server, Step step, DomainName zone, RRsetData soa, int serial) {
+  public SecondaryReply send(SecondaryServer server, NotifyAction step, DomainName zone, RRsetData soa, int serial) {
     int id = random.nextInt(1 << 16);
     byte[] message =
         switch (step) {
           case TELL -> NotifyMessage.notify(id, zone, soa, serial);
           case ASK -> QueryBuilder.soa(id, zone);
         };
-    var name = server.terms().key();
+    var name = server.options().key();
     var key = name.flatMap(keys);
     if (name.isPresent() && key.isEmpty()) {
-      return new Reply.Silent("is not asked: this cluster has no key " + name.get());
+      return new SecondaryReply.NoResponse("is not asked: this cluster has no key " + name.get());
     }
-    var reply = exchange(server.address(), message, key.map(SignedConversation::new));
-    return step == Step.ASK && reply instanceof Reply.Refused
-        ? byTcp(server.address(), message, key.map(SignedConversation::new)).orElse(reply)
+    var reply = exchangeUdp(server.address(), message, key.map(SignedConversation::new));
+    return step == NotifyAction.ASK && reply instanceof SecondaryReply.Refused
+        ? exchangeTcp(server.address(), message, key.map(SignedConversation::new)).orElse(reply)
         : reply;
   }
 
   /// Asks once more where Knot tells the serial of a catalog. Empty when nothing comes of it.
-  private Optional<Reply> byTcp(
-      ServerAddress to, byte[] message, Optional<SignedConversation> conversation) {
-    byte[] sent = conversation.map(it -> it.sign(message, seconds())).orElse(message);
-    try (var socket = sockets.connect(to, Duration.ofMillis(ANSWER_MAX_MILLIS))) {
-      socket.setSoTimeout(ANSWER_MAX_MILLIS);
+  private Optional<SecondaryReply> exchangeTcp(
+      ServerAddress to, byte[] message, Optional<SignedConversation> tsig) {
+    byte[] sent = tsig.map(it -> it.sign(message, seconds())).orElse(message);
+    try (var socket = sockets.connect(to, Duration.ofMillis(TIMEOUT_MILLIS))) {
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       TcpFraming.send(socket, sent);
       byte[] answer = TcpFraming.receive(socket);
-      return NotifyMessage.read(
-          message, conversation.isPresent() ? conversation.get().open(answer, seconds()) : answer);
+      return NotifyMessage.parseReply(
+          message, tsig.isPresent() ? tsig.get().open(answer, seconds()) : answer);
     } catch (IOException | BadSignature e) {
       return Optional.empty();
     }
   }
 
-  private Reply exchange(
-      ServerAddress to, byte[] message, Optional<SignedConversation> conversation) {
-    byte[] sent = conversation.map(it -> it.sign(message, seconds())).orElse(message);
+  private SecondaryReply exchangeUdp(
+      ServerAddress to, byte[] message, Optional<SignedConversation> tsig) {
+    byte[] sent = tsig.map(it -> it.sign(message, seconds())).orElse(message);
     try (var socket = sockets.openUdp(to)) {
       socket.send(new DatagramPacket(sent, sent.length));
-      return await(socket, message, conversation);
+      return await(socket, message, tsig);
     } catch (PortUnreachableException e) {
-      return new Reply.Silent("has nothing at that port");
+      return new SecondaryReply.NoResponse("has nothing at that port");
     } catch (IOException e) {
-      return new Reply.Silent("cannot be reached: " + e.getMessage());
+      return new SecondaryReply.NoResponse("cannot be reached: " + e.getMessage());
     }
   }
 
   /// Waits for the answer. What does not fit, or is signed by nobody who may, could be anybody's:
   /// the right one may come after it.
-  private Reply await(
-      DatagramSocket socket, byte[] query, Optional<SignedConversation> conversation)
+  private SecondaryReply await(
+      DatagramSocket socket, byte[] query, Optional<SignedConversation> tsig)
       throws IOException {
-    Reply otherwise = new Reply.Silent("does not answer");
-    long end = System.nanoTime() + ANSWER_MAX_MILLIS * 1_000_000L;
-    var packet = new DatagramPacket(new byte[ANSWER_MAX_BYTES], ANSWER_MAX_BYTES);
+    SecondaryReply otherwise = new SecondaryReply.NoResponse("does not answer");
+    long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000L;
+    var packet = new DatagramPacket(new byte[RESPONSE_BYTES_MAX], RESPONSE_BYTES_MAX);
     while (true) {
       long leftMillis = (end - System.nanoTime()) / 1_000_000;
       if (leftMillis <= 0) {
@@ -102,19 +102,19 @@ public record SecondaryLine(
         return otherwise;
       }
       byte[] answer = Arrays.copyOf(packet.getData(), packet.getLength());
-      packet.setLength(ANSWER_MAX_BYTES);
-      if (NotifyMessage.read(query, answer).isEmpty()) {
+      packet.setLength(RESPONSE_BYTES_MAX);
+      if (NotifyMessage.parseReply(query, answer).isEmpty()) {
         continue;
       }
       try {
         byte[] plain =
-            conversation.isPresent() ? conversation.get().open(answer, seconds()) : answer;
-        var reply = NotifyMessage.read(query, plain);
+            tsig.isPresent() ? tsig.get().open(answer, seconds()) : answer;
+        var reply = NotifyMessage.parseReply(query, plain);
         if (reply.isPresent()) {
           return reply.get();
         }
       } catch (BadSignature e) {
-        return new Reply.Refused("answers, but " + e.getMessage());
+        return new SecondaryReply.Refused("answers, but " + e.getMessage());
       }
     }
   }

@@ -10,45 +10,45 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Writes into the log which secondaries stay behind, once, and when they have caught up.
-final class BehindWatch {
+final class SecondaryLagMonitor {
   /// What a transfer may take, and a restart.
-  static final Duration PATIENCE = Duration.ofMinutes(10);
+  static final Duration LAG_THRESHOLD = Duration.ofMinutes(10);
 
   /// Lines at once: many zones may have name servers that are gone.
   private static final int LINES_MAX = 20;
 
-  private static final Logger LOG = LoggerFactory.getLogger(BehindWatch.class);
+  private static final Logger LOG = LoggerFactory.getLogger(SecondaryLagMonitor.class);
 
-  private final Set<ServerAddress> told = new HashSet<>();
+  private final Set<ServerAddress> reported = new HashSet<>();
 
   /// Called with all secondaries there are, now and then.
   ///
   /// @return what is new, as written into the log
-  synchronized List<String> look(List<SecondaryState> now) {
-    var late = now.stream().filter(BehindWatch::isLate).toList();
+  synchronized List<String> check(List<SecondaryState> now) {
+    var late = now.stream().filter(SecondaryLagMonitor::isLate).toList();
     var fresh =
         late.stream()
-            .filter(state -> told.add(state.server().address()))
+            .filter(state -> reported.add(state.server().address()))
             .limit(LINES_MAX)
-            .map(BehindWatch::lateLine)
+            .map(SecondaryLagMonitor::lateLine)
             .toList();
     fresh.forEach(LOG::warn);
     var back =
         now.stream()
-            .filter(state -> state.behind() == 0 && told.contains(state.server().address()))
+            .filter(state -> state.zonesBehind() == 0 && reported.contains(state.server().address()))
             .map(state -> "secondary " + state.server().address() + " has all zones again")
             .toList();
     back.forEach(LOG::info);
-    told.retainAll(
+    reported.retainAll(
         now.stream()
-            .filter(state -> state.behind() > 0)
+            .filter(state -> state.zonesBehind() > 0)
             .map(state -> state.server().address())
             .toList());
     return Stream.concat(fresh.stream(), back.stream()).toList();
   }
 
   private static boolean isLate(SecondaryState state) {
-    return state.behind() > 0 && state.behindMillis() >= PATIENCE.toMillis();
+    return state.zonesBehind() > 0 && state.behindMillis() >= LAG_THRESHOLD.toMillis();
   }
 
   private static String lateLine(SecondaryState state) {
@@ -58,8 +58,8 @@ final class BehindWatch {
         + ": for "
         + Duration.ofMillis(state.behindMillis()).toMinutes()
         + " min it has lacked changes of "
-        + state.behind()
-        + (state.behind() == 1 ? " zone, " : " zones, such as ")
+        + state.zonesBehind()
+        + (state.zonesBehind() == 1 ? " zone, " : " zones, such as ")
         + state.examples().getFirst();
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.notify.SecondaryState.Contact;
+import io.swarmdns.authority.notify.SecondaryState.Reachability;
 import io.swarmdns.zone.name.DomainName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// Only zones that have changed take memory, until the secondary has them. However many there are,
 /// few messages are on their way at once; and a secondary that is down gets one now and then,
 /// whatever waits for it. Not thread-safe.
-final class SecondaryCourse {
+final class NotifyQueue {
   /// Messages without an answer yet, at most.
-  static final int UNDER_WAY_MAX = 64;
+  static final int IN_FLIGHT_MAX = 64;
 
   /// Messages at once, with this pause before the next.
   static final int BURST_MAX = 50;
@@ -33,33 +33,33 @@ final class SecondaryCourse {
 
   private static final int EXAMPLES_MAX = 5;
 
-  private final Map<DomainName, PendingZone> pending = new HashMap<>();
+  private final Map<DomainName, PendingNotify> pending = new HashMap<>();
 
   /// When each is due; of one zone only that entry counts which says when the zone does.
   private final PriorityQueue<Due> queue = new PriorityQueue<>();
 
   /// When each zone was told of within the last second, the first at the beginning.
-  private final LinkedHashMap<DomainName, Long> told = new LinkedHashMap<>();
+  private final LinkedHashMap<DomainName, Long> lastNotified = new LinkedHashMap<>();
 
   private SecondaryServer server;
-  private Contact contact = Contact.UNKNOWN;
+  private Reachability contact = Reachability.UNKNOWN;
   private String problem = "";
-  private int underWay;
+  private int inFlight;
   private int unanswered;
   private long readyMillis = Long.MIN_VALUE;
 
-  private record Due(PendingZone zone, long atMillis) implements Comparable<Due> {
+  private record Due(PendingNotify zone, long atMillis) implements Comparable<Due> {
     @Override
     public int compareTo(Due other) {
       return Long.compare(atMillis, other.atMillis);
     }
 
-    boolean counts() {
-      return zone.dueMillis() == atMillis && !zone.isUnderWay();
+    boolean isCurrent() {
+      return zone.dueMillis() == atMillis && !zone.isInFlight();
     }
   }
 
-  SecondaryCourse(SecondaryServer server) {
+  NotifyQueue(SecondaryServer server) {
     this.server = server;
   }
 
@@ -70,25 +70,25 @@ final class SecondaryCourse {
   /// The server is told of other zones from now on, or by another key.
   void server(SecondaryServer next, long nowMillis) {
     server = next;
-    forgetIf(zone -> !next.terms().concern(zone.name()));
+    forgetIf(zone -> !next.options().covers(zone.name()));
     unanswered = 0;
-    hurry(nowMillis);
+    retryNow(nowMillis);
   }
 
   /// The secondary may not have a zone as it is.
   void changed(ChangedZone zone, long nowMillis) {
     var known = pending.get(zone.name());
     if (known == null) {
-      known = new PendingZone(zone, nowMillis);
+      known = new PendingNotify(zone, nowMillis);
       pending.put(zone.name(), known);
     } else {
       known.changed(zone, nowMillis);
     }
-    plan(known);
+    enqueue(known);
   }
 
-  private void plan(PendingZone zone) {
-    if (!zone.isUnderWay()) { // else its answer leads on
+  private void enqueue(PendingNotify zone) {
+    if (!zone.isInFlight()) { // else its answer leads on
       queue.add(new Due(zone, zone.dueMillis()));
     }
   }
@@ -99,131 +99,131 @@ final class SecondaryCourse {
       queue.removeIf(due -> !isPending(due.zone()));
     }
     if (pending.isEmpty()) { // what is known of it grows old from here on
-      contact = Contact.UNKNOWN;
+      contact = Reachability.UNKNOWN;
       problem = "";
     }
   }
 
   @SuppressWarnings("ReferenceEquality") // one that was forgotten may have come again
-  private boolean isPending(PendingZone zone) {
+  private boolean isPending(PendingNotify zone) {
     return pending.get(zone.zone().name()) == zone;
   }
 
   boolean isIdle() {
-    return pending.isEmpty() && underWay == 0;
+    return pending.isEmpty() && inFlight == 0;
   }
 
   /// What to send now.
-  List<Errand> due(long nowMillis) {
-    var errands = new ArrayList<Errand>();
+  List<NotifyTask> due(long nowMillis) {
+    var tasks = new ArrayList<NotifyTask>();
     if (nowMillis < readyMillis) {
-      return errands;
+      return tasks;
     }
-    dropOldTold(nowMillis);
-    int most = isDown() ? 1 - underWay : Math.min(BURST_MAX, UNDER_WAY_MAX - underWay);
-    while (errands.size() < most) {
+    expireLastNotified(nowMillis);
+    int most = isDown() ? 1 - inFlight : Math.min(BURST_MAX, IN_FLIGHT_MAX - inFlight);
+    while (tasks.size() < most) {
       var next = next();
       if (next == null || (next.atMillis() > nowMillis && !isDown())) {
         break;
       }
       queue.remove();
-      send(next.zone(), nowMillis, errands);
+      send(next.zone(), nowMillis, tasks);
     }
-    if (errands.size() == BURST_MAX) {
+    if (tasks.size() == BURST_MAX) {
       readyMillis = nowMillis + BURST_PAUSE_MILLIS;
     }
-    return errands;
+    return tasks;
   }
 
-  private void send(PendingZone zone, long nowMillis, List<Errand> errands) {
-    var step = zone.step();
-    if (step == Step.TELL) {
-      var last = told.get(zone.zone().name());
+  private void send(PendingNotify zone, long nowMillis, List<NotifyTask> tasks) {
+    var step = zone.nextMessage();
+    if (step == NotifyAction.TELL) {
+      var last = lastNotified.get(zone.zone().name());
       if (last != null) {
         zone.postpone(last + NOTIFY_PAUSE_MILLIS);
-        plan(zone);
+        enqueue(zone);
         return;
       }
-      told.put(zone.zone().name(), nowMillis);
+      lastNotified.put(zone.zone().name(), nowMillis);
     }
     zone.sent();
-    underWay++;
-    errands.add(new Errand(server, zone.zone(), step));
+    inFlight++;
+    tasks.add(new NotifyTask(server, zone.zone(), step));
   }
 
-  private void dropOldTold(long nowMillis) {
-    var oldest = told.values().iterator();
+  private void expireLastNotified(long nowMillis) {
+    var oldest = lastNotified.values().iterator();
     while (oldest.hasNext() && oldest.next() + NOTIFY_PAUSE_MILLIS <= nowMillis) {
       oldest.remove();
     }
   }
 
   private @Nullable Due next() {
-    while (!queue.isEmpty() && !queue.peek().counts()) {
+    while (!queue.isEmpty() && !queue.peek().isCurrent()) {
       queue.remove();
     }
     return queue.peek();
   }
 
   /// Takes what came of a message.
-  void answered(Errand errand, Reply reply, long nowMillis) {
-    underWay = Math.max(0, underWay - 1); // it may be of a secondary that was removed and came back
-    hear(reply, nowMillis);
-    var zone = pending.get(errand.zone().name());
-    if (zone == null || !zone.isUnderWay()) {
+  void onReply(NotifyTask task, SecondaryReply reply, long nowMillis) {
+    inFlight = Math.max(0, inFlight - 1); // it may be of a secondary that was removed and came back
+    updateContact(reply, nowMillis);
+    var zone = pending.get(task.zone().name());
+    if (zone == null || !zone.isInFlight()) {
       return; // forgotten meanwhile
     }
-    if (zone.answered(errand, reply, nowMillis)) {
-      pending.remove(errand.zone().name());
+    if (zone.onReply(task, reply, nowMillis)) {
+      pending.remove(task.zone().name());
       if (pending.isEmpty()) {
         problem = "";
       }
     } else {
-      plan(zone);
+      enqueue(zone);
     }
   }
 
   /// The zone of a message is not there any more.
-  void gone(Errand errand) {
-    underWay = Math.max(0, underWay - 1); // it may be of a secondary that was removed and came back
-    pending.remove(errand.zone().name());
+  void onZoneGone(NotifyTask task) {
+    inFlight = Math.max(0, inFlight - 1); // it may be of a secondary that was removed and came back
+    pending.remove(task.zone().name());
   }
 
-  private void hear(Reply reply, long nowMillis) {
+  private void updateContact(SecondaryReply reply, long nowMillis) {
     switch (reply) {
-      case Reply.Silent(String why) -> {
-        problem = why;
-        contact = Contact.SILENT;
+      case SecondaryReply.NoResponse(String reason) -> {
+        problem = reason;
+        contact = Reachability.UNREACHABLE;
         unanswered++;
         if (isDown()) {
           int failures = Math.min(unanswered - UNANSWERED_MAX, 20);
-          readyMillis = nowMillis + Math.min(PendingZone.PAUSE_MAX.toMillis(), 1_000L << failures);
+          readyMillis = nowMillis + Math.min(PendingNotify.BACKOFF_MAX.toMillis(), 1_000L << failures);
         }
       }
-      case Reply.Refused(String why) -> {
-        problem = why;
-        reached(nowMillis);
+      case SecondaryReply.Refused(String reason) -> {
+        problem = reason;
+        markReachable(nowMillis);
       }
-      case Reply.Heard _, Reply.Has _ -> reached(nowMillis);
+      case SecondaryReply.Acknowledged _, SecondaryReply.Serial _ -> markReachable(nowMillis);
     }
   }
 
-  private void reached(long nowMillis) {
-    contact = Contact.REACHED;
+  private void markReachable(long nowMillis) {
+    contact = Reachability.REACHABLE;
     if (isDown()) {
       unanswered = 0;
-      hurry(nowMillis);
+      retryNow(nowMillis);
     }
     unanswered = 0;
   }
 
   /// What waited for a secondary that was down waits no longer.
-  private void hurry(long nowMillis) {
+  private void retryNow(long nowMillis) {
     readyMillis = nowMillis;
     queue.clear();
     for (var zone : pending.values()) {
       zone.postpone(nowMillis);
-      plan(zone);
+      enqueue(zone);
     }
   }
 
@@ -234,7 +234,7 @@ final class SecondaryCourse {
   /// When to ask for what is [#due] again; the largest number: not before something happens.
   long nextMillis() {
     var next = next();
-    if (next == null || underWay >= (isDown() ? 1 : UNDER_WAY_MAX)) {
+    if (next == null || inFlight >= (isDown() ? 1 : IN_FLIGHT_MAX)) {
       return Long.MAX_VALUE;
     }
     return isDown() ? readyMillis : Math.max(readyMillis, next.atMillis());

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.notify;
 
 /// What is sent to a secondary.
-public enum Step {
+public enum NotifyAction {
   /// That the zone has changed: NOTIFY.
   TELL,
   /// Which serial it has: a query for the SOA.

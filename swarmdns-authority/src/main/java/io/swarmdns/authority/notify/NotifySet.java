@@ -11,31 +11,31 @@ import java.util.Optional;
 /// Who is told when zones change, as the swarm's settings say.
 ///
 /// @param nameServers of which zones the servers in the NS records are told, too; empty: of none
-public record Audience(List<SecondaryServer> servers, Optional<Terms> nameServers) {
+public record NotifySet(List<SecondaryServer> servers, Optional<NotifyOptions> nameServers) {
   /// Of the setting that concerns NS records, instead of an address.
   public static final String NAME_SERVERS = "ns";
 
   /// Nobody.
-  static final Audience NONE = new Audience(List.of(), Optional.empty());
+  static final NotifySet NONE = new NotifySet(List.of(), Optional.empty());
 
-  public Audience {
+  public NotifySet {
     servers = List.copyOf(servers);
   }
 
-  public static Audience of(Settings settings) {
-    return new Audience(
+  public static NotifySet of(Settings settings) {
+    return new NotifySet(
         settings.all(Kind.SECONDARY).stream()
             .filter(setting -> !setting.getKey().getName().equals(NAME_SERVERS))
-            .map(Audience::server)
+            .map(NotifySet::server)
             .toList(),
         settings
             .get(Kind.SECONDARY, NAME_SERVERS)
-            .map(setting -> Terms.of(setting.getSecondary())));
+            .map(setting -> NotifyOptions.of(setting.getSecondary())));
   }
 
   private static SecondaryServer server(Setting setting) {
     return new SecondaryServer(
-        ServerAddress.parse(setting.getKey().getName()), Terms.of(setting.getSecondary()));
+        ServerAddress.parse(setting.getKey().getName()), NotifyOptions.of(setting.getSecondary()));
   }
 
   boolean isEmpty() {
@@ -44,6 +44,6 @@ public record Audience(List<SecondaryServer> servers, Optional<Terms> nameServer
 
   /// Those that somebody has added for this zone.
   public List<SecondaryServer> of(DomainName zone) {
-    return servers.stream().filter(server -> server.terms().concern(zone)).toList();
+    return servers.stream().filter(server -> server.options().covers(zone)).toList();
   }
 }

@@ -1,0 +1,232 @@
+package io.swarmdns.authority.notify;
+
+import io.swarmdns.authority.client.ServerAddress;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.authority.notify.SecondaryState.Reachability;
+import io.swarmdns.zone.name.DomainName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/// What one secondary is sent, by a clock of the test's own.
+class NotifyQueueTest {
+  private static final SecondaryServer SERVER =
+      new SecondaryServer(
+          ServerAddress.parse("192.0.2.53"), new NotifyOptions(Optional.empty(), List.of()));
+  private static final DomainName ZONE = DomainName.parse("example.org");
+  private static final SecondaryReply TIMEOUT = new SecondaryReply.NoResponse("does not answer");
+
+  /// How long an answer that does not come is waited for.
+  private static final long TIMEOUT_MILLIS = 3_000;
+
+  private final NotifyQueue queue = new NotifyQueue(SERVER);
+  private final List<String> sent = new ArrayList<>();
+  private final List<Answer> answers = new ArrayList<>();
+  private long now = 1_000_000;
+  private long start = now;
+
+  /// What the secondary does with a message.
+  private Function<NotifyTask, SecondaryReply> secondary = _ -> TIMEOUT;
+
+  private record Answer(NotifyTask errand, SecondaryReply reply, long atMillis) {}
+
+  private static ChangedZone changed(int serial) {
+    return new ChangedZone(ZONE, 0, serial, true);
+  }
+
+  /// Lets time pass, and notes `SECONDS STEP SERIAL` for each message.
+  private void advance(Duration time) {
+    long end = now + time.toMillis();
+    while (true) {
+      for (var task : queue.due(now)) {
+        sent.add((now - start) / 1_000 + " " + task.type() + " " + task.zone().serial());
+        var reply = secondary.apply(task);
+        long takes = reply instanceof SecondaryReply.NoResponse ? TIMEOUT_MILLIS : 1;
+        answers.add(new Answer(task, reply, now + takes));
+      }
+      var next = answers.stream().min(Comparator.comparingLong(Answer::atMillis));
+      long at = Math.min(next.map(Answer::atMillis).orElse(Long.MAX_VALUE), queue.nextMillis());
+      if (at > end) {
+        now = end;
+        return;
+      }
+      now = Math.max(now, at);
+      if (next.isPresent() && next.get().atMillis() <= now) {
+        answers.remove(next.get());
+        queue.onReply(next.get().errand(), next.get().reply(), now);
+      }
+    }
+  }
+
+  @Test
+  void aSecondaryGetsOneNotifyAndThenASoaQuery() {
+    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(7);
+    queue.changed(changed(7), now);
+    advance(Duration.ofHours(3));
+    assertEquals(List.of("0 TELL 7", "1 ASK 7"), sent);
+    assertEquals(0, queue.state(now).zonesBehind());
+    assertEquals(Reachability.REACHABLE, queue.state(now).contact());
+    assertEquals(Long.MAX_VALUE, queue.nextMillis());
+  }
+
+  @Test
+  void notifyIsSentAtMostOnceASecond() {
+    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(1_000_000);
+    for (int serial = 1; serial <= 5_000; serial++) {
+      queue.changed(changed(serial), now);
+      advance(Duration.ofMillis(1));
+    }
+    advance(Duration.ofMinutes(1));
+    var told = sent.stream().filter(each -> each.contains("TELL")).toList();
+    assertTrue(told.size() <= 6, told.toString());
+    assertTrue(told.getLast().endsWith(" 5000"), told.toString());
+  }
+
+  @Test
+  void anUnansweredNotifyIsRetriedWithBackoff() {
+    queue.changed(changed(7), now);
+    advance(Duration.ofMinutes(1));
+    // Each waits three seconds for an answer first.
+    assertEquals(
+        List.of("0 TELL 7", "4 TELL 7", "9 TELL 7", "16 TELL 7", "27 TELL 7", "46 TELL 7"), sent);
+    advance(Duration.ofDays(2));
+    long tells = sent.stream().filter(each -> each.contains("TELL")).count();
+    assertEquals(PendingNotify.NOTIFY_TRIES_MAX + 1, tells);
+    assertEquals(Reachability.UNREACHABLE, queue.state(now).contact());
+    assertEquals(1, queue.state(now).zonesBehind());
+  }
+
+  @Test
+  void aRecoveredSecondaryIsNotifiedImmediately() {
+    queue.changed(changed(7), now);
+    advance(Duration.ofDays(1));
+    sent.clear();
+    start = now;
+    var has = new int[] {6};
+    secondary =
+        task -> {
+          if (task.type() == NotifyAction.TELL) {
+            has[0] = 7;
+            return new SecondaryReply.Acknowledged();
+          }
+          return new SecondaryReply.Serial(has[0]);
+        };
+    advance(Duration.ofMinutes(10));
+    assertEquals(3, sent.size(), sent.toString());
+    assertTrue(sent.get(1).contains("TELL"), sent.toString());
+    assertEquals(0, queue.state(now).zonesBehind());
+  }
+
+  @Test
+  void aLaggingSecondaryIsNotifiedAgain() {
+    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(6);
+    queue.changed(changed(7), now);
+    advance(Duration.ofMinutes(3));
+    assertEquals(
+        List.of(
+            "0 TELL 7",
+            "1 ASK 7",
+            "3 ASK 7",
+            "7 ASK 7",
+            "15 ASK 7",
+            "31 ASK 7",
+            "63 TELL 7",
+            "127 ASK 7"),
+        sent);
+    advance(Duration.ofHours(2));
+    sent.clear();
+    advance(Duration.ofHours(10));
+    assertEquals(10, sent.size(), "once an hour, and only asked: " + sent);
+    assertTrue(sent.stream().allMatch(each -> each.contains("ASK")), sent.toString());
+  }
+
+  @Test
+  void aPossiblyCurrentSecondaryIsQueriedFirst() {
+    secondary = _ -> new SecondaryReply.Serial(7);
+    queue.changed(new ChangedZone(ZONE, 0, 7, false), now);
+    advance(Duration.ofMinutes(1));
+    assertEquals(List.of("0 ASK 7"), sent);
+
+    sent.clear();
+    secondary =
+        task ->
+            task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Refused("answers REFUSED");
+    queue.changed(new ChangedZone(ZONE, 0, 8, false), now);
+    advance(Duration.ofMillis(900));
+    assertEquals(2, sent.size(), sent.toString());
+    assertTrue(sent.getLast().contains("TELL 8"), sent.toString());
+  }
+
+  /// A new leader names what it had when it began, and may say so after a change.
+  @Test
+  void anOlderUnconfirmedChangeIsIgnored() {
+    secondary = task -> task.type() == NotifyAction.TELL ? TIMEOUT : new SecondaryReply.Serial(7);
+    queue.changed(changed(8), now);
+    queue.changed(new ChangedZone(ZONE, 0, 7, false), now);
+    advance(Duration.ofSeconds(1));
+    assertEquals(List.of("0 TELL 8"), sent);
+    assertEquals(1, queue.state(now).zonesBehind());
+  }
+
+  @Test
+  void aChangeDuringAPendingNotifyIsNotLost() {
+    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(7);
+    queue.changed(changed(7), now);
+    var first = queue.due(now).getFirst();
+    queue.changed(changed(8), now);
+    queue.onReply(first, new SecondaryReply.Acknowledged(), now + 1);
+    advance(Duration.ofMillis(1_500));
+    assertEquals(List.of("1 TELL 8"), sent);
+  }
+
+  @Test
+  void serialsWrapAround() {
+    secondary = task -> task.type() == NotifyAction.TELL ? new SecondaryReply.Acknowledged() : new SecondaryReply.Serial(-1);
+    queue.changed(changed(1), now);
+    advance(Duration.ofSeconds(5));
+    assertEquals(1, queue.state(now).zonesBehind(), "4294967295 comes before 1");
+  }
+
+  @Test
+  void aSecondaryThatIsDownCostsLittleHoweverManyZonesWait() {
+    int zones = 200_000;
+    for (int i = 0; i < zones; i++) {
+      queue.changed(new ChangedZone(DomainName.parse("z" + i + ".example"), 0, 1, true), now);
+    }
+    advance(Duration.ofHours(1));
+    assertTrue(sent.size() < 200, sent.size() + " messages within an hour");
+    assertEquals(zones, queue.state(now).zonesBehind());
+
+    sent.clear();
+    Map<DomainName, Integer> has = new HashMap<>();
+    secondary =
+        task -> {
+          var name = task.zone().name();
+          if (task.type() == NotifyAction.TELL) {
+            has.put(name, 1);
+            return new SecondaryReply.Acknowledged();
+          }
+          return has.containsKey(name) ? new SecondaryReply.Serial(1) : new SecondaryReply.Refused("answers REFUSED");
+        };
+    advance(Duration.ofMinutes(20));
+    assertEquals(0, queue.state(now).zonesBehind(), "all have followed");
+    assertTrue(sent.size() < 2 * zones + 200, "two messages for each: " + sent.size());
+  }
+
+  @Test
+  void zonesThatAreForgottenAreNotSent() {
+    queue.changed(changed(7), now);
+    queue.forgetIf(zone -> zone.group() == 0);
+    advance(Duration.ofMinutes(1));
+    assertEquals(List.of(), sent);
+    assertTrue(queue.isIdle());
+  }
+}

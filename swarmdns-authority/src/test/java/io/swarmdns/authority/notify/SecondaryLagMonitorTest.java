@@ -1,0 +1,42 @@
+package io.swarmdns.authority.notify;
+
+import io.swarmdns.authority.client.ServerAddress;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.authority.notify.SecondaryState.Reachability;
+import io.swarmdns.zone.name.DomainName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// The log says once who stays behind, and once that it is back.
+class SecondaryLagMonitorTest {
+  private final SecondaryLagMonitor monitor = new SecondaryLagMonitor();
+
+  private List<String> check(int behind, Duration since) {
+    var server =
+        new SecondaryServer(
+            ServerAddress.parse("2001:db8:0::53"), new NotifyOptions(Optional.empty(), List.of()));
+    var examples = behind == 0 ? List.<DomainName>of() : List.of(DomainName.parse("example.org"));
+    return monitor.check(
+        List.of(
+            new SecondaryState(
+                server, Reachability.UNREACHABLE, behind, since.toMillis(), examples, "does not answer")));
+  }
+
+  @Test
+  void lagAndRecoveryAreEachLoggedOnce() {
+    assertEquals(List.of(), check(2, Duration.ofMinutes(9)));
+    assertEquals(
+        List.of(
+            "secondary [2001:db8::53]:53 does not answer: for 11 min it has lacked changes of 2"
+                + " zones, such as example.org."),
+        check(2, Duration.ofMinutes(11)));
+    assertEquals(List.of(), check(3, Duration.ofMinutes(12)));
+    assertEquals(
+        List.of("secondary [2001:db8::53]:53 has all zones again"), check(0, Duration.ZERO));
+    assertEquals(List.of(), check(0, Duration.ZERO));
+    assertEquals(1, check(1, Duration.ofMinutes(10)).size(), "another time");
+  }
+}
