@@ -3,7 +3,7 @@ package io.swarmdns.admin.rpc;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.placement.GroupQuorum;
-import io.swarmdns.authority.placement.NodeGroups;
+import io.swarmdns.authority.placement.GossipGroups;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.identity.HostPort;
@@ -29,7 +29,7 @@ public record NodeTable(GossipView gossipView) {
         .of(node)
         .filter(GossipNodeState::alive)
         .map(GossipNodeState::metadata)
-        .filter(metadata -> NodeGroups.answersFor(metadata, group))
+        .filter(metadata -> GossipGroups.serves(metadata, group))
         .isPresent();
   }
 

@@ -41,9 +41,9 @@ public final class GroupPlacement {
   private static final int VOTERS_MIN = 3;
 
   private final Settings settings;
-  private final Map<String, Place> places = new HashMap<>();
+  private final Map<String, NodePlacement> places = new HashMap<>();
 
-  private GroupPlacement(Settings settings, Collection<Place> places) {
+  private GroupPlacement(Settings settings, Collection<NodePlacement> places) {
     this.settings = settings;
     places.forEach(place -> this.places.put(place.node(), place));
   }
@@ -51,14 +51,14 @@ public final class GroupPlacement {
   /// The next change; empty when all is as it should be, or has to settle first.
   ///
   /// @param places all enrolled nodes
-  public static Optional<SettingsChange.Builder> next(Settings settings, Collection<Place> places) {
+  public static Optional<SettingsChange.Builder> next(Settings settings, Collection<NodePlacement> places) {
     var placement = new GroupPlacement(settings, places);
-    return placement.found().or(placement::move);
+    return placement.foundGroups().or(placement::nextMove);
   }
 
   /// Begins the groups that are wanted and not there; those whose founder went before its log was
   /// there are begun anew.
-  private Optional<SettingsChange.Builder> found() {
+  private Optional<SettingsChange.Builder> foundGroups() {
     var change = SettingsChange.newBuilder();
     var there = settings.groups();
     for (int group = 1; group <= Math.min(GROUPS_MAX, settings.placedGroups()); group++) {
@@ -66,7 +66,7 @@ public final class GroupPlacement {
       if (known.getFounded() || (known.getNodesCount() > 0 && !isGone(known.getNodes(0)))) {
         continue;
       }
-      var nodes = wanted(group, Place::available);
+      var nodes = targetNodes(group, NodePlacement::available);
       if (!nodes.isEmpty()) {
         replace(
             change,
@@ -84,7 +84,7 @@ public final class GroupPlacement {
 
   /// Whether the region of a node is not known yet, because it has been silent since this one
   /// started.
-  private boolean isUnheard(String node) {
+  private boolean isRegionUnknown(String node) {
     var place = places.get(node);
     return place != null && !place.available() && !place.gone() && place.region().isEmpty();
   }
@@ -97,7 +97,7 @@ public final class GroupPlacement {
     change.addSet(Setting.newBuilder().setKey(key).setPlacedGroup(next));
   }
 
-  private Optional<SettingsChange.Builder> move() {
+  private Optional<SettingsChange.Builder> nextMove() {
     var groups = settings.groups();
     long moving = groups.values().stream().filter(group -> group.getLeavingCount() > 0).count();
     if (moving >= MOVES_MAX) {
@@ -106,7 +106,7 @@ public final class GroupPlacement {
     for (var entry : groups.entrySet()) {
       var group = entry.getValue();
       if (group.getFounded() && !group.hasRecovery() && group.getLeavingCount() == 0) {
-        var next = moved(entry.getKey(), group);
+        var next = nextMembership(entry.getKey(), group);
         if (next.isPresent()) {
           var change = SettingsChange.newBuilder();
           replace(change, entry.getKey(), next.get());
@@ -118,38 +118,38 @@ public final class GroupPlacement {
   }
 
   /// The group with one node more, one less, or one in the place of another.
-  private Optional<PlacedGroup.Builder> moved(int number, PlacedGroup group) {
+  private Optional<PlacedGroup.Builder> nextMembership(int number, PlacedGroup group) {
     var now = new LinkedHashSet<>(group.getNodesList());
     // A move without a source never ends, and would keep other groups from moving.
-    if (now.stream().allMatch(this::isGone) || now.stream().anyMatch(this::isUnheard)) {
+    if (now.stream().allMatch(this::isGone) || now.stream().anyMatch(this::isRegionUnknown)) {
       return Optional.empty();
     }
     // Who is not available keeps what it has; only who is gone loses it.
     var wanted =
-        wanted(number, place -> place.available() || (now.contains(place.node()) && !place.gone()));
-    var come = wanted.stream().filter(node -> !now.contains(node)).findFirst();
-    var goes =
+        targetNodes(number, place -> place.available() || (now.contains(place.node()) && !place.gone()));
+    var joining = wanted.stream().filter(node -> !now.contains(node)).findFirst();
+    var leaving =
         now.stream()
             .filter(node -> !wanted.contains(node))
             .min(Comparator.comparing((String node) -> !isGone(node)).thenComparing(node -> node));
-    if ((come.isEmpty() && goes.isEmpty()) || wanted.isEmpty()) {
+    if ((joining.isEmpty() && leaving.isEmpty()) || wanted.isEmpty()) {
       return Optional.empty();
     }
     var next = group.toBuilder();
-    goes.ifPresent(node -> {
+    leaving.ifPresent(node -> {
       now.remove(node);
       if (places.containsKey(node)) {
         next.addLeaving(node); // it holds the group until the others have it
       }
     });
-    come.ifPresent(now::add);
+    joining.ifPresent(now::add);
     return Optional.of(next.clearNodes().addAllNodes(now));
   }
 
   /// Who should hold the group, the one with the most weight first: a primary, which can found it.
-  private Set<String> wanted(int group, Predicate<Place> usable) {
-    var chosen = new ArrayList<Place>();
-    var primaries = of(Role.PRIMARY, usable);
+  private Set<String> targetNodes(int group, Predicate<NodePlacement> usable) {
+    var chosen = new ArrayList<NodePlacement>();
+    var primaries = nodesWithRole(Role.PRIMARY, usable);
     while (chosen.size() < settings.copies() && !primaries.isEmpty()) {
       var next = farthest(group, primaries, chosen);
       chosen.add(next);
@@ -161,11 +161,11 @@ public final class GroupPlacement {
     var nodes = new LinkedHashSet<String>();
     chosen.forEach(place -> nodes.add(place.node()));
     if (chosen.size() < VOTERS_MIN) {
-      of(Role.WITNESS, usable).stream()
+      nodesWithRole(Role.WITNESS, usable).stream()
           .limit(VOTERS_MIN - chosen.size())
           .forEach(place -> nodes.add(place.node()));
     }
-    of(Role.BACKUP, usable).forEach(place -> nodes.add(place.node()));
+    nodesWithRole(Role.BACKUP, usable).forEach(place -> nodes.add(place.node()));
     return nodes;
   }
 
@@ -173,17 +173,17 @@ public final class GroupPlacement {
   /// of one; among equals that with the highest weight for the group.
   ///
   /// @param from at least one
-  public static Place farthest(int group, List<Place> from, List<Place> chosen) {
+  public static NodePlacement farthest(int group, List<NodePlacement> from, List<NodePlacement> chosen) {
     return from.stream()
         .min(
-            Comparator.comparingLong((Place place) -> inRegion(place, chosen))
-                .thenComparingLong(place -> inPart(place, chosen))
+            Comparator.comparingLong((NodePlacement place) -> countInRegion(place, chosen))
+                .thenComparingLong(place -> countInZoneLabel(place, chosen))
                 .thenComparing(place -> weight(group, place.node()), Long::compareUnsigned)
-                .thenComparing(Place::node))
+                .thenComparing(NodePlacement::node))
         .orElseThrow();
   }
 
-  private List<Place> of(Role role, Predicate<Place> usable) {
+  private List<NodePlacement> nodesWithRole(Role role, Predicate<NodePlacement> usable) {
     return new ArrayList<>(
         new TreeSet<>(places.keySet())
             .stream()
@@ -193,11 +193,11 @@ public final class GroupPlacement {
                 .toList());
   }
 
-  private static long inRegion(Place place, List<Place> chosen) {
+  private static long countInRegion(NodePlacement place, List<NodePlacement> chosen) {
     return chosen.stream().filter(other -> other.region().equals(place.region())).count();
   }
 
-  private static long inPart(Place place, List<Place> chosen) {
+  private static long countInZoneLabel(NodePlacement place, List<NodePlacement> chosen) {
     return chosen.stream()
         .filter(other -> other.region().equals(place.region()))
         .filter(other -> other.zoneLabel().equals(place.zoneLabel()))
@@ -240,7 +240,7 @@ public final class GroupPlacement {
   ///
   /// @param log as this leader sees it
   /// @param alive whether a node is, by its name
-  public static Optional<PlacedGroup> settled(
+  public static Optional<PlacedGroup> advanceState(
       PlacedGroup group, LogStatus log, Predicate<String> alive) {
     if (!log.leads()) {
       return Optional.empty();
@@ -248,24 +248,24 @@ public final class GroupPlacement {
     if (!group.getFounded() || group.hasRecovery()) {
       return Optional.of(group.toBuilder().setFounded(true).clearRecovery().build());
     }
-    boolean all = group.getNodesList().stream().filter(alive).allMatch(node -> has(node, log));
+    boolean all = group.getNodesList().stream().filter(alive).allMatch(node -> hasCaughtUp(node, log));
     var stay =
         group.getLeavingList().stream()
-            .filter(node -> !all || votes(node, log) || leads(node, log))
+            .filter(node -> !all || votes(node, log) || isLeader(node, log))
             .toList();
     return stay.size() == group.getLeavingCount()
         ? Optional.empty()
         : Optional.of(group.toBuilder().clearLeaving().addAllLeaving(stay).build());
   }
 
-  private static boolean has(String node, LogStatus log) {
-    return leads(node, log)
+  private static boolean hasCaughtUp(String node, LogStatus log) {
+    return isLeader(node, log)
         || log.members().stream()
             .filter(member -> PeerIds.node(member.peerId()).equals(node))
-            .anyMatch(member -> log.reaches(member.peerId(), MemberKeeper.LAG_MAX));
+            .anyMatch(member -> log.reaches(member.peerId(), MembershipReconciler.LAG_MAX));
   }
 
-  private static boolean leads(String node, LogStatus log) {
+  private static boolean isLeader(String node, LogStatus log) {
     return log.leader().map(PeerIds::node).equals(Optional.of(node));
   }
 

@@ -30,7 +30,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
 
   public static GroupQuorum of(Settings settings, int group, Gossip gossip) {
     var holders =
-        new TreeMap<>(Roster.of(settings, group).nodes())
+        new TreeMap<>(GroupRoster.of(settings, group).nodes())
             .entrySet().stream()
                 .map(node -> gossip.find(node.getKey(), node.getValue().getRole()))
                 .toList();
@@ -63,7 +63,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
   public Optional<QuorumReport> report(Holder holder) {
     return holder
         .metadata()
-        .flatMap(metadata -> NodeGroups.part(metadata, group))
+        .flatMap(metadata -> GossipGroups.part(metadata, group))
         .filter(GroupPart::hasQuorum)
         .map(GroupPart::getQuorum);
   }
@@ -180,10 +180,10 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
               + ") can connect to "
               + port);
     }
-    return waitsFor().map(what -> subject + " is waiting for " + what);
+    return pendingStep().map(what -> subject + " is waiting for " + what);
   }
 
-  private Optional<String> waitsFor() {
+  private Optional<String> pendingStep() {
     if (!placed.getFounded() || placed.hasRecovery()) {
       return placed.getNodesList().stream()
           .findFirst()
@@ -200,7 +200,7 @@ public record GroupQuorum(int group, PlacedGroup placed, List<Holder> holders, S
                 !holder.alive()
                     || holder
                         .metadata()
-                        .filter(node -> NodeGroups.answersFor(node, group))
+                        .filter(node -> GossipGroups.serves(node, group))
                         .isEmpty())
             .map(Holder::name)
             .toList();

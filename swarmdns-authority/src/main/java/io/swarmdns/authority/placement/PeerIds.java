@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 public final class PeerIds {
   private PeerIds() {}
 
-  /// @param beginning from 1, one more after each loss of the log
-  public static String of(String node, int beginning) {
-    return node + "." + beginning;
+  /// @param incarnation from 1, one more after each loss of the log
+  public static String of(String node, int incarnation) {
+    return node + "." + incarnation;
   }
 
   /// The node's name in a peer id.
@@ -27,11 +27,11 @@ public final class PeerIds {
   static boolean isSuccessor(String peerId, String other) {
     return !peerId.isEmpty()
         && node(peerId).equals(node(other))
-        && beginning(peerId) > beginning(other);
+        && incarnation(peerId) > incarnation(other);
   }
 
   /// How often the node had begun anew, in a peer id; 0 in what is none.
-  public static int beginning(String peerId) {
+  public static int incarnation(String peerId) {
     try {
       return Integer.parseInt(peerId.substring(peerId.lastIndexOf('.') + 1));
     } catch (NumberFormatException e) {

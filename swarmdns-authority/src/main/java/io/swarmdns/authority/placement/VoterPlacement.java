@@ -94,11 +94,11 @@ public final class VoterPlacement {
     return admit()
         .or(this::replaceGone)
         .or(this::replaceSilent)
-        .or(this::release)
+        .or(this::demoteDraining)
         .or(this::promote)
-        .or(this::promoteHeir)
+        .or(this::promoteSuccessor)
         .or(this::demote)
-        .or(this::spread);
+        .or(this::balanceRegions);
   }
 
   private Optional<MemberStep> admit() {
@@ -122,7 +122,7 @@ public final class VoterPlacement {
       if (!isGone(voter) || voter.equals(leader)) {
         continue; // a leader that must go hands over first
       }
-      var successor = best(exceptFor(voter));
+      var successor = bestCandidate(votersExcept(voter));
       if (successor.isPresent()) {
         return Optional.of(exchange(voter, successor.get(), MemberStep.Replace::new));
       }
@@ -132,7 +132,7 @@ public final class VoterPlacement {
               && nodeOf(voter)
                   .filter(node -> !node.draining() && !voters.contains(node.peerId()))
                   .isPresent();
-      if (!mayReturn && isMajorityAlive(exceptFor(voter))) {
+      if (!mayReturn && isMajorityAlive(votersExcept(voter))) {
         return Optional.of(new MemberStep.Remove(voter));
       }
     }
@@ -172,7 +172,7 @@ public final class VoterPlacement {
         continue;
       }
       if (node.draining() || node.silentForMillis() >= REPLACE_AFTER_MILLIS) {
-        var successor = best(exceptFor(voter));
+        var successor = bestCandidate(votersExcept(voter));
         if (successor.isPresent()) {
           return Optional.of(exchange(voter, successor.get(), MemberStep.Swap::new));
         }
@@ -181,7 +181,7 @@ public final class VoterPlacement {
     return Optional.empty();
   }
 
-  private Optional<MemberStep> release() {
+  private Optional<MemberStep> demoteDraining() {
     long staying =
         voters.stream().filter(voter -> voter.equals(leader) || !isLeaving(voter)).count();
     return staying > voters.size() / 2 ? Optional.empty() : demotion(this::isDraining);
@@ -191,18 +191,18 @@ public final class VoterPlacement {
     if (voters.size() >= wanted) {
       return Optional.empty();
     }
-    var present = exceptFor("");
+    var present = votersExcept("");
     var ready = candidates();
     boolean completesAnOddNumber = voters.size() % 2 == 0;
     if (!completesAnOddNumber && ready.size() < 2) {
       return Optional.empty();
     }
-    return best(present).map(node -> new MemberStep.Promote(node.peerId()));
+    return bestCandidate(present).map(node -> new MemberStep.Promote(node.peerId()));
   }
 
-  private Optional<MemberStep> promoteHeir() {
-    return isLeaving(leader) && exceptFor(leader).stream().noneMatch(this::canLead)
-        ? best(exceptFor(leader), node -> node.role() == Role.PRIMARY)
+  private Optional<MemberStep> promoteSuccessor() {
+    return isLeaving(leader) && votersExcept(leader).stream().noneMatch(this::canLead)
+        ? bestCandidate(votersExcept(leader), node -> node.role() == Role.PRIMARY)
             .map(node -> new MemberStep.Promote(node.peerId()))
         : Optional.empty();
   }
@@ -231,10 +231,10 @@ public final class VoterPlacement {
   }
 
   /// Takes a vote away, from who is leaving first, where the others can decide without it.
-  private Optional<MemberStep> demotion(Predicate<String> suits) {
+  private Optional<MemberStep> demotion(Predicate<String> eligible) {
     return voters.stream()
-        .filter(suits)
-        .filter(voter -> !voter.equals(leader) && isMajorityAlive(exceptFor(voter)))
+        .filter(eligible)
+        .filter(voter -> !voter.equals(leader) && isMajorityAlive(votersExcept(voter)))
         .max(
             Comparator.comparing(this::isLeaving)
                 .thenComparingLong(this::silentForMillis)
@@ -247,7 +247,7 @@ public final class VoterPlacement {
     long alive =
         peers.stream()
             .map(byPeer::get)
-            .filter(node -> node != null && node.isAlive() && node.answers())
+            .filter(node -> node != null && node.isAlive() && node.responsive())
             .count();
     return alive > peers.size() / 2;
   }
@@ -257,8 +257,8 @@ public final class VoterPlacement {
     return node == null ? 0 : node.silentForMillis();
   }
 
-  private Optional<MemberStep> spread() {
-    if (voters.stream().anyMatch(this::isSomewhere)) {
+  private Optional<MemberStep> balanceRegions() {
+    if (voters.stream().anyMatch(this::isRegionUnknown)) {
       return Optional.empty(); // it may be where a vote seems to be missing
     }
     var crowded = new HashMap<String, Integer>();
@@ -278,12 +278,12 @@ public final class VoterPlacement {
   }
 
   /// Whether nobody has said yet where a voter is.
-  private boolean isSomewhere(String voter) {
+  private boolean isRegionUnknown(String voter) {
     var node = byPeer.get(voter);
     return node == null || (!node.isAlive() && node.region().isEmpty());
   }
 
-  private List<String> exceptFor(String voter) {
+  private List<String> votersExcept(String voter) {
     return voters.stream().filter(other -> !other.equals(voter)).toList();
   }
 
@@ -299,14 +299,14 @@ public final class VoterPlacement {
   }
 
   /// The candidate whose region has the fewest of these voters, primaries before witnesses.
-  private Optional<LogNode> best(Collection<String> others) {
-    return best(others, _ -> true);
+  private Optional<LogNode> bestCandidate(Collection<String> others) {
+    return bestCandidate(others, _ -> true);
   }
 
-  private Optional<LogNode> best(Collection<String> others, Predicate<LogNode> suits) {
+  private Optional<LogNode> bestCandidate(Collection<String> others, Predicate<LogNode> eligible) {
     var regions = regionsOf(others);
     return candidates().stream()
-        .filter(suits)
+        .filter(eligible)
         .min(
             Comparator.comparingLong(
                     (LogNode node) -> regions.stream().filter(node.region()::equals).count())
@@ -319,7 +319,7 @@ public final class VoterPlacement {
         .filter(node -> listeners.contains(node.peerId()))
         .filter(node -> node.role() == Role.PRIMARY || node.role() == Role.WITNESS)
         .filter(node -> node.isAlive() && node.aliveForMillis() >= PROMOTE_AFTER_MILLIS)
-        .filter(node -> node.caughtUp() && node.answers() && !node.draining())
+        .filter(node -> node.caughtUp() && node.responsive() && !node.draining())
         .toList();
   }
 }

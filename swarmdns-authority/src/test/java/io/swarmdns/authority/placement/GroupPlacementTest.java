@@ -43,7 +43,7 @@ class GroupPlacementTest {
 
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new OwnEntries(store));
-  private final Map<String, Place> places = new TreeMap<>();
+  private final Map<String, NodePlacement> places = new TreeMap<>();
   private long index = 1;
 
   private void change(SettingsChange.Builder change) {
@@ -78,7 +78,7 @@ class GroupPlacementTest {
                 Setting.newBuilder()
                     .setKey(Settings.key(Kind.NODE, name))
                     .setNode(EnrolledNode.newBuilder().setRole(role))));
-    places.put(name, new Place(name, role, region, "", true, false));
+    places.put(name, new NodePlacement(name, role, region, "", true, false));
   }
 
   private void remove(String name) {
@@ -86,13 +86,13 @@ class GroupPlacementTest {
     places.remove(name);
   }
 
-  private Place place(String name) {
+  private NodePlacement place(String name) {
     return requireNonNull(places.get(name));
   }
 
   private void gone(String name) {
     var place = place(name);
-    places.put(name, new Place(name, place.role(), place.region(), "", false, true));
+    places.put(name, new NodePlacement(name, place.role(), place.region(), "", false, true));
   }
 
   /// Makes the next change as a leader would; each group's leader says that it has settled.
@@ -118,7 +118,7 @@ class GroupPlacementTest {
                     .setPlacedGroup(group)));
   }
 
-  private void untilAllIsWell() {
+  private void converge() {
     for (int i = 0; i < 200; i++) {
       if (!step()) {
         return;
@@ -149,7 +149,7 @@ class GroupPlacementTest {
   void aGroupIsOnAsManyPrimariesAsThereAreCopiesEachInARegionOfItsOwn() {
     sixPrimariesInThreeRegions();
     spread(GROUPS, 3);
-    untilAllIsWell();
+    converge();
     assertEquals(GROUPS, settings().groups().size());
     for (int group = 1; group <= GROUPS; group++) {
       var regions = new HashSet<String>();
@@ -160,10 +160,10 @@ class GroupPlacementTest {
   }
 
   @Test
-  void everyNodeHasSomeOfIt() {
+  void everyNodeHoldsSomeGroup() {
     sixPrimariesInThreeRegions();
     spread(GROUPS, 3);
-    untilAllIsWell();
+    converge();
     var used = new TreeSet<String>();
     for (int group = 1; group <= GROUPS; group++) {
       used.addAll(nodes(group));
@@ -172,11 +172,11 @@ class GroupPlacementTest {
   }
 
   @Test
-  void backupsHaveEveryGroupAndFoundNone() {
+  void backupNodesHoldEveryGroupAndFoundNone() {
     sixPrimariesInThreeRegions();
     node("b1", Role.BACKUP, "r1");
     spread(GROUPS, 3);
-    untilAllIsWell();
+    converge();
     for (int group = 1; group <= GROUPS; group++) {
       assertTrue(nodes(group).contains("b1"));
       assertEquals(4, nodes(group).size());
@@ -190,18 +190,18 @@ class GroupPlacementTest {
     node("n2", Role.PRIMARY, "r2");
     node("w", Role.WITNESS, "r3");
     spread(1, 3);
-    untilAllIsWell();
+    converge();
     assertEquals(Set.of("n1", "n2", "w"), nodes(1));
   }
 
   @Test
-  void aNodeThatComesTakesItsShareAndNothingElseMoves() {
+  void aNewNodeTakesItsShareAndNothingElseMoves() {
     sixPrimariesInThreeRegions();
     spread(64, 3);
-    untilAllIsWell();
+    converge();
     var before = settings().groups();
     node("n7", Role.PRIMARY, "r0");
-    untilAllIsWell();
+    converge();
     int taken = 0;
     for (int group = 1; group <= 64; group++) {
       var now = nodes(group);
@@ -219,10 +219,10 @@ class GroupPlacementTest {
   }
 
   @Test
-  void whoGivesAGroupAwayHoldsItUntilTheOthersHaveIt() {
+  void aLeavingNodeHoldsTheGroupUntilItIsCopied() {
     sixPrimariesInThreeRegions();
     spread(64, 3);
-    untilAllIsWell();
+    converge();
     node("n7", Role.PRIMARY, "r0");
     assertTrue(step());
     var moving =
@@ -236,7 +236,7 @@ class GroupPlacementTest {
   void fewGroupsMoveAtOnce() {
     sixPrimariesInThreeRegions();
     spread(64, 3);
-    untilAllIsWell();
+    converge();
     node("n7", Role.PRIMARY, "r0");
     int steps = 0;
     while (step()) {
@@ -249,9 +249,9 @@ class GroupPlacementTest {
   void aRemovedNodesGroupsGoToOthers() {
     sixPrimariesInThreeRegions();
     spread(GROUPS, 3);
-    untilAllIsWell();
+    converge();
     remove("n3");
-    untilAllIsWell();
+    converge();
     for (int group = 1; group <= GROUPS; group++) {
       assertEquals(3, nodes(group).size());
       assertFalse(nodes(group).contains("n3"));
@@ -259,18 +259,18 @@ class GroupPlacementTest {
   }
 
   @Test
-  void aNodeThatIsOnlyDownForAWhileKeepsWhatItHas() {
+  void aBrieflyUnavailableNodeKeepsItsGroups() {
     sixPrimariesInThreeRegions();
     spread(GROUPS, 3);
-    untilAllIsWell();
-    places.put("n3", new Place("n3", Role.PRIMARY, "r0", "", false, false));
+    converge();
+    places.put("n3", new NodePlacement("n3", Role.PRIMARY, "r0", "", false, false));
     assertFalse(step());
     gone("n3");
     assertTrue(step());
   }
 
   @Test
-  void aGroupWhoseFounderIsGoneIsBegunAnewAsAnotherLog() {
+  void aGroupIsRefoundedWhenItsFounderIsLost() {
     sixPrimariesInThreeRegions();
     spread(1, 3);
     assertTrue(step());
@@ -309,18 +309,18 @@ class GroupPlacementTest {
           .build();
 
   private static Optional<PlacedGroup> settled(PlacedGroup group, LogStatus log) {
-    return GroupPlacement.settled(group, log, _ -> true);
+    return GroupPlacement.advanceState(group, log, _ -> true);
   }
 
   @Test
-  void theLeaderSaysWhenTheLogIsThere() {
+  void theLeaderMarksAGroupAsFounded() {
     var fresh = PlacedGroup.newBuilder().addNodes("n1").build();
     assertEquals(Optional.empty(), settled(fresh, log(LogRole.FOLLOWER, 0, Vote.LISTENER)));
     assertTrue(settled(fresh, log(LogRole.LEADER, 0, Vote.LISTENER)).orElseThrow().getFounded());
   }
 
   @Test
-  void nobodyLeavesBeforeTheOthersHaveCaughtUpAndItsVoteIsGivenAway() {
+  void aNodeLeavesOnlyAfterCatchUpAndDemotion() {
     assertEquals(Optional.empty(), settled(MOVING, log(LogRole.LEADER, 10, Vote.LISTENER)));
     assertEquals(Optional.empty(), settled(MOVING, log(LogRole.LEADER, 5_000, Vote.VOTER)));
     var done = settled(MOVING, log(LogRole.LEADER, 5_000, Vote.LISTENER)).orElseThrow();
@@ -332,31 +332,31 @@ class GroupPlacementTest {
   void aGroupThatShrinksWantsNoMoreVotersThanStay() {
     List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
     spread(1, 3);
-    untilAllIsWell();
-    assertEquals(3, Roster.of(settings(), 1).wantedVoters());
+    converge();
+    assertEquals(3, GroupRoster.of(settings(), 1).wantedVoters());
 
     spread(1, 2);
     assertTrue(step());
     assertEquals(1, settings().group(1).getLeavingCount());
-    assertEquals(1, Roster.of(settings(), 1).wantedVoters());
+    assertEquals(1, GroupRoster.of(settings(), 1).wantedVoters());
   }
 
   @Test
   void aVoterThatIsGoneCanLeaveWithoutAReplacement() {
     List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
     spread(1, 3);
-    untilAllIsWell();
+    converge();
     gone("c");
     assertTrue(step());
     assertEquals(List.of("c"), settings().group(1).getLeavingList());
-    assertEquals(2, Roster.of(settings(), 1).wantedVoters());
+    assertEquals(2, GroupRoster.of(settings(), 1).wantedVoters());
   }
 
   @Test
   void aRecoveredGroupWaitsForItsNewLogAndIsNeverStartedEmpty() {
     List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
     spread(1, 3);
-    untilAllIsWell();
+    converge();
     change(GroupPlacement.recover(settings(), 1, "b", 1));
     gone("b");
     assertFalse(step());
@@ -368,9 +368,9 @@ class GroupPlacementTest {
   void aGroupDoesNotMoveWhileItsHoldersAreUnheardOrAllGone() {
     List.of("a", "b", "c").forEach(name -> node(name, Role.PRIMARY, name));
     spread(1, 2);
-    untilAllIsWell();
+    converge();
     var holders = settings().group(1).getNodesList();
-    holders.forEach(name -> places.put(name, new Place(name, Role.PRIMARY, "", "", false, false)));
+    holders.forEach(name -> places.put(name, new NodePlacement(name, Role.PRIMARY, "", "", false, false)));
     assertFalse(step());
     holders.forEach(this::gone);
     assertFalse(step());

@@ -100,7 +100,7 @@ class GroupQuorumTest {
   }
 
   @Test
-  void aMoveSaysWhatItWaitsFor() {
+  void aPendingMoveReportsTheLaggingNode() {
     var moving =
         PlacedGroup.newBuilder()
             .addAllNodes(List.of("a", "b"))

@@ -50,7 +50,7 @@ class VoterPlacementTest {
   }
 
   @Test
-  void aSecondVoterAloneWouldBeNoHelp() {
+  void aSingleListenerIsNotPromotedToSecondVoter() {
     assertEquals(
         Optional.empty(),
         next(List.of(primary("a"), primary("b")), List.of("a.1"), List.of("b.1")));
@@ -100,13 +100,13 @@ class VoterPlacementTest {
   }
 
   @Test
-  void theCountDoesNotShrinkByItself() {
+  void theVoterCountDoesNotShrinkAutomatically() {
     var nodes = List.of(primary("a"), silent("b", LONG), primary("c"));
     assertEquals(Optional.empty(), next(nodes, List.of("a.1", "b.1", "c.1"), List.of()));
   }
 
   @Test
-  void aNodeThatLostItsLogIsReplacedByItself() {
+  void aNewIncarnationReplacesTheOldVoter() {
     var again = new LogNode("b", "b.2", Role.PRIMARY, "north", LONG, 0, true, true, false);
     var nodes = List.of(primary("a"), again, primary("c"));
     var voters = List.of("a.1", "b.1", "c.1");
@@ -115,13 +115,13 @@ class VoterPlacementTest {
   }
 
   @Test
-  void oldNewsOfANodeThatHasBegunAnewChangeNothing() {
+  void staleGossipAboutAnOldIncarnationIsIgnored() {
     var nodes = List.of(primary("a"), primary("b"), primary("c"));
     assertEquals(Optional.empty(), next(nodes, List.of("a.1", "b.2", "c.1"), List.of()));
   }
 
   @Test
-  void aNodeNotHeardOfSinceThisOneStartedIsNotTakenForGone() {
+  void anUnseenNodeIsNotConsideredRemoved() {
     var unheard = new LogNode("b", "", Role.PRIMARY, "north", 0, 1_000, false, false, false);
     assertEquals(
         Optional.empty(),
@@ -130,7 +130,7 @@ class VoterPlacementTest {
   }
 
   @Test
-  void aRemovedNodeGoes() {
+  void aRemovedNodeLeavesTheLog() {
     var nodes = List.of(primary("a"), primary("c"));
     assertEquals(
         Optional.of(new Remove("b.1")), next(nodes, List.of("a.1", "b.1", "c.1"), List.of()));
@@ -150,7 +150,7 @@ class VoterPlacementTest {
   }
 
   @Test
-  void whoDoesNotAnswerTheLeaderGetsNoVote() {
+  void anUnresponsiveListenerIsNotPromoted() {
     var silent = new LogNode("b", "b.1", Role.PRIMARY, "north", LONG, 0, true, false, false);
     var listeners = List.of("b.1", "c.1");
     assertEquals(
@@ -192,7 +192,7 @@ class VoterPlacementTest {
   /// Drained, stopped, removed, one after the other: who is left can decide all the time.
   @ParameterizedTest
   @EnumSource(names = {"PRIMARY", "WITNESS"})
-  void aSwarmShrinksToOneNodeAndGrowsAgain(Role third) {
+  void aClusterShrinksToOneNodeAndGrowsAgain(Role third) {
     var a = primary("a");
     var b = primary("b");
     var c = alive("c", third, "north");
@@ -243,7 +243,7 @@ class VoterPlacementTest {
   /// a backup one, and lead to as many voters as can be had.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void randomSwarmsComeToRest(long seed) {
+  void randomClustersConverge(long seed) {
     var random = new Random(seed);
     for (int round = 0; round < 500; round++) {
       var nodes = randomNodes(random);

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.placement.HeardNode;
+import io.swarmdns.authority.placement.GossipNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
@@ -85,13 +85,13 @@ final class GossipView {
     return Optional.ofNullable(sightings.get(node)).map(sighting -> sighting.facts);
   }
 
-  Collection<HeardNode> heard() {
-    var heard = new ArrayList<HeardNode>();
+  Collection<GossipNode> heard() {
+    var heard = new ArrayList<GossipNode>();
     for (var sighting : sightings.values()) {
       var facts = sighting.facts;
       if (sighting.alive && !facts.peerId().isEmpty()) {
         heard.add(
-            new HeardNode(
+            new GossipNode(
                 facts.node(),
                 facts.peerId(),
                 facts.node(),

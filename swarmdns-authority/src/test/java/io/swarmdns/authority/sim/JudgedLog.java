@@ -1,6 +1,6 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.placement.HeardNode;
+import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.VoterPlacement;
 import io.swarmdns.authority.state.Settings;
@@ -116,7 +116,7 @@ record JudgedLog(
     var node = Optional.ofNullable(settings.get().nodes().get(PeerIds.node(peer)));
     require(node.isPresent() && !isDraining(peer), "gives a vote to one that leaves", change);
     require(node.get().getRole() != Role.BACKUP, "gives a vote to a backup", change);
-    long since = heard(peer).map(HeardNode::aliveSinceMillis).orElse(Long.MAX_VALUE);
+    long since = heard(peer).map(GossipNode::aliveSinceMillis).orElse(Long.MAX_VALUE);
     require(
         since <= clock.millis() - VoterPlacement.PROMOTE_AFTER_MILLIS,
         "gives a vote to one that has just come or is dead",
@@ -141,7 +141,7 @@ record JudgedLog(
     return node != null && node.getRole() == Role.WITNESS;
   }
 
-  private Optional<HeardNode> heard(String peer) {
+  private Optional<GossipNode> heard(String peer) {
     return gossip.heard().stream().filter(node -> node.peerId().equals(peer)).findFirst();
   }
 

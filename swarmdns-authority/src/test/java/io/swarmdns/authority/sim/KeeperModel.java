@@ -1,6 +1,6 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.placement.HeardNode;
+import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.placement.LogNode;
 import io.swarmdns.authority.placement.MemberStep;
 import io.swarmdns.authority.placement.PeerIds;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a [MemberKeeper] may ask of its log, by all that it has seen since it began.
+/// What a [MembershipReconciler] may ask of its log, by all that it has seen since it began.
 final class KeeperModel {
   private static final long LAG_MAX = 1_000;
 
@@ -33,7 +33,7 @@ final class KeeperModel {
       long millis,
       boolean leads,
       boolean decides,
-      Map<String, HeardNode> alive,
+      Map<String, GossipNode> alive,
       Map<String, EnrolledNode> enrolled,
       int wanted,
       LogStatus status) {}
@@ -68,13 +68,13 @@ final class KeeperModel {
   private LogNode node(String name, Look now) {
     var last = lastHeard(name);
     boolean isAlive = now.alive().containsKey(name);
-    String peer = last.map(HeardNode::peerId).orElseGet(() -> newestMember(name, now));
+    String peer = last.map(GossipNode::peerId).orElseGet(() -> newestMember(name, now));
     long alive = last.map(node -> now.millis() - node.aliveSinceMillis()).orElse(0L);
     return new LogNode(
         name,
         peer,
         enrolment(name, now).getRole(),
-        last.map(HeardNode::region).orElse(""),
+        last.map(GossipNode::region).orElse(""),
         isAlive ? Math.max(1, alive) : 0,
         isAlive ? 0 : silence(name, now),
         isCaughtUp(peer, now),
@@ -87,7 +87,7 @@ final class KeeperModel {
   }
 
   /// As a node was when it was last heard since it was enrolled.
-  private Optional<HeardNode> lastHeard(String name) {
+  private Optional<GossipNode> lastHeard(String name) {
     for (var look : looks.reversed()) {
       if (!look.enrolled().containsKey(name)) {
         return Optional.empty();

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.placement.HeardNode;
-import io.swarmdns.authority.placement.MemberKeeper;
+import io.swarmdns.authority.placement.GossipNode;
+import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A [MemberKeeper] lives through what is made up from a seed, over a log that does what it is
+/// A [MembershipReconciler] lives through what is made up from a seed, over a log that does what it is
 /// told: each time it looks, it must ask for what [KeeperModel] allows, and for nothing else.
 final class KeeperQuestions {
   private static final int LOOKS = 60;
@@ -48,7 +48,7 @@ final class KeeperQuestions {
   private final SettingsSource settings = new SettingsSource();
   private final RecordingLog log;
   private final KeeperModel model = new KeeperModel(SELF);
-  private final MemberKeeper keeper;
+  private final MembershipReconciler keeper;
   private long nowMillis = 1_800_000_000_000L;
   private boolean leads = true;
   private RecordingLog.@Nullable Asked underWay;
@@ -73,8 +73,8 @@ final class KeeperQuestions {
       return PeerIds.of(name, beginning);
     }
 
-    HeardNode heard() {
-      return new HeardNode(name, peerId(), name, port, region, aliveSinceMillis);
+    GossipNode heard() {
+      return new GossipNode(name, peerId(), name, port, region, aliveSinceMillis);
     }
   }
 
@@ -82,9 +82,9 @@ final class KeeperQuestions {
     random = new Random(seed);
     log = new RecordingLog(SELF, Set.of(new LogMember(SELF, "n0", FIRST_PORT, Vote.VOTER)));
     keeper =
-        new MemberKeeper(
+        new MembershipReconciler(
             log,
-            () -> Roster.of(settings.now(), 0),
+            () -> GroupRoster.of(settings.now(), 0),
             () -> alive().values(),
             SELF,
             () -> Instant.ofEpochMilli(nowMillis));
@@ -211,8 +211,8 @@ final class KeeperQuestions {
     asked.done().complete(null);
   }
 
-  private Map<String, HeardNode> alive() {
-    var alive = new TreeMap<String, HeardNode>();
+  private Map<String, GossipNode> alive() {
+    var alive = new TreeMap<String, GossipNode>();
     nodes.stream().filter(node -> node.alive).forEach(node -> alive.put(node.name, node.heard()));
     return alive;
   }

@@ -281,7 +281,7 @@ record PlacementModel(
     return nodes.stream()
         .filter(node -> listeners.contains(node.peerId()))
         .filter(node -> node.role() != Role.BACKUP && !node.draining())
-        .filter(node -> isAlive(node) && node.caughtUp() && node.answers())
+        .filter(node -> isAlive(node) && node.caughtUp() && node.responsive())
         .filter(node -> node.aliveForMillis() >= VoterPlacement.PROMOTE_AFTER_MILLIS)
         .toList();
   }
@@ -307,7 +307,7 @@ record PlacementModel(
     long alive =
         peers.stream()
             .filter(
-                peer -> member(peer).filter(node -> isAlive(node) && node.answers()).isPresent())
+                peer -> member(peer).filter(node -> isAlive(node) && node.responsive()).isPresent())
             .count();
     return 2 * alive > peers.size();
   }

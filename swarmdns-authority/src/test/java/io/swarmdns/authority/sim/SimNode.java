@@ -8,9 +8,9 @@ import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneEditRequest;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
-import io.swarmdns.authority.placement.MemberKeeper;
+import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
@@ -58,7 +58,7 @@ final class SimNode {
   private final Editor editor;
   private final ProgressTracker board = new ProgressTracker();
   private final LiveWaits waits;
-  private final MemberKeeper keeper;
+  private final MembershipReconciler keeper;
   private final GossipView gossip;
   private final SimLog log;
   private final SwitchedExecutor serial;
@@ -147,8 +147,8 @@ final class SimNode {
         new JudgedLog(
             log, peerId, state::settings, gossip, machine.clock(), machine.clock().millis());
     keeper =
-        new MemberKeeper(
-            judged, () -> Roster.of(state.settings(), 0), gossip::heard, peerId, machine.clock());
+        new MembershipReconciler(
+            judged, () -> GroupRoster.of(state.settings(), 0), gossip::heard, peerId, machine.clock());
     state.subscribe((position, _) -> applied());
     log.subscribe(new Ears());
     process.receiveBy(this::receive);

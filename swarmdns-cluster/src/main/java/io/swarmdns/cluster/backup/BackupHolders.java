@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.placement.Place;
+import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.OwnVault;
@@ -94,16 +94,16 @@ public final class BackupHolders {
     Stream.concat(
             parts.peers().places().stream()
                 .filter(place -> place.role() != Role.WITNESS && !place.node().equals(parts.name()))
-                .map(Place::node),
+                .map(NodePlacement::node),
             further.keySet().stream())
         .forEach(holder -> answering(holder).ifPresent(vault -> others.put(holder, vault)));
     return others;
   }
 
   /// The vaults that are no nodes', as places.
-  private List<Place> further() {
+  private List<NodePlacement> further() {
     return further.values().stream()
-        .map(place -> new Place(place.toString(), Role.BACKUP, place.region(), "", true, false))
+        .map(place -> new NodePlacement(place.toString(), Role.BACKUP, place.region(), "", true, false))
         .toList();
   }
 
@@ -112,7 +112,7 @@ public final class BackupHolders {
     return Stream.concat(parts.peers().places().stream(), further().stream())
         .filter(place -> place.node().equals(holder))
         .findFirst()
-        .map(Place::region)
+        .map(NodePlacement::region)
         .orElse("");
   }
 

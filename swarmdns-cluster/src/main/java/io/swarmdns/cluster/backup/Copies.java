@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.placement.GroupPlacement;
-import io.swarmdns.authority.placement.Place;
+import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.proto.Role;
@@ -27,8 +27,8 @@ final class Copies {
   private final int group;
   private final int wanted;
   private final Reach reach;
-  private final List<Place> places;
-  private final List<Place> further;
+  private final List<NodePlacement> places;
+  private final List<NodePlacement> further;
   private final Function<String, Optional<? extends Vault>> vaults;
 
   /// Which nodes get a copy.
@@ -48,8 +48,8 @@ final class Copies {
       int group,
       int wanted,
       Reach reach,
-      Collection<Place> places,
-      List<Place> further,
+      Collection<NodePlacement> places,
+      List<NodePlacement> further,
       Function<String, Optional<? extends Vault>> vaults) {
     this.group = group;
     this.wanted = wanted;
@@ -66,10 +66,10 @@ final class Copies {
   /// @param objects in the order in which they are to be there
   /// @param holders that should have it already; who is silent for a while still counts
   /// @return that have it now
-  List<Place> complete(Vault from, List<ObjectName> objects, Collection<String> holders) {
-    var have = new ArrayList<Place>();
-    var left = new ArrayList<Place>();
-    for (Place place : places) {
+  List<NodePlacement> complete(Vault from, List<ObjectName> objects, Collection<String> holders) {
+    var have = new ArrayList<NodePlacement>();
+    var left = new ArrayList<NodePlacement>();
+    for (NodePlacement place : places) {
       if (!holders.contains(place.node())) {
         left.add(place);
       } else if (place.available() ? give(from, objects, place) : !place.gone()) {
@@ -90,13 +90,13 @@ final class Copies {
   }
 
   /// Whether there are enough copies, and all in one region, while there are nodes elsewhere.
-  private boolean lacksRegion(List<Place> have, List<Place> left) {
+  private boolean lacksRegion(List<NodePlacement> have, List<NodePlacement> left) {
     return wanted >= REGIONS_MIN
         && regions(have) < REGIONS_MIN
         && left.stream().anyMatch(place -> !place.region().equals(have.getFirst().region()));
   }
 
-  private boolean give(Vault from, List<ObjectName> objects, Place to) {
+  private boolean give(Vault from, List<ObjectName> objects, NodePlacement to) {
     var vault = vaults.apply(to.node());
     if (vault.isEmpty()) {
       if (further.contains(to)) {
@@ -116,13 +116,13 @@ final class Copies {
   }
 
   /// As far as they are known.
-  private static int regions(Collection<Place> places) {
+  private static int regions(Collection<NodePlacement> places) {
     return (int)
-        places.stream().map(Place::region).filter(region -> !region.isEmpty()).distinct().count();
+        places.stream().map(NodePlacement::region).filter(region -> !region.isEmpty()).distinct().count();
   }
 
   /// Says of a backup where it is, and what that means.
-  void describe(List<Place> have, SavedGroup.Builder state) {
+  void describe(List<NodePlacement> have, SavedGroup.Builder state) {
     state.clearNodes();
     have.forEach(place -> state.addNodes(place.node()));
     state.setRegions(regions(have));
@@ -132,7 +132,7 @@ final class Copies {
     }
   }
 
-  private Spread spread(List<Place> have) {
+  private Spread spread(List<NodePlacement> have) {
     if (regions(have) >= REGIONS_MIN) {
       return have.size() >= wanted + further.size() ? Spread.FULL : Spread.DURABLE;
     }

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.placement.Place;
+import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.archive.StoredContents;
@@ -55,8 +55,8 @@ public final class CopyCare {
   private final Map<Integer, Seen> seen = new HashMap<>(); // for one thread at a time
 
   /// What was in order.
-  private record Seen(SavedGroup saved, Set<Place> places, Instant when) {
-    boolean isStill(SavedGroup savedNow, Set<Place> placesNow, Instant now) {
+  private record Seen(SavedGroup saved, Set<NodePlacement> places, Instant when) {
+    boolean isStill(SavedGroup savedNow, Set<NodePlacement> placesNow, Instant now) {
       return saved.equals(savedNow)
           && places.equals(placesNow)
           && Duration.between(when, now).compareTo(ASK_EVERY) < 0;
@@ -133,7 +133,7 @@ public final class CopyCare {
 
   private void care(int group, SavedGroup saved, SignerKeys signer)
       throws IOException, InterruptedException {
-    Collection<Place> places = parts.peers().places();
+    Collection<NodePlacement> places = parts.peers().places();
     var now = parts.clock().instant();
     var before = seen.get(group);
     if (before != null && before.isStill(saved, Set.copyOf(places), now)) {

@@ -2,7 +2,7 @@ package io.swarmdns.cluster.backup;
 
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.placement.Place;
+import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SavedGroup;
@@ -94,7 +94,7 @@ final class UnsavedGroups {
   private boolean hasRoom(String node) {
     return parts.peers().hasBackupRoom(node)
         && parts.peers().places().stream()
-            .filter(Place::available)
+            .filter(NodePlacement::available)
             .anyMatch(place -> place.node().equals(node) && place.role() == Role.PRIMARY);
   }
 

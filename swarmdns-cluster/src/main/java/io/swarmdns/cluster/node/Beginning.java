@@ -27,7 +27,7 @@ record Beginning(Path file, Path log, UUID group) {
   ///
   /// @throws IOException when the file is damaged, and there is no log to tell
   int read() throws IOException {
-    int inLog = RatisLog.peerId(log, group).map(PeerIds::beginning).orElse(0);
+    int inLog = RatisLog.peerId(log, group).map(PeerIds::incarnation).orElse(0);
     return inLog > 0 ? repaired(inLog) : written();
   }
 

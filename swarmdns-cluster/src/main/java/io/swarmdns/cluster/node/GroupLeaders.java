@@ -3,7 +3,7 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.submit.GroupParts;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.placement.HeardNode;
+import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.proto.PeerGrpc;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class GroupLeaders implements IntFunction<LeaderClient> {
 
   /// Anyone who has a part in the group.
   private Optional<String> member(int group) {
-    var members = peers.alive(group).stream().map(HeardNode::node).toList();
+    var members = peers.alive(group).stream().map(GossipNode::node).toList();
     return members.isEmpty()
         ? Optional.empty()
         : Optional.of(members.get(ThreadLocalRandom.current().nextInt(members.size())));

@@ -6,7 +6,7 @@ import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
@@ -164,7 +164,7 @@ final class HeldGroup implements AutoCloseable {
 
   /// The nodes that hold the group.
   private Map<String, EnrolledNode> roster() {
-    return Roster.of(around.settings().get(), number()).nodes();
+    return GroupRoster.of(around.settings().get(), number()).nodes();
   }
 
   LogPlace place() {
@@ -304,7 +304,7 @@ final class HeldGroup implements AutoCloseable {
   }
 
   private Optional<PlacedGroup> settled(Settings swarm, Peers peers) {
-    return GroupPlacement.settled(swarm.group(number()), group.status(), peers::isAlive);
+    return GroupPlacement.advanceState(swarm.group(number()), group.status(), peers::isAlive);
   }
 
   /// The group's leader knows best when it has got its log, and when a node may leave it.
@@ -338,7 +338,7 @@ final class HeldGroup implements AutoCloseable {
         : Optional.of(
             GroupPart.newBuilder()
                 .setGroup(number())
-                .setBeginning(PeerIds.beginning(group.peerId()))
+                .setBeginning(PeerIds.incarnation(group.peerId()))
                 .setReady(ready)
                 .setQuorum(quorum.report())
                 .build());

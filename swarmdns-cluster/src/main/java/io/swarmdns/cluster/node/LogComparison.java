@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.placement.HeardNode;
+import io.swarmdns.authority.placement.GossipNode;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.log.LogStatus;
@@ -211,7 +211,7 @@ final class LogComparison {
     var own = opening.peerId();
     var others =
         peers.alive(opening.place().group()).stream()
-            .map(HeardNode::node)
+            .map(GossipNode::node)
             .filter(node -> !node.equals(PeerIds.node(own)))
             .toList();
     if (others.isEmpty()) {
@@ -224,7 +224,7 @@ final class LogComparison {
     boolean reused = known.equals(own) && status.members().isEmpty() && status.health().follows();
     boolean forgotten =
         own.equals(opening.peerId())
-            && (reused || PeerIds.beginning(known) > PeerIds.beginning(own));
+            && (reused || PeerIds.incarnation(known) > PeerIds.incarnation(own));
     // A log that is still starting has no members either, so it takes two observations.
     if (forgotten && known.equals(suspectedPeerId)) {
       superseded.accept(known);

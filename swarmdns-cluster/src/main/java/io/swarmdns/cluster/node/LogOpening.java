@@ -123,7 +123,7 @@ final class LogOpening {
 
   /// Makes the next peer ID newer than one that a rolled-back disk has forgotten.
   void skipPast(String usedPeerId) {
-    highestUsed = PeerIds.beginning(usedPeerId);
+    highestUsed = PeerIds.incarnation(usedPeerId);
   }
 
   LogPlace place() {

@@ -3,10 +3,10 @@ package io.swarmdns.cluster.node;
 import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.swarmdns.authority.placement.GroupQuorum;
-import io.swarmdns.authority.placement.HeardNode;
-import io.swarmdns.authority.placement.NodeGroups;
-import io.swarmdns.authority.placement.Place;
-import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.placement.GossipNode;
+import io.swarmdns.authority.placement.GossipGroups;
+import io.swarmdns.authority.placement.NodePlacement;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.PeerChannels;
@@ -107,23 +107,23 @@ public final class Peers {
   }
 
   /// Where placement groups can be put, as far as is known: all enrolled nodes.
-  public Collection<Place> places() {
-    var places = new ArrayList<Place>();
+  public Collection<NodePlacement> places() {
+    var places = new ArrayList<NodePlacement>();
     settings.get().nodes().forEach((name, enrolled) -> places.add(place(name, enrolled)));
     return places;
   }
 
-  private Place place(String node, EnrolledNode enrolled) {
+  private NodePlacement place(String node, EnrolledNode enrolled) {
     var heard = heard(node);
     long aliveMillis = heard.map(Heard::aliveMillis).orElse(startedMillis);
     var metadata = heard.map(Heard::metadata).orElse(NodeMetadata.getDefaultInstance());
-    return new Place(
+    return new NodePlacement(
         node,
         enrolled.getRole(),
         metadata.getRegion(),
         metadata.getZoneLabel(),
         isAlive(node) && metadata.getPhase() == Phase.READY && !enrolled.getDraining(),
-        clock.millis() - aliveMillis > Place.GONE_AFTER_MILLIS);
+        clock.millis() - aliveMillis > NodePlacement.GONE_AFTER_MILLIS);
   }
 
   /// Whether a node is alive, as gossip knows.
@@ -264,7 +264,7 @@ public final class Peers {
 
   private List<Channel> holders(int group, UnaryOperator<HostPort> port) {
     return membership.members().stream()
-        .filter(member -> NodeGroups.answersFor(member.metadata(), group))
+        .filter(member -> GossipGroups.serves(member.metadata(), group))
         .sorted(
             Comparator.comparing((Member member) -> member.metadata().getPhase() != Phase.READY))
         .<Channel>map(member -> channels.toNode(member.name(), port.apply(member.address())))
@@ -304,7 +304,7 @@ public final class Peers {
   /// As the node says itself: this one's settings may be old, or be read anew at this moment.
   private static Set<Integer> groups(NodeMetadata node) {
     var groups = new TreeSet<Integer>();
-    if (NodeGroups.answersFor(node, 0)) {
+    if (GossipGroups.serves(node, 0)) {
       groups.add(0);
     }
     node.getGroupsList().stream()
@@ -315,8 +315,8 @@ public final class Peers {
   }
 
   /// The nodes that are alive and have a part in the log of a placement group, this one among them.
-  Collection<HeardNode> alive(int group) {
-    var alive = new ArrayList<HeardNode>();
+  Collection<GossipNode> alive(int group) {
+    var alive = new ArrayList<GossipNode>();
     alive.add(heardNode(membership.self(), group, startedMillis));
     membership
         .members()
@@ -326,10 +326,10 @@ public final class Peers {
     return alive;
   }
 
-  private static HeardNode heardNode(NodeMetadata metadata, int group, long aliveSinceMillis) {
-    return new HeardNode(
+  private static GossipNode heardNode(NodeMetadata metadata, int group, long aliveSinceMillis) {
+    return new GossipNode(
         metadata.getName(),
-        NodeGroups.peerId(metadata, group),
+        GossipGroups.peerId(metadata, group),
         metadata.getSwarmHost(),
         metadata.getLogPort() + group,
         metadata.getRegion(),
@@ -339,7 +339,7 @@ public final class Peers {
   /// Which nodes an edit of a group's zones has to be live on: see [LiveNodes].
   Map<String, String> liveNodes(int group) {
     var nodes = new LinkedHashMap<String, String>();
-    new TreeMap<>(Roster.of(settings.get(), group).nodes())
+    new TreeMap<>(GroupRoster.of(settings.get(), group).nodes())
         .forEach((name, enrolled) -> {
           if (enrolled.getRole() != Role.WITNESS) {
             nodes.put(name, excuse(name, group));
@@ -351,7 +351,7 @@ public final class Peers {
   private String excuse(String node, int group) {
     var ofNode = excuse(node);
     boolean ready =
-        heard(node).filter(heard -> NodeGroups.answersFor(heard.metadata(), group)).isPresent();
+        heard(node).filter(heard -> GossipGroups.serves(heard.metadata(), group)).isPresent();
     return ofNode.isEmpty() && !ready ? "it has not got the zone's group yet" : ofNode;
   }
 

@@ -12,9 +12,9 @@ import io.swarmdns.authority.leader.ProgressExchange;
 import io.swarmdns.authority.leader.Uploader;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
-import io.swarmdns.authority.placement.MemberKeeper;
+import io.swarmdns.authority.placement.MembershipReconciler;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.placement.Roster;
+import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.OwnEntries;
@@ -98,7 +98,7 @@ final class PlacementGroup implements AutoCloseable {
   private volatile boolean isWrong;
 
   /// Of the log's members; another one when this node is another peer of the log.
-  private volatile @Nullable MemberKeeper keeper;
+  private volatile @Nullable MembershipReconciler keeper;
 
   /// What exists once the group is open.
   ///
@@ -324,10 +324,10 @@ final class PlacementGroup implements AutoCloseable {
     }
   }
 
-  private MemberKeeper keeper(Peers peers) {
-    return new MemberKeeper(
+  private MembershipReconciler keeper(Peers peers) {
+    return new MembershipReconciler(
         log(),
-        () -> Roster.of(settings.get(), number),
+        () -> GroupRoster.of(settings.get(), number),
         () -> peers.alive(number),
         peerId(),
         shared.clock());

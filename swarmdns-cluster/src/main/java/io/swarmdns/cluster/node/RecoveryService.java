@@ -74,7 +74,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
               status.members().stream()
                   .map(LogMember::peerId)
                   .filter(peerId -> PeerIds.node(peerId).equals(caller))
-                  .max(Comparator.comparingInt(PeerIds::beginning));
+                  .max(Comparator.comparingInt(PeerIds::incarnation));
           return FindPeerIdReply.newBuilder().setPeerId(newest.orElse("")).build();
         });
   }

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.placement.Place;
+import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
@@ -31,8 +31,8 @@ class CopiesTest {
   @SuppressWarnings("NullAway.Init") // JUnit sets it
   Path directory;
 
-  private final Map<String, Place> places = new TreeMap<>();
-  private final List<Place> further = new ArrayList<>();
+  private final Map<String, NodePlacement> places = new TreeMap<>();
+  private final List<NodePlacement> further = new ArrayList<>();
 
   @SuppressWarnings("NullAway.Init") // setUp makes them
   private DirectoryVault leader;
@@ -55,7 +55,7 @@ class CopiesTest {
   }
 
   private void place(String name, Role role, boolean available, boolean gone) {
-    places.put(name, new Place(name, role, name.substring(0, 2), "", available, gone));
+    places.put(name, new NodePlacement(name, role, name.substring(0, 2), "", available, gone));
   }
 
   private DirectoryVault vault(String node) {
@@ -63,7 +63,7 @@ class CopiesTest {
   }
 
   private Optional<Vault> reach(String node) {
-    return Optional.ofNullable(places.get(node)).filter(Place::available).map(_ -> vault(node));
+    return Optional.ofNullable(places.get(node)).filter(NodePlacement::available).map(_ -> vault(node));
   }
 
   private SavedGroup.Builder complete(Collection<String> holders) {
@@ -105,7 +105,7 @@ class CopiesTest {
 
   @Test
   void vaultsThatAreNoNodesGetItInAnyCase() throws IOException {
-    further.add(new Place("s3://", Role.BACKUP, "s3", "", true, false));
+    further.add(new NodePlacement("s3://", Role.BACKUP, "s3", "", true, false));
     assertEquals(Spread.DURABLE, complete(List.of("eu1")).getSpread()); // it does not answer
     places.put("s3://", further.getFirst());
     var state = complete(List.of("eu1"));

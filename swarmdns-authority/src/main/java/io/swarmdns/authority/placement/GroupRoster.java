@@ -14,19 +14,19 @@ import java.util.TreeMap;
 /// @param nodes by name; one that is to leave counts as draining
 /// @param wantedVoters 1, 3, 5 or 7; or 2 while a third voter leaves without a replacement
 /// @param followsAddresses whether all nodes follow a member to a new address by themselves
-public record Roster(Map<String, EnrolledNode> nodes, int wantedVoters, boolean followsAddresses) {
+public record GroupRoster(Map<String, EnrolledNode> nodes, int wantedVoters, boolean followsAddresses) {
   /// Voters of a group that not all nodes hold: its edits survive the loss of one.
   private static final int PLACED_VOTERS = 3;
 
-  public Roster {
+  public GroupRoster {
     nodes = Map.copyOf(nodes);
   }
 
   /// Of a group; empty when there is none of this number.
-  public static Roster of(Settings settings, int group) {
+  public static GroupRoster of(Settings settings, int group) {
     boolean followsAddresses = settings.featureLevel() >= FeatureLevel.RECOVERY;
     if (group == 0) {
-      return new Roster(settings.nodes(), settings.wantedVoters(), followsAddresses);
+      return new GroupRoster(settings.nodes(), settings.wantedVoters(), followsAddresses);
     }
     var enrolled = settings.nodes();
     var nodes = new TreeMap<String, EnrolledNode>();
@@ -44,7 +44,7 @@ public record Roster(Map<String, EnrolledNode> nodes, int wantedVoters, boolean 
         nodes.put(node, enrolment.toBuilder().setDraining(true).build());
       }
     }
-    return new Roster(nodes, voters, followsAddresses);
+    return new GroupRoster(nodes, voters, followsAddresses);
   }
 
   /// A leaving node keeps its vote until the group has the wanted number of voters without it, so

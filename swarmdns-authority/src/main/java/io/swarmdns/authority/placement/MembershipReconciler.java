@@ -25,15 +25,15 @@ import org.slf4j.LoggerFactory;
 /// know becomes a member, votes go to those whom [VoterPlacement] chooses.
 ///
 /// [#tick] is called about once a second, by one thread at a time.
-public final class MemberKeeper {
+public final class MembershipReconciler {
   /// Entries that a node may lack and still count as caught up.
   static final long LAG_MAX = 1_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(MemberKeeper.class);
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
 
   private final ReplicatedLog log;
-  private final Supplier<Roster> roster;
-  private final Supplier<Collection<HeardNode>> heard;
+  private final Supplier<GroupRoster> roster;
+  private final Supplier<Collection<GossipNode>> gossipNodes;
   private final String self;
   private final InstantSource clock;
 
@@ -41,37 +41,37 @@ public final class MemberKeeper {
   private final Map<String, Long> silentSince = new HashMap<>();
 
   /// The last peer id of nodes that are silent now.
-  private final Map<String, HeardNode> lastHeard = new HashMap<>();
+  private final Map<String, GossipNode> lastSeen = new HashMap<>();
 
-  private @Nullable CompletableFuture<Void> underWay;
+  private @Nullable CompletableFuture<Void> inFlight;
   private String lastFailure = "";
 
   /// @param roster who is to keep the log
-  /// @param heard the nodes that are alive, this one among them
+  /// @param gossipNodes the nodes that are alive, this one among them
   /// @param self this node's peer id
-  public MemberKeeper(
+  public MembershipReconciler(
       ReplicatedLog log,
-      Supplier<Roster> roster,
-      Supplier<Collection<HeardNode>> heard,
+      Supplier<GroupRoster> roster,
+      Supplier<Collection<GossipNode>> gossipNodes,
       String self,
       InstantSource clock) {
     this.log = log;
     this.roster = roster;
-    this.heard = heard;
+    this.gossipNodes = gossipNodes;
     this.self = self;
     this.clock = clock;
   }
 
   /// Looks whether there is something to do, and begins it.
   public void tick() {
-    var alive = hear();
+    var alive = refreshAliveNodes();
     var status = log.status();
     if (!status.leads()) {
       silentSince.clear();
-      underWay = null;
+      inFlight = null;
       return;
     }
-    if (underWay != null && !underWay.isDone()) {
+    if (inFlight != null && !inFlight.isDone()) {
       return;
     }
     var nodes = nodes(status, alive);
@@ -79,15 +79,15 @@ public final class MemberKeeper {
     if (change.isPresent()) {
       begin(change.get());
     } else {
-      handOver(status, nodes);
+      transferIfDraining(status, nodes);
     }
   }
 
   private void begin(MemberChange change) {
     LOG.info("changing the log's members: {}", change.sentence());
-    underWay = log.changeMembers(change);
+    inFlight = log.changeMembers(change);
     var _ =
-        underWay.whenComplete((_, failure) -> {
+        inFlight.whenComplete((_, failure) -> {
           String text = failure == null ? "" : String.valueOf(failure.getMessage());
           if (failure != null && !text.equals(lastFailure)) {
             LOG.warn("the log's members stay as they were: {}", text);
@@ -98,16 +98,16 @@ public final class MemberKeeper {
 
   /// Who is alive. Remembered by every node, so that one that begins to lead knows where those are
   /// that have died before.
-  private Map<String, HeardNode> hear() {
-    Map<String, HeardNode> alive = new HashMap<>();
-    heard.get().forEach(node -> alive.put(node.node(), node));
-    lastHeard.putAll(alive);
+  private Map<String, GossipNode> refreshAliveNodes() {
+    Map<String, GossipNode> alive = new HashMap<>();
+    gossipNodes.get().forEach(node -> alive.put(node.node(), node));
+    lastSeen.putAll(alive);
     alive.values().stream().filter(node -> !node.peerId().equals(self)).forEach(this::locate);
-    lastHeard.keySet().retainAll(new HashSet<>(roster.get().nodes().keySet()));
+    lastSeen.keySet().retainAll(new HashSet<>(roster.get().nodes().keySet()));
     return alive;
   }
 
-  private void locate(HeardNode node) {
+  private void locate(GossipNode node) {
     try {
       log.locate(node.peerId(), node.host(), node.logPort());
     } catch (IllegalArgumentException e) {
@@ -116,7 +116,7 @@ public final class MemberKeeper {
   }
 
   /// What is known of every enrolled node.
-  private List<LogNode> nodes(LogStatus status, Map<String, HeardNode> alive) {
+  private List<LogNode> nodes(LogStatus status, Map<String, GossipNode> alive) {
     long now = clock.millis();
     var enrolled = roster.get().nodes();
     silentSince.keySet().retainAll(new HashSet<>(enrolled.keySet()));
@@ -134,8 +134,8 @@ public final class MemberKeeper {
   }
 
   private LogNode logNode(
-      String name, EnrolledNode enrolment, @Nullable HeardNode live, LogStatus status, long now) {
-    var last = live == null ? lastHeard.get(name) : live;
+      String name, EnrolledNode enrolment, @Nullable GossipNode live, LogStatus status, long now) {
+    var last = live == null ? lastSeen.get(name) : live;
     String peerId = last == null ? newestMember(name, status) : last.peerId();
     long silent = live != null ? 0 : Math.max(1, now - silentSince.getOrDefault(name, now));
     return new LogNode(
@@ -146,12 +146,12 @@ public final class MemberKeeper {
         live == null ? 0 : Math.max(1, now - live.aliveSinceMillis()),
         silent,
         peerId.equals(self) || status.reaches(peerId, LAG_MAX),
-        peerId.equals(self) || answers(peerId, status),
+        peerId.equals(self) || isResponsive(peerId, status),
         enrolment.getDraining());
   }
 
   /// Whose log matches in anything has answered this leader, not only one before it.
-  private static boolean answers(String peerId, LogStatus status) {
+  private static boolean isResponsive(String peerId, LogStatus status) {
     var follower = status.followers().get(peerId);
     return follower != null
         && follower.matchIndex() >= 0
@@ -177,17 +177,17 @@ public final class MemberKeeper {
     for (var member : status.members()) {
       (member.vote().counts() ? voters : listeners).add(member.peerId());
     }
-    return moved(status)
+    return addressChange(status)
         .or(() ->
             VoterPlacement.next(nodes, voters, listeners, self, roster.get().wantedVoters())
                 .map(step -> change(step, nodes)))
-        .or(() -> weighed(status, nodes));
+        .or(() -> voteChange(status, nodes));
   }
 
   /// A voter whose right to lead is not what it should be: who is draining and could not be
   /// replaced goes on voting, and is not elected again as long as another can be. A leader that is
   /// draining hands over instead, and is weighed by its successor.
-  private Optional<MemberChange> weighed(LogStatus status, List<LogNode> nodes) {
+  private Optional<MemberChange> voteChange(LogStatus status, List<LogNode> nodes) {
     return status.members().stream()
         .filter(member -> member.vote().counts())
         .filter(member -> nodes.stream().anyMatch(node -> node.peerId().equals(member.peerId())))
@@ -200,12 +200,12 @@ public final class MemberKeeper {
 
   /// A member whose address has changed. The configuration has to be changed only for nodes that do
   /// not follow addresses, and before the second member joins.
-  private Optional<MemberChange> moved(LogStatus status) {
+  private Optional<MemberChange> addressChange(LogStatus status) {
     if (status.members().size() > 1 && roster.get().followsAddresses()) {
       return Optional.empty();
     }
     for (var member : status.members()) {
-      for (var node : heard.get()) {
+      for (var node : gossipNodes.get()) {
         if (node.peerId().equals(member.peerId())
             && !(node.host().equals(member.host()) && node.logPort() == member.port())) {
           return Optional.of(new MemberChange.Move(member.peerId(), node.host(), node.logPort()));
@@ -218,7 +218,7 @@ public final class MemberKeeper {
   private MemberChange change(MemberStep step, List<LogNode> nodes) {
     return switch (step) {
       case MemberStep.AddListener(String peerId) -> {
-        var node = lastHeard.get(PeerIds.node(peerId));
+        var node = lastSeen.get(PeerIds.node(peerId));
         if (node == null) {
           throw new IllegalStateException("a node never heard of is to be added: " + peerId);
         }
@@ -245,7 +245,7 @@ public final class MemberKeeper {
   }
 
   /// Gives leadership away when this node is about to leave, or was taken out already.
-  private void handOver(LogStatus status, List<LogNode> nodes) {
+  private void transferIfDraining(LogStatus status, List<LogNode> nodes) {
     var enrolment = roster.get().nodes().get(PeerIds.node(self));
     if (enrolment != null && !enrolment.getDraining()) {
       return;
@@ -261,7 +261,7 @@ public final class MemberKeeper {
         .findFirst()
         .ifPresent(successor -> {
           LOG.info("draining: leadership goes to {}", successor.peerId());
-          underWay = log.transferLeadership(successor.peerId());
+          inFlight = log.transferLeadership(successor.peerId());
         });
   }
 }

@@ -6,8 +6,8 @@ import io.swarmdns.proto.Phase;
 import java.util.Optional;
 
 /// What a node says in gossip of its parts in placement groups.
-public final class NodeGroups {
-  private NodeGroups() {}
+public final class GossipGroups {
+  private GossipGroups() {}
 
   /// Who the node is in a group's log; empty when it has no part in it.
   public static String peerId(NodeMetadata node, int group) {
@@ -17,7 +17,7 @@ public final class NodeGroups {
   }
 
   /// Whether the node has caught up with a group, and answers for its zones.
-  public static boolean answersFor(NodeMetadata node, int group) {
+  public static boolean serves(NodeMetadata node, int group) {
     return group == 0
         ? node.getPhase() == Phase.READY || node.getPhase() == Phase.DRAINING
         : part(node, group).filter(GroupPart::getReady).isPresent();

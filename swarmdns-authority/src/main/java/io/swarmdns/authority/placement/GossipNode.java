@@ -6,5 +6,5 @@ package io.swarmdns.authority.placement;
 /// @param host name or address of its log
 /// @param logPort of its log
 /// @param aliveSinceMillis by this node's clock
-public record HeardNode(
+public record GossipNode(
     String node, String peerId, String host, int logPort, String region, long aliveSinceMillis) {}

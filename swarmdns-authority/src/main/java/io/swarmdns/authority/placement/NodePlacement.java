@@ -9,7 +9,7 @@ import io.swarmdns.proto.Role;
 /// @param zoneLabel which part of the region
 /// @param available whether it can be given a group now: alive, and not about to leave
 /// @param gone whether it has been silent for so long that others take its groups
-public record Place(
+public record NodePlacement(
     String node, Role role, String region, String zoneLabel, boolean available, boolean gone) {
   /// Silence after which a node's groups are copied elsewhere. Longer than a restart or an upgrade
   /// takes: data is moved.
