@@ -169,7 +169,7 @@ final class EditorFaults {
       }
 
       @Override
-      public CompletableFuture<Void> spreadCommit() {
+      public CompletableFuture<Void> broadcastCommit() {
         at(Stage.CONFIRMATION);
         return log.spreadCommit();
       }

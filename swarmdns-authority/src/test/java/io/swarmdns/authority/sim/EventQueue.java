@@ -11,7 +11,7 @@ final class EventQueue {
 
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long nowMicros;
-  private long planned;
+  private long scheduledCount;
   private @Nullable Error failure;
 
   private record Event(long atMicros, long order, Runnable action) implements Comparable<Event> {
@@ -27,8 +27,8 @@ final class EventQueue {
   }
 
   /// Events that were planned so far.
-  long planned() {
-    return planned;
+  long scheduledCount() {
+    return scheduledCount;
   }
 
   /// Plans an event.
@@ -38,7 +38,7 @@ final class EventQueue {
     if (events.size() >= EVENTS_MAX) {
       throw new IllegalStateException(EVENTS_MAX + " events are planned at once");
     }
-    events.add(new Event(nowMicros + Math.max(0, delayMicros), planned++, action));
+    events.add(new Event(nowMicros + Math.max(0, delayMicros), scheduledCount++, action));
   }
 
   /// Lets the next event happen, unless it is later than this.

@@ -20,17 +20,17 @@ final class GossipView {
   /// What a node says of itself.
   ///
   /// @param ready whether it answers with everything that is committed
-  record Facts(String node, String peerId, int logPort, String region, boolean ready) {}
+  record Metadata(String node, String peerId, int logPort, String region, boolean ready) {}
 
   private static final class Sighting {
-    Facts facts;
+    Metadata metadata;
     long seenMicros;
     long aliveSinceMillis;
     long detectionMicros;
     boolean alive;
 
-    Sighting(Facts facts) {
-      this.facts = facts;
+    Sighting(Metadata metadata) {
+      this.metadata = metadata;
     }
   }
 
@@ -39,7 +39,7 @@ final class GossipView {
   }
 
   /// A node was heard.
-  void sees(Facts facts, long nowMicros, long nowMillis) {
+  void observe(Metadata facts, long nowMicros, long nowMillis) {
     var sighting = sightings.computeIfAbsent(facts.node(), _ -> new Sighting(facts));
     if (!sighting.alive) {
       sighting.alive = true;
@@ -48,12 +48,12 @@ final class GossipView {
     }
     sighting.seenMicros = nowMicros;
     if (random.nextInt(4) != 0) {
-      sighting.facts = facts;
+      sighting.metadata = facts;
     }
   }
 
   /// Time passes: who was not heard for long is dead.
-  void age(long nowMicros) {
+  void detectFailures(long nowMicros) {
     for (var sighting : sightings.values()) {
       if (nowMicros - sighting.seenMicros > sighting.detectionMicros) {
         sighting.alive = false;
@@ -68,27 +68,27 @@ final class GossipView {
 
   boolean isReady(String node) {
     var sighting = sightings.get(node);
-    return sighting != null && sighting.alive && sighting.facts.ready();
+    return sighting != null && sighting.alive && sighting.metadata.ready();
   }
 
   /// Who a node was in the log when it was last heard, alive or not.
-  Optional<String> everHeard(String node) {
-    return facts(node).map(Facts::peerId).filter(peer -> !peer.isEmpty());
+  Optional<String> lastPeerId(String node) {
+    return metadata(node).map(Metadata::peerId).filter(peer -> !peer.isEmpty());
   }
 
   /// Where a node was when it was last heard.
   Optional<String> region(String node) {
-    return facts(node).map(Facts::region);
+    return metadata(node).map(Metadata::region);
   }
 
-  private Optional<Facts> facts(String node) {
-    return Optional.ofNullable(sightings.get(node)).map(sighting -> sighting.facts);
+  private Optional<Metadata> metadata(String node) {
+    return Optional.ofNullable(sightings.get(node)).map(sighting -> sighting.metadata);
   }
 
-  Collection<GossipNode> heard() {
+  Collection<GossipNode> aliveNodes() {
     var heard = new ArrayList<GossipNode>();
     for (var sighting : sightings.values()) {
-      var facts = sighting.facts;
+      var facts = sighting.metadata;
       if (sighting.alive && !facts.peerId().isEmpty()) {
         heard.add(
             new GossipNode(

@@ -32,10 +32,10 @@ final class HistoryModel {
   private final Map<SettingKey, Setting> settings = new HashMap<>();
 
   /// A changeset that the log says is done.
-  void done(LogEntry entry, FinishedChangeset changeset) {
+  void onCommitted(LogEntry entry, FinishedChangeset changeset) {
     for (var zone : changeset.getZonesList()) {
       var origin = DomainName.ofWire(zone.getOrigin().toByteArray(), 0, zone.getOrigin().size());
-      boolean kept = entry.getFormat() >= 2 && !isMovesAlone(origin);
+      boolean kept = entry.getFormat() >= 2 && !isMoveCopy(origin);
       if (!kept && (!zone.hasAfter() || isDeleted(origin))) {
         histories.remove(origin);
       }
@@ -65,7 +65,7 @@ final class HistoryModel {
   }
 
   /// Whether a move between placement groups makes and removes the zone: not people.
-  private boolean isMovesAlone(DomainName origin) {
+  private boolean isMoveCopy(DomainName origin) {
     var key = Settings.key(SettingKey.Kind.PLACED_ZONE, origin.toString());
     var placed = settings.getOrDefault(key, Setting.getDefaultInstance()).getPlacedZone();
     return !placed.getMove().isEmpty() && (!placed.hasMovesFrom() || placed.getGroup() != 0);
@@ -83,19 +83,19 @@ final class HistoryModel {
     if (changes.size() != 1
         || changes.getFirst().type() != RrType.SOA
         || !DigestSum.after(before, changes).equals(after)) {
-      throw new Violation("a step that leads elsewhere: " + here);
+      throw new InvariantViolation("a step that leads elsewhere: " + here);
     }
     return here.toBuilder().clearBefore().clearChanges().build();
   }
 
   /// A change of settings, with what the log says became of it.
-  void decided(SettingsChange change, Applied result) {
+  void onSettingsChange(SettingsChange change, Applied result) {
     boolean holds =
         change.getExpectedList().stream()
                 .allMatch(expected -> expected.equals(settings.get(expected.getKey())))
             && change.getAbsentList().stream().noneMatch(settings::containsKey);
     if (holds != result instanceof Applied.Done) {
-      throw new Violation("a change of settings came to " + result + ": " + change);
+      throw new InvariantViolation("a change of settings came to " + result + ": " + change);
     }
     if (holds) {
       change.getRemoveList().forEach(settings::remove);
@@ -155,7 +155,7 @@ final class HistoryModel {
   }
 
   /// The newest 1,000 steps, or as many of them as have 4 MiB; one at least.
-  private static List<HistoryRecord> kept(List<HistoryRecord> oldestFirst) {
+  private static List<HistoryRecord> retained(List<HistoryRecord> oldestFirst) {
     int from = oldestFirst.size();
     long bytes = 0;
     for (int i = oldestFirst.size() - 1; i >= 0 && oldestFirst.size() - i <= STEPS_MAX; i--) {
@@ -171,7 +171,7 @@ final class HistoryModel {
   /// A node at rest has these histories and settings.
   void check(String node, GroupState state) {
     if (!new HashSet<>(state.settings().all()).equals(new HashSet<>(settings.values()))) {
-      throw new Violation(
+      throw new InvariantViolation(
           node + " has settings " + state.settings().all() + ", should have " + settings.values());
     }
     for (var setting : settings.values()) {
@@ -180,23 +180,23 @@ final class HistoryModel {
       if (!all.get(key.getKind(), key.getName()).equals(Optional.of(setting))
           || !all.all(key.getKind()).contains(setting)
           || !isFound(all, setting)) {
-        throw new Violation(node + " does not find setting " + setting);
+        throw new InvariantViolation(node + " does not find setting " + setting);
       }
     }
     histories.forEach((origin, records) -> {
-      var expected = kept(records).reversed();
+      var expected = retained(records).reversed();
       var here = state.history(origin).orElse(List.of());
       boolean same = here.size() == expected.size();
       for (int i = 0; same && i < here.size(); i++) {
         same = asLogged(here.get(i), expected.get(i)).equals(expected.get(i));
       }
       if (!same) {
-        throw new Violation(
+        throw new InvariantViolation(
             node + " has history " + here + " of " + origin + ", should have " + expected);
       }
       var newest = here.stream().findFirst().filter(step -> !step.getDeleted());
       if (!state.lastChange(origin).equals(newest)) {
-        throw new Violation(node + " has another last change of " + origin);
+        throw new InvariantViolation(node + " has another last change of " + origin);
       }
     });
   }

@@ -41,7 +41,7 @@ final class ModelRecords {
   }
 
   /// Takes away from both what they have in common, TTLs included.
-  static void leaveDifference(List<Record> one, List<Record> other) {
+  static void removeCommon(List<Record> one, List<Record> other) {
     var common = new HashSet<String>();
     one.forEach(record -> common.add(record.toString()));
     var ofOther = new HashSet<String>();

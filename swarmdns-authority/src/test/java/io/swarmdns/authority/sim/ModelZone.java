@@ -75,7 +75,7 @@ record ModelZone(int serial, SortedMap<Key, RRset> rrsets, SortedSet<Key> update
   /// With this content instead; the serial rises by one when that changes anything.
   ///
   /// @param byUpdate whether an update by DNS does it
-  ModelZone become(SortedMap<Key, RRset> next, boolean byUpdate) {
+  ModelZone withContent(SortedMap<Key, RRset> next, boolean byUpdate) {
     if (next.equals(rrsets)) {
       return this;
     }

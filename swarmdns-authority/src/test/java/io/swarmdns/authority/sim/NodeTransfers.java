@@ -35,12 +35,12 @@ final class NodeTransfers {
   private final SimThreads threads;
   private final SimTimer timer;
   private final PrimaryWatch primaries;
-  private final ZoneTransfers answers;
+  private final ZoneTransfers responder;
 
   NodeTransfers(
       SimNode node,
       SimProcess process,
-      OutsideWorld outside,
+      ExternalServers outside,
       NameHash hasher,
       Editor editor,
       ReplicatedLog log,
@@ -110,20 +110,20 @@ final class NodeTransfers {
                 _ -> Optional.empty(),
                 threads,
                 timer),
-            new SettingsDoor(leader, state, new AppliedLog(log, threads), random),
+            new SettingsDoor(leader, state, new AwaitAppliedLog(log, threads), random),
             new DnsClient(TransferLimits.DEFAULT, sockets, clock, random),
             new ZoneLocks());
     primaries.start();
-    answers = new ZoneTransfers(hasher, state::changesBetween);
+    responder = new ZoneTransfers(hasher, state::changesBetween);
   }
 
   /// Gives zones to secondaries.
-  ZoneTransfers answers() {
-    return answers;
+  ZoneTransfers responder() {
+    return responder;
   }
 
   /// A primary tells of a change.
-  void notified(DomainName origin, ServerAddress by) {
+  void onNotify(DomainName origin, ServerAddress by) {
     primaries.notified(origin, new Requester(by.ip(), Optional.empty()));
   }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Sees everything that happens in the swarm, and says when something happens that must not.
 final class Oracle {
   private final Trace trace;
-  private final SwarmModel model = new SwarmModel();
+  private final ClusterModel model = new ClusterModel();
   private final HistoryModel histories = new HistoryModel();
 
   /// The first that applied an entry, for all that come after it.
@@ -42,7 +42,7 @@ final class Oracle {
   private final TreeMap<Long, Set<LogMember>> configs = new TreeMap<>();
 
   /// Up to which index a node was said to answer.
-  private final Map<String, Long> namedLive = new TreeMap<>();
+  private final Map<String, Long> reportedLive = new TreeMap<>();
 
   private final Map<String, Role> roles = new HashMap<>();
   private final Set<String> removedNodes = new HashSet<>();
@@ -58,7 +58,7 @@ final class Oracle {
     this.trace = trace;
   }
 
-  SwarmModel model() {
+  ClusterModel model() {
     return model;
   }
 
@@ -74,23 +74,23 @@ final class Oracle {
     return applications;
   }
 
-  void knows(SimMachine machine) {
+  void addMachine(SimMachine machine) {
     roles.put(machine.name(), machine.role());
   }
 
-  void wants(int voters) {
+  void setWantedVoters(int voters) {
     wantedVoters = voters;
   }
 
-  void begins(SimEdit edit) {
+  void onEditStarted(SimEdit edit) {
     edits.put(edit.id(), edit);
   }
 
-  void drains(String node) {
+  void onDrain(String node) {
     leaving.add(node);
   }
 
-  void removes(String node) {
+  void onRemove(String node) {
     leaving.add(node);
     removedNodes.add(node);
   }
@@ -120,10 +120,10 @@ final class Oracle {
       this.node = node;
       this.state = state;
       // The first listener: it knows what is true before others are told.
-      state.subscribe(this::heard);
+      state.subscribe(this::onApplied);
     }
 
-    private void heard(Position position, Map<ByteString, Applied> results) {
+    private void onApplied(Position position, Map<ByteString, Applied> results) {
       byte[] entry = applying;
       if (entry != null) {
         applying = null;
@@ -138,7 +138,7 @@ final class Oracle {
       index = entryIndex;
       state.apply(entryTerm, entryIndex, bytes);
       if (applying != null) {
-        throw new Violation(node.name() + " did not apply entry " + entryIndex);
+        throw new InvariantViolation(node.name() + " did not apply entry " + entryIndex);
       }
     }
 
@@ -154,7 +154,7 @@ final class Oracle {
       trace.add(node.name(), "restores", atIndex);
       var last = entries.floorEntry(atIndex);
       if (last != null && !last.getValue().digest().equals(state.position().digest())) {
-        throw new Violation(node.name() + " restored another state of index " + atIndex);
+        throw new InvariantViolation(node.name() + " restored another state of index " + atIndex);
       }
     }
 
@@ -165,7 +165,7 @@ final class Oracle {
 
     @Override
     public void membersChanged(long atIndex, Set<LogMember> members) {
-      members(atIndex, members);
+      checkMembers(atIndex, members);
       state.membersChanged(atIndex, members);
     }
   }
@@ -179,7 +179,7 @@ final class Oracle {
       Map<ByteString, Applied> results) {
     applications++;
     if (position.index() != index) {
-      throw new Violation(node.name() + " is at " + position.index() + " after " + index);
+      throw new InvariantViolation(node.name() + " is at " + position.index() + " after " + index);
     }
     var known = entries.get(index);
     if (known != null) {
@@ -192,25 +192,25 @@ final class Oracle {
         results.values().stream()
             .anyMatch(it -> it instanceof Applied.Done now && !isOld(now, index));
     if (changes && last != null && last.getValue().digest().equals(position.digest())) {
-      throw new Violation("entry " + index + " changes zones and not their digest");
+      throw new InvariantViolation("entry " + index + " changes zones and not their digest");
     }
     entries.put(index, new Entry(term, bytes, position.digest(), Map.copyOf(results)));
     LogEntry entry;
     try {
       entry = LogEntry.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new Violation("entry " + index + " is not a message");
+      throw new InvariantViolation("entry " + index + " is not a message");
     }
     for (var changeset : entry.getChangesets().getChangesetsList()) {
-      decided(index, changeset.getRequestId(), results);
-      follow(index, entry, changeset, results);
+      checkResult(index, changeset.getRequestId(), results);
+      updateModels(index, entry, changeset, results);
     }
     if (entry.hasSettings()) {
       var result = results.get(entry.getSettings().getRequestId());
       if (result != null && !isRepeated(index, result)) {
-        histories.decided(entry.getSettings(), result);
+        histories.onSettingsChange(entry.getSettings(), result);
       }
-      decided(index, entry.getSettings().getRequestId(), results);
+      checkResult(index, entry.getSettings().getRequestId(), results);
     }
   }
 
@@ -231,13 +231,13 @@ final class Oracle {
 
   private static void check(SimNode node, long index, Entry known, Entry here) {
     if (known.term() != here.term() || !Arrays.equals(known.bytes(), here.bytes())) {
-      throw new Violation(node.name() + " has another entry " + index);
+      throw new InvariantViolation(node.name() + " has another entry " + index);
     }
     if (!known.digest().equals(here.digest())) {
-      throw new Violation(node.name() + " has other zones after entry " + index);
+      throw new InvariantViolation(node.name() + " has other zones after entry " + index);
     }
     if (!known.results().equals(here.results())) {
-      throw new Violation(
+      throw new InvariantViolation(
           node.name()
               + " made of entry "
               + index
@@ -248,47 +248,47 @@ final class Oracle {
     }
   }
 
-  private void decided(long index, ByteString request, Map<ByteString, Applied> results) {
+  private void checkResult(long index, ByteString request, Map<ByteString, Applied> results) {
     switch (results.get(request)) {
-      case null -> throw new Violation("entry " + index + " has no result for its request");
+      case null -> throw new InvariantViolation("entry " + index + " has no result for its request");
       case Applied.Denied denied ->
-          trace.add("", "denied", SwarmModel.idText(request), denied.refused().getKind());
+          trace.add("", "denied", ClusterModel.idText(request), denied.refused().getKind());
       case Applied.Done now -> {
         var before = done.putIfAbsent(request, now);
         if (before != null && before.index() != now.index()) {
-          throw new Violation(
-              SwarmModel.idText(request)
+          throw new InvariantViolation(
+              ClusterModel.idText(request)
                   + " was done at "
                   + before.index()
                   + " and again at "
                   + now.index());
         }
         if (refused.contains(request)) {
-          throw new Violation(SwarmModel.idText(request) + " was done after it was refused");
+          throw new InvariantViolation(ClusterModel.idText(request) + " was done after it was refused");
         }
       }
     }
   }
 
-  private void follow(
+  private void updateModels(
       long index, LogEntry entry, FinishedChangeset changeset, Map<ByteString, Applied> results) {
     if (!(results.get(changeset.getRequestId()) instanceof Applied.Done now)
         || now.index() != index) {
       return;
     }
-    histories.done(entry, changeset);
+    histories.onCommitted(entry, changeset);
     if (edits.get(changeset.getRequestId()) instanceof SimEdit.Zones edit) {
-      trace.add("", "done", SwarmModel.idText(edit.id()), now.zones().size());
-      model.done(edit, index, now.zones());
+      trace.add("", "done", ClusterModel.idText(edit.id()), now.zones().size());
+      model.onCommitted(edit, index, now.zones());
     }
   }
 
   /// The votes after a change of members.
-  private void members(long index, Set<LogMember> members) {
+  private void checkMembers(long index, Set<LogMember> members) {
     var known = configs.putIfAbsent(index, members);
     if (known != null) {
       if (!known.equals(members)) {
-        throw new Violation("other members at " + index + ": " + known + " and " + members);
+        throw new InvariantViolation("other members at " + index + ": " + known + " and " + members);
       }
       return;
     }
@@ -296,13 +296,13 @@ final class Oracle {
     for (var member : members) {
       var role = roles.get(PeerIds.node(member.peerId()));
       if (member.vote().counts() && role == Role.BACKUP) {
-        throw new Violation("a backup votes: " + member);
+        throw new InvariantViolation("a backup votes: " + member);
       }
       // Who is draining, or was until a moment ago, is weighed as a witness.
       if (member.vote().counts()
           && (role == Role.WITNESS) != (member.vote() == Vote.WITNESS)
           && !(role == Role.PRIMARY && leaving.contains(PeerIds.node(member.peerId())))) {
-        throw new Violation("a " + role + " has another vote than its role says: " + member);
+        throw new InvariantViolation("a " + role + " has another vote than its role says: " + member);
       }
     }
     var before = configs.lowerEntry(index);
@@ -313,7 +313,7 @@ final class Oracle {
       if (RaftPeer.voters(members).size() < wantedVoters
           && left.stream().noneMatch(peer -> leaving.contains(PeerIds.node(peer)))
           && left.stream().noneMatch(peer -> votesAsAnother(peer, members))) {
-        throw new Violation("fewer voters without an operator's doing: " + left + " left");
+        throw new InvariantViolation("fewer voters without an operator's doing: " + left + " left");
       }
     }
   }
@@ -324,17 +324,17 @@ final class Oracle {
   }
 
   /// A client was told what became of its edit.
-  void told(SimEdit edit, EditOutcome outcome) {
+  void onOutcome(SimEdit edit, EditOutcome outcome) {
     switch (outcome) {
       case EditOutcome.Committed committed -> {
         var result = done.get(edit.id());
         if (result == null) {
-          throw new Violation(
-              SwarmModel.idText(edit.id()) + " was acknowledged and is not in the log");
+          throw new InvariantViolation(
+              ClusterModel.idText(edit.id()) + " was acknowledged and is not in the log");
         }
         if (result.index() != committed.index() || !result.zones().equals(committed.zones())) {
-          throw new Violation(
-              SwarmModel.idText(edit.id())
+          throw new InvariantViolation(
+              ClusterModel.idText(edit.id())
                   + " was acknowledged as "
                   + committed
                   + ", and is "
@@ -345,7 +345,7 @@ final class Oracle {
       case EditOutcome.Rejected _ -> {
         refused.add(edit.id());
         if (done.containsKey(edit.id())) {
-          throw new Violation(SwarmModel.idText(edit.id()) + " was refused after it was done");
+          throw new InvariantViolation(ClusterModel.idText(edit.id()) + " was refused after it was done");
         }
       }
       case EditOutcome.NotLeader _, EditOutcome.Unknown _ -> {}
@@ -357,22 +357,22 @@ final class Oracle {
   }
 
   /// A client was told which nodes answer with its edit.
-  void toldLive(long index, List<NodeLive> nodes) {
+  void onLiveReport(long index, List<NodeLive> nodes) {
     for (var node : nodes) {
       if (node.getLive() != node.getReason().isEmpty()) {
-        throw new Violation("a node is live or there is a reason why not: " + node);
+        throw new InvariantViolation("a node is live or there is a reason why not: " + node);
       }
       if (node.getLive()) {
-        namedLive.merge(node.getNode(), index, Math::max);
+        reportedLive.merge(node.getNode(), index, Math::max);
       }
     }
   }
 
   /// No node that was named answers older data now.
-  void checkNamed(SimNode node) {
-    long index = namedLive.getOrDefault(node.name(), -1L);
-    if (node.isReady() && node.runs() && node.state().position().index() < index) {
-      throw new Violation(
+  void checkReportedLive(SimNode node) {
+    long index = reportedLive.getOrDefault(node.name(), -1L);
+    if (node.isReady() && node.isRunning() && node.state().position().index() < index) {
+      throw new InvariantViolation(
           node.name()
               + " answers at "
               + node.state().position().index()
@@ -386,7 +386,7 @@ final class Oracle {
     for (var request : acknowledged.keySet()) {
       if (!done.containsKey(request)
           || !state.outcome(request).filter(Applied.Done.class::isInstance).isPresent()) {
-        throw new Violation(SwarmModel.idText(request) + " was acknowledged and is lost");
+        throw new InvariantViolation(ClusterModel.idText(request) + " was acknowledged and is lost");
       }
     }
   }

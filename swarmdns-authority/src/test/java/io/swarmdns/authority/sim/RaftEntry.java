@@ -12,7 +12,7 @@ record RaftEntry(long index, long term, Payload payload) {
   record Data(byte[] bytes) implements Payload {}
 
   /// A new leader's first: what is before it counts as committed with it.
-  record Begin() implements Payload {}
+  record NoOp() implements Payload {}
 
   /// The members from here on, as soon as the entry is in a log (Raft dissertation §4.3).
   ///

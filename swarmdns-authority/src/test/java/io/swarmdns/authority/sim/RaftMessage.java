@@ -13,23 +13,23 @@ sealed interface RaftMessage {
   long term();
 
   /// @param preVote asks only whether a vote would be given (§9.6)
-  /// @param handedOver the leader itself wants the election
-  record Vote(
+  /// @param leadershipTransfer the leader itself wants the election
+  record RequestVote(
       String from,
       String to,
       long term,
       long lastIndex,
       long lastTerm,
       boolean preVote,
-      boolean handedOver)
+      boolean leadershipTransfer)
       implements RaftMessage {}
 
-  /// @param asked the term that was asked for
-  record VoteReply(String from, String to, long term, long asked, boolean preVote, boolean granted)
+  /// @param requestedTerm the term that was asked for
+  record VoteReply(String from, String to, long term, long requestedTerm, boolean preVote, boolean granted)
       implements RaftMessage {}
 
   /// @param round counts what a leader sends, so that it knows which the reply is to
-  record Append(
+  record AppendEntries(
       String from,
       String to,
       long term,
@@ -41,7 +41,7 @@ sealed interface RaftMessage {
       implements RaftMessage {}
 
   /// @param snapshot replaces everything up to its index
-  record Install(String from, String to, long term, RaftStore.Snapshot snapshot, long round)
+  record InstallSnapshot(String from, String to, long term, RaftStore.Snapshot snapshot, long round)
       implements RaftMessage {}
 
   /// @param matched up to where the follower's log is durable and like the leader's; when refused,
@@ -50,11 +50,11 @@ sealed interface RaftMessage {
       implements RaftMessage {}
 
   /// Begin an election now (§3.10).
-  record TakeOver(String from, String to, long term) implements RaftMessage {}
+  record TimeoutNow(String from, String to, long term) implements RaftMessage {}
 
   /// You are no member any more.
-  record Dismissed(String from, String to, long term) implements RaftMessage {}
+  record Removed(String from, String to, long term) implements RaftMessage {}
 
   /// Who a vote went to.
-  record Meta(long term, @Nullable String votedFor) {}
+  record HardState(long term, @Nullable String votedFor) {}
 }

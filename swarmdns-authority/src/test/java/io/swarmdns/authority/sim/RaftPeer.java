@@ -2,12 +2,12 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.sim.RaftEntry.Config;
 import io.swarmdns.authority.sim.RaftEntry.Payload;
-import io.swarmdns.authority.sim.RaftMessage.Append;
+import io.swarmdns.authority.sim.RaftMessage.AppendEntries;
 import io.swarmdns.authority.sim.RaftMessage.AppendReply;
-import io.swarmdns.authority.sim.RaftMessage.Dismissed;
-import io.swarmdns.authority.sim.RaftMessage.Install;
-import io.swarmdns.authority.sim.RaftMessage.Meta;
-import io.swarmdns.authority.sim.RaftMessage.TakeOver;
+import io.swarmdns.authority.sim.RaftMessage.Removed;
+import io.swarmdns.authority.sim.RaftMessage.InstallSnapshot;
+import io.swarmdns.authority.sim.RaftMessage.HardState;
+import io.swarmdns.authority.sim.RaftMessage.TimeoutNow;
 import io.swarmdns.authority.sim.RaftMessage.VoteReply;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -34,11 +34,11 @@ final class RaftPeer {
   private final SimProcess process;
   private final SimNetwork network;
   private final RaftStore store;
-  private final Owner owner;
+  private final Listener listener;
 
-  private Position position = Position.FOLLOWER;
+  private RaftRole role = RaftRole.FOLLOWER;
   private @Nullable String leader;
-  private @Nullable RaftLeadership leadership;
+  private @Nullable RaftLeaderState leadership;
   private final Set<String> votes = new TreeSet<>();
   private boolean preVoting;
   private long electionAtMicros;
@@ -48,14 +48,14 @@ final class RaftPeer {
   private int truncations;
   private boolean stopped;
 
-  enum Position {
+  enum RaftRole {
     FOLLOWER,
     CANDIDATE,
     LEADER
   }
 
   /// Who is told what happens.
-  interface Owner {
+  interface Listener {
     /// Entries up to there are committed and durable here.
     void committed(long index);
 
@@ -64,26 +64,26 @@ final class RaftPeer {
     void lostLeadership(long term);
 
     /// Another peer leads.
-    void follows(String leader);
+    void leaderChanged(String leader);
 
     /// The leader sent a snapshot; it is durable.
     void installed(RaftStore.Snapshot snapshot);
 
-    void dismissed();
+    void removed();
 
     /// Nothing can be written.
     void diskFailed();
   }
 
-  RaftPeer(String id, SimProcess process, SimNetwork network, RaftStore store, Owner owner) {
+  RaftPeer(String id, SimProcess process, SimNetwork network, RaftStore store, Listener listener) {
     this.id = id;
     this.process = process;
     this.network = network;
     this.store = store;
-    this.owner = owner;
+    this.listener = listener;
     durable = store.lastIndex();
     committed = store.snapshotIndex();
-    waitForLeader();
+    resetElectionTimer();
   }
 
   /// Begins to look at the clock.
@@ -93,13 +93,13 @@ final class RaftPeer {
 
   void stop() {
     if (!stopped) {
-      stepDown(store.meta().term());
+      stepDown(store.hardState().term());
       stopped = true;
     }
   }
 
-  Position position() {
-    return position;
+  RaftRole role() {
+    return role;
   }
 
   Optional<String> leader() {
@@ -108,7 +108,7 @@ final class RaftPeer {
 
   /// How long ago the leader was heard; empty while none is known.
   OptionalLong leaderSilentMillis() {
-    if (position == Position.LEADER) {
+    if (role == RaftRole.LEADER) {
       return OptionalLong.of(0);
     }
     return leader == null
@@ -117,14 +117,14 @@ final class RaftPeer {
   }
 
   long term() {
-    return store.meta().term();
+    return store.hardState().term();
   }
 
   long committed() {
     return committed;
   }
 
-  @Nullable RaftLeadership leadership() {
+  @Nullable RaftLeaderState leadership() {
     return leadership;
   }
 
@@ -140,7 +140,7 @@ final class RaftPeer {
         .findFirst();
   }
 
-  private void waitForLeader() {
+  private void resetElectionTimer() {
     long slower = vote().filter(Vote.WITNESS::equals).isPresent() ? 2 : 1;
     electionAtMicros =
         process.nowMicros()
@@ -155,14 +155,14 @@ final class RaftPeer {
     var leading = leadership;
     if (leading != null) {
       boolean lostVote = leading.isSettled() && !isVoter();
-      if (lostVote || leading.isForsaken(process.nowMicros() - LEADER_LEASE_MICROS)) {
+      if (lostVote || leading.hasLostQuorum(process.nowMicros() - LEADER_LEASE_MICROS)) {
         stepDown(term());
-        waitForLeader();
+        resetElectionTimer();
       } else {
         leading.tick();
       }
     } else if (process.nowMicros() >= electionAtMicros && isVoter()) {
-      askForVotes(true, false);
+      startElection(true, false);
     }
   }
 
@@ -192,11 +192,11 @@ final class RaftPeer {
     return voters.size() > count / 2;
   }
 
-  private void askForVotes(boolean preVote, boolean handedOver) {
-    waitForLeader();
+  private void startElection(boolean preVote, boolean handedOver) {
+    resetElectionTimer();
     preVoting = preVote;
     leader = null;
-    position = Position.CANDIDATE;
+    role = RaftRole.CANDIDATE;
     votes.clear();
     if (preVote) {
       countVote(id, true);
@@ -204,11 +204,11 @@ final class RaftPeer {
       return;
     }
     long term = term() + 1;
-    store.write(new Meta(term, id));
+    store.write(new HardState(term, id));
     store.sync(
         process,
         () -> {
-          if (term() == term && position == Position.CANDIDATE) {
+          if (term() == term && role == RaftRole.CANDIDATE) {
             sendVotes(term, false, handedOver);
             countVote(id, false);
           }
@@ -221,14 +221,14 @@ final class RaftPeer {
     for (String peer : peers) {
       if (!peer.equals(id)) {
         send(
-            new RaftMessage.Vote(
+            new RaftMessage.RequestVote(
                 id, peer, term, store.lastIndex(), store.lastTerm(), preVote, handedOver));
       }
     }
   }
 
   private void countVote(String from, boolean preVote) {
-    if (position != Position.CANDIDATE || preVoting != preVote) {
+    if (role != RaftRole.CANDIDATE || preVoting != preVote) {
       return;
     }
     votes.add(from);
@@ -236,18 +236,18 @@ final class RaftPeer {
       return;
     }
     if (preVote) {
-      askForVotes(false, false);
+      startElection(false, false);
     } else {
-      lead();
+      becomeLeader();
     }
   }
 
-  private void lead() {
-    position = Position.LEADER;
+  private void becomeLeader() {
+    role = RaftRole.LEADER;
     leader = id;
-    leadership = new RaftLeadership(id, process, store, this::send, this::leaderCommitted);
-    owner.wonElection(term());
-    append(new RaftEntry.Begin());
+    leadership = new RaftLeaderState(id, process, store, this::send, this::leaderCommitted);
+    listener.wonElection(term());
+    append(new RaftEntry.NoOp());
   }
 
   private void leaderCommitted(long index) {
@@ -266,7 +266,7 @@ final class RaftPeer {
     store.append(entry);
     syncEntries(() -> {
       if (leadership == leading) {
-        leading.ownDurable(durable);
+        leading.localDurable(durable);
         leaderCommitted(leading.committed());
       }
     });
@@ -276,7 +276,7 @@ final class RaftPeer {
 
   private boolean diskIsFull() {
     if (store.isFull()) {
-      owner.diskFailed();
+      listener.diskFailed();
       return true;
     }
     return false;
@@ -303,13 +303,13 @@ final class RaftPeer {
     var was = leadership;
     long oldTerm = term();
     if (newTerm > oldTerm) {
-      store.write(new Meta(newTerm, null));
+      store.write(new HardState(newTerm, null));
     }
-    position = Position.FOLLOWER;
+    role = RaftRole.FOLLOWER;
     leadership = null;
     if (was != null) {
       leader = null;
-      owner.lostLeadership(oldTerm);
+      listener.lostLeadership(oldTerm);
     }
   }
 
@@ -318,33 +318,33 @@ final class RaftPeer {
       return;
     }
     switch (message) {
-      case RaftMessage.Vote vote -> answer(vote);
-      case VoteReply reply -> take(reply);
-      case Append append -> take(append);
-      case Install install -> take(install);
-      case AppendReply reply -> take(reply);
-      case TakeOver(var _, var _, long term) -> {
-        if (term == term() && isVoter() && position != Position.LEADER) {
-          askForVotes(false, true);
+      case RaftMessage.RequestVote vote -> handleVoteRequest(vote);
+      case VoteReply reply -> handle(reply);
+      case AppendEntries append -> handle(append);
+      case InstallSnapshot install -> handle(install);
+      case AppendReply reply -> handle(reply);
+      case TimeoutNow(var _, var _, long term) -> {
+        if (term == term() && isVoter() && role != RaftRole.LEADER) {
+          startElection(false, true);
         }
       }
-      case Dismissed(var _, var _, long term) -> {
+      case Removed(var _, var _, long term) -> {
         if (term >= term()) {
-          owner.dismissed();
+          listener.removed();
         }
       }
     }
   }
 
-  private void answer(RaftMessage.Vote asked) {
+  private void handleVoteRequest(RaftMessage.RequestVote asked) {
     var leading = leadership;
     if (leading != null && leading.isSettled() && vote(asked.from()).isEmpty()) {
-      send(new Dismissed(id, asked.from(), term()));
+      send(new Removed(id, asked.from(), term()));
       return;
     }
     boolean hasLeader =
         leading != null || process.nowMicros() - leaderHeardMicros < ELECTION_MICROS;
-    if (hasLeader && !asked.handedOver()) {
+    if (hasLeader && !asked.leadershipTransfer()) {
       return; // §4.2.3: removed and cut-off peers must not disturb
     }
     boolean upToDate =
@@ -358,53 +358,53 @@ final class RaftPeer {
     if (asked.term() > term()) {
       stepDown(asked.term());
     }
-    String votedFor = store.meta().votedFor();
+    String votedFor = store.hardState().votedFor();
     boolean granted =
         asked.term() == term()
             && upToDate
             && (votedFor == null || votedFor.equals(asked.from()))
             && !diskIsFull();
     if (granted) {
-      store.write(new Meta(term(), asked.from()));
-      waitForLeader();
+      store.write(new HardState(term(), asked.from()));
+      resetElectionTimer();
     }
     long term = term();
     store.sync(
         process, () -> send(new VoteReply(id, asked.from(), term, asked.term(), false, granted)));
   }
 
-  private void take(VoteReply reply) {
+  private void handle(VoteReply reply) {
     if (reply.term() > term()) {
       stepDown(reply.term());
       return;
     }
-    boolean current = reply.preVote() ? reply.asked() == term() + 1 : reply.asked() == term();
+    boolean current = reply.preVote() ? reply.requestedTerm() == term() + 1 : reply.requestedTerm() == term();
     if (reply.granted() && current) {
       countVote(reply.from(), reply.preVote());
     }
   }
 
   /// Accepts the sender as leader of its term, or refuses.
-  private boolean follows(String from, long term, long round) {
+  private boolean acceptLeader(String from, long term, long round) {
     if (term < term()) {
       send(new AppendReply(id, from, term(), false, -1, round));
       return false;
     }
-    if (term > term() || position != Position.FOLLOWER) {
+    if (term > term() || role != RaftRole.FOLLOWER) {
       stepDown(term);
     }
     boolean isNew = !from.equals(leader);
     leader = from;
     leaderHeardMicros = process.nowMicros();
-    waitForLeader();
+    resetElectionTimer();
     if (isNew) {
-      owner.follows(from);
+      listener.leaderChanged(from);
     }
     return true;
   }
 
-  private void take(Append append) {
-    if (!follows(append.from(), append.term(), append.round())) {
+  private void handle(AppendEntries append) {
+    if (!acceptLeader(append.from(), append.term(), append.round())) {
       return;
     }
     long previous = append.previousIndex();
@@ -440,7 +440,7 @@ final class RaftPeer {
     }
   }
 
-  private void accepted(Append append, long last) {
+  private void accepted(AppendEntries append, long last) {
     if (append.term() != term()) {
       return;
     }
@@ -449,8 +449,8 @@ final class RaftPeer {
     commit(Math.min(append.committed(), matched));
   }
 
-  private void take(Install install) {
-    if (!follows(install.from(), install.term(), install.round())) {
+  private void handle(InstallSnapshot install) {
+    if (!acceptLeader(install.from(), install.term(), install.round())) {
       return;
     }
     var snapshot = install.snapshot();
@@ -459,25 +459,25 @@ final class RaftPeer {
       truncations++;
       durable = store.lastIndex();
       committed = snapshot.index();
-      owner.installed(snapshot);
+      listener.installed(snapshot);
     }
     long matched = Math.min(snapshot.index(), committed);
     send(new AppendReply(id, install.from(), term(), true, matched, install.round()));
   }
 
-  private void take(AppendReply reply) {
+  private void handle(AppendReply reply) {
     if (reply.term() > term()) {
       stepDown(reply.term());
-      waitForLeader();
+      resetElectionTimer();
     } else if (leadership != null && reply.term() == term()) {
-      leadership.take(reply);
+      leadership.handle(reply);
     }
   }
 
   private void commit(long index) {
     if (index > committed) {
       committed = index;
-      owner.committed(index);
+      listener.committed(index);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.sim.RaftEntry.Config;
-import io.swarmdns.authority.sim.RaftMessage.Meta;
+import io.swarmdns.authority.sim.RaftMessage.HardState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /// What a peer keeps on its disk: term and vote, the newest snapshot, and the entries after it. In
 /// memory too, as it will be once everything is synced.
 final class RaftStore {
-  private static final Config NOBODY = new Config(Set.of(), Set.of());
+  private static final Config EMPTY_CONFIG = new Config(Set.of(), Set.of());
 
   private final SimDisk disk;
   private final List<RaftEntry> entries = new ArrayList<>();
-  private Meta meta = new Meta(0, null);
+  private HardState hardState = new HardState(0, null);
   private @Nullable Snapshot snapshot;
   private long base = -1;
   private long baseTerm;
@@ -36,7 +36,7 @@ final class RaftStore {
     }
     for (Object record : records) {
       switch (record) {
-        case Meta kept -> meta = kept;
+        case HardState kept -> hardState = kept;
         case Snapshot kept -> snapshot = kept;
         case Base kept -> {
           entries.clear();
@@ -55,12 +55,12 @@ final class RaftStore {
     return !disk.read().isEmpty();
   }
 
-  Meta meta() {
-    return meta;
+  HardState hardState() {
+    return hardState;
   }
 
-  void write(Meta next) {
-    meta = next;
+  void write(HardState next) {
+    hardState = next;
     disk.append(next);
   }
 
@@ -139,7 +139,7 @@ final class RaftStore {
         return config;
       }
     }
-    return snapshot == null ? NOBODY : snapshot.config();
+    return snapshot == null ? EMPTY_CONFIG : snapshot.config();
   }
 
   /// The index of the newest members in the log.
@@ -159,11 +159,11 @@ final class RaftStore {
         return config;
       }
     }
-    return snapshot == null ? NOBODY : snapshot.config();
+    return snapshot == null ? EMPTY_CONFIG : snapshot.config();
   }
 
   /// Keeps a snapshot of what is applied here, and of the entries before only some.
-  void keep(Snapshot taken, int entriesBefore) {
+  void compact(Snapshot taken, int entriesBefore) {
     snapshot = taken;
     long newBase = Math.max(base, taken.index() - entriesBefore);
     // Members are looked up in the entries first: none older than the snapshot's may be there
@@ -189,7 +189,7 @@ final class RaftStore {
 
   private void rewrite() {
     var records = new ArrayList<Object>();
-    records.add(meta);
+    records.add(hardState);
     if (snapshot != null) {
       records.add(snapshot);
     }

@@ -25,7 +25,7 @@ final class ReceivedZone {
   ModelZone after(List<Record> answer) {
     long serial = ((SOARecord) answer.getFirst()).getSerial();
     if (!answer.getFirst().equals(answer.getLast()) || answer.size() < 2) {
-      throw new Violation("an answer that does not end as it begins: " + answer);
+      throw new InvariantViolation("an answer that does not end as it begins: " + answer);
     }
     boolean isWhole = answer.size() == 2 || answer.get(1).getType() != Type.SOA;
     boolean isAdded = isWhole;
@@ -56,14 +56,14 @@ final class ReceivedZone {
   private void add(Record record) {
     var records = rrsets.computeIfAbsent(key(record), _ -> new HashMap<>());
     if (records.put(data(record), record.getTTL()) != null) {
-      throw new Violation("added though it is there: " + record);
+      throw new InvariantViolation("added though it is there: " + record);
     }
   }
 
   private void remove(Record record) {
     var records = rrsets.getOrDefault(key(record), Map.of());
     if (!Long.valueOf(record.getTTL()).equals(records.get(data(record)))) {
-      throw new Violation("removed though it is not there: " + record);
+      throw new InvariantViolation("removed though it is not there: " + record);
     }
     records.remove(data(record));
     if (records.isEmpty()) {
@@ -75,7 +75,7 @@ final class ReceivedZone {
     var all = new TreeMap<ModelZone.Key, ModelZone.RRset>();
     rrsets.forEach((key, records) -> {
       if (records.values().stream().distinct().count() > 1) {
-        throw new Violation("one RRset has several TTLs: " + key + " " + records);
+        throw new InvariantViolation("one RRset has several TTLs: " + key + " " + records);
       }
       all.put(
           key,

@@ -21,55 +21,55 @@ final class RecordingLog extends UnaskedLog {
   private final String self;
   private final Map<String, LogFollower> followers = new TreeMap<>();
   private Set<LogMember> members;
-  private boolean leads = true;
+  private boolean leading = true;
   private long committed;
-  private @Nullable Asked asked;
+  private @Nullable Request request;
 
   /// What was asked for.
   ///
   /// @param change a [MemberChange], or the peer to hand leadership to
   /// @param done completed by the test
-  record Asked(Object change, CompletableFuture<Void> done) {}
+  record Request(Object change, CompletableFuture<Void> done) {}
 
   RecordingLog(String self, Set<LogMember> members) {
     this.self = self;
     this.members = members;
   }
 
-  void leads(boolean now) {
-    leads = now;
+  void leading(boolean now) {
+    leading = now;
   }
 
   /// How far the leader is, and how far another one.
-  void reaches(long committedIndex) {
+  void setCommitted(long committedIndex) {
     committed = committedIndex;
   }
 
-  void matches(String peer, long index, long silentMillis) {
+  void setMatchIndex(String peer, long index, long silentMillis) {
     followers.put(peer, new LogFollower(index, silentMillis));
   }
 
-  void isNotHeardOf(String peer) {
+  void forgetFollower(String peer) {
     followers.remove(peer);
   }
 
   /// Changes the members, as the leader's change would.
-  void make(MemberChange change) {
+  void apply(MemberChange change) {
     members = new TreeSet<>(change.apply(members, self));
   }
 
   /// What has been asked for since this was called last.
-  Optional<Asked> takeAsked() {
-    var last = Optional.ofNullable(asked);
-    asked = null;
+  Optional<Request> takeRequest() {
+    var last = Optional.ofNullable(request);
+    request = null;
     return last;
   }
 
   @Override
   public LogStatus status() {
     return new LogStatus(
-        leads ? LogRole.LEADER : LogRole.FOLLOWER,
-        leads ? Optional.of(self) : Optional.empty(),
+        leading ? LogRole.LEADER : LogRole.FOLLOWER,
+        leading ? Optional.of(self) : Optional.empty(),
         OptionalLong.empty(),
         1,
         committed,
@@ -82,20 +82,20 @@ final class RecordingLog extends UnaskedLog {
 
   @Override
   public CompletableFuture<Void> changeMembers(MemberChange change) {
-    return ask(change);
+    return record(change);
   }
 
   @Override
   public CompletableFuture<Void> transferLeadership(String peerId) {
-    return ask(peerId);
+    return record(peerId);
   }
 
-  private CompletableFuture<Void> ask(Object change) {
-    if (asked != null) {
-      throw new Violation("asks for " + change + " beside " + asked.change());
+  private CompletableFuture<Void> record(Object change) {
+    if (request != null) {
+      throw new InvariantViolation("asks for " + change + " beside " + request.change());
     }
     var done = new CompletableFuture<Void>();
-    asked = new Asked(change, done);
+    request = new Request(change, done);
     return done;
   }
 }

@@ -25,8 +25,8 @@ final class SimApplier {
   private long committed = -1;
   private long applied = -1;
   private long appliedTerm;
-  private boolean planned;
-  private boolean wanted;
+  private boolean scheduled;
+  private boolean snapshotRequested;
   private boolean closed;
   private @Nullable LogSnapshot writing;
 
@@ -39,7 +39,7 @@ final class SimApplier {
 
     void configured(Config config);
 
-    void failed(Throwable why);
+    void failed(Throwable reason);
   }
 
   /// @param snapshotEvery entries
@@ -91,12 +91,12 @@ final class SimApplier {
 
   void commit(long index) {
     committed = Math.max(committed, index);
-    plan();
+    schedule();
   }
 
-  private void plan() {
-    if (!planned && committed > applied) {
-      planned = true;
+  private void schedule() {
+    if (!scheduled && committed > applied) {
+      scheduled = true;
       thread.execute(this::applySome);
     }
   }
@@ -107,13 +107,13 @@ final class SimApplier {
       if (!closed && snapshot.index() > applied) {
         restore(snapshot);
         listener.configured(snapshot.config());
-        plan();
+        schedule();
       }
     });
   }
 
   private void applySome() {
-    planned = false;
+    scheduled = false;
     for (int i = 0; i < BATCH_MAX && !closed && applied < committed; i++) {
       if (applied < store.base()) {
         return; // a snapshot is on its way to this thread
@@ -121,7 +121,7 @@ final class SimApplier {
       apply(store.at(applied + 1));
     }
     if (!closed) {
-      plan();
+      schedule();
     }
   }
 
@@ -138,7 +138,7 @@ final class SimApplier {
         }
         listener.applied(entry.index());
       }
-      case RaftEntry.Begin _ -> listener.began(entry.term());
+      case RaftEntry.NoOp _ -> listener.began(entry.term());
       case Config config -> {
         if (!config.isJoint()) {
           machine.membersChanged(entry.index(), config.members());
@@ -146,15 +146,15 @@ final class SimApplier {
         listener.configured(config);
       }
     }
-    if (wanted || applied - store.snapshotIndex() >= snapshotEvery) {
+    if (snapshotRequested || applied - store.snapshotIndex() >= snapshotEvery) {
       takeSnapshot();
     }
   }
 
-  void wantSnapshot() {
-    wanted = true;
+  void requestSnapshot() {
+    snapshotRequested = true;
     thread.execute(() -> {
-      if (!closed && wanted && applied > store.snapshotIndex()) {
+      if (!closed && snapshotRequested && applied > store.snapshotIndex()) {
         takeSnapshot();
       }
     });
@@ -168,7 +168,7 @@ final class SimApplier {
     if (frozen == null) {
       return;
     }
-    wanted = false;
+    snapshotRequested = false;
     writing = frozen;
     long index = applied;
     long term = appliedTerm;
@@ -191,7 +191,7 @@ final class SimApplier {
       throw new IllegalStateException("memory does not fail", e);
     }
     if (!closed && index > store.snapshotIndex() && !store.isFull()) {
-      store.keep(
+      store.compact(
           new RaftStore.Snapshot(index, term, config, bytes.toByteArray()),
           process.random().nextInt(entriesBeforeMax + 1));
     }

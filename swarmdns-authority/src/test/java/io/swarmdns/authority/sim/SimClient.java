@@ -14,7 +14,7 @@ final class SimClient {
   private static final long LIVE_MICROS_MAX = 8_000_000;
 
   private final String name;
-  private final SimSwarm swarm;
+  private final ClusterSimulation cluster;
   private final EventQueue queue;
   private final RandomGenerator random;
   private final Trace trace;
@@ -25,13 +25,13 @@ final class SimClient {
 
   SimClient(
       String name,
-      SimSwarm swarm,
+      ClusterSimulation cluster,
       EventQueue queue,
       RandomGenerator random,
       Trace trace,
       int thinkMicrosMax) {
     this.name = name;
-    this.swarm = swarm;
+    this.cluster = cluster;
     this.queue = queue;
     this.random = random;
     this.trace = trace;
@@ -56,24 +56,24 @@ final class SimClient {
       busy = false;
       return;
     }
-    var edit = swarm.workload().next();
-    ask(edit, this::start);
+    var edit = cluster.workload().next();
+    submit(edit, this::start);
   }
 
   /// Asks until it is known what became of the edit.
-  void ask(SimEdit edit, Runnable then) {
+  void submit(SimEdit edit, Runnable then) {
     busy = true;
-    swarm.oracle().begins(edit);
+    cluster.oracle().onEditStarted(edit);
     trace.add(name, "wants", edit.text());
     attempt(edit, random.nextInt(4) == 0, then);
   }
 
   private void attempt(SimEdit edit, boolean live, Runnable then) {
     int number = ++attempt;
-    var machine = swarm.anyUp();
+    var machine = cluster.anyUp();
     var node = machine == null ? null : machine.node();
-    if (node == null || !node.runs()) {
-      again(edit, live, then);
+    if (node == null || !node.isRunning()) {
+      retry(edit, live, then);
       return;
     }
     long deadline = queue.nowMicros() + ANSWER_MICROS_MAX;
@@ -82,7 +82,7 @@ final class SimClient {
         () -> {
           if (attempt == number) {
             attempt++;
-            again(edit, live, then);
+            retry(edit, live, then);
           }
         });
     var _ =
@@ -92,20 +92,20 @@ final class SimClient {
                   if (failure != null) {
                     throw new IllegalStateException("an edit failed", failure);
                   }
-                  if (attempt == number && node.runs()) {
+                  if (attempt == number && node.isRunning()) {
                     attempt++;
-                    told(node, edit, outcome, live, then);
+                    onOutcome(node, edit, outcome, live, then);
                   }
                 }));
   }
 
-  private void again(SimEdit edit, boolean live, Runnable then) {
+  private void retry(SimEdit edit, boolean live, Runnable then) {
     queue.after(50_000 + random.nextInt(250_000), () -> attempt(edit, live, then));
   }
 
-  private void told(SimNode node, SimEdit edit, EditOutcome outcome, boolean live, Runnable then) {
-    trace.add(name, "told", SwarmModel.idText(edit.id()), node.name(), outcome);
-    swarm.told(edit, outcome);
+  private void onOutcome(SimNode node, SimEdit edit, EditOutcome outcome, boolean live, Runnable then) {
+    trace.add(name, "told", ClusterModel.idText(edit.id()), node.name(), outcome);
+    cluster.onOutcome(edit, outcome);
     switch (outcome) {
       case EditOutcome.Committed committed -> {
         if (live) {
@@ -114,7 +114,7 @@ final class SimClient {
         finish(then);
       }
       case EditOutcome.Rejected _ -> finish(then);
-      case EditOutcome.NotLeader _, EditOutcome.Unknown _ -> again(edit, live, then);
+      case EditOutcome.NotLeader _, EditOutcome.Unknown _ -> retry(edit, live, then);
     }
   }
 
@@ -127,26 +127,26 @@ final class SimClient {
             live ->
                 queue.guarded(() -> {
                   if (!live.getLive() || !heard.add(live.getNode())) {
-                    throw new Violation("told twice, or of one that is not live: " + live);
+                    throw new InvariantViolation("told twice, or of one that is not live: " + live);
                   }
-                  if (node.runs()) {
-                    swarm.oracle().toldLive(index, List.of(live));
+                  if (node.isRunning()) {
+                    cluster.oracle().onLiveReport(index, List.of(live));
                   }
                 }))
         .whenComplete((nodes, _) ->
             queue.guarded(() -> {
-              if (node.runs()) {
+              if (node.isRunning()) {
                 trace.add(name, "live", index, nodes.size());
-                swarm.oracle().toldLive(index, nodes);
-                requireAllTold(heard, nodes);
+                cluster.oracle().onLiveReport(index, nodes);
+                requireAllReported(heard, nodes);
               }
             }));
   }
 
-  private static void requireAllTold(Set<String> heard, List<NodeLive> nodes) {
+  private static void requireAllReported(Set<String> heard, List<NodeLive> nodes) {
     for (var live : nodes) {
       if (live.getLive() && !heard.contains(live.getNode())) {
-        throw new Violation("live, and was not told before: " + live);
+        throw new InvariantViolation("live, and was not told before: " + live);
       }
     }
   }

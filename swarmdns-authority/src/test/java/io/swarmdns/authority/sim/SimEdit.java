@@ -14,7 +14,7 @@ sealed interface SimEdit {
 
   /// The edit for a trace: the same text for the same edit, whatever the objects' identities.
   default String text() {
-    var text = new StringBuilder(SwarmModel.idText(id()));
+    var text = new StringBuilder(ClusterModel.idText(id()));
     switch (this) {
       case Settings(var change) -> text.append(" settings ").append(change);
       case Zones zones ->
@@ -49,11 +49,11 @@ sealed interface SimEdit {
   }
 
   /// @param byUpdate whether an update by DNS says so
-  record Steps(DomainName origin, List<EditOperation> operations, boolean byUpdate)
+  record Incremental(DomainName origin, List<EditOperation> operations, boolean byUpdate)
       implements ZoneOp {}
 
   /// The whole zone.
-  record Whole(DomainName origin, ModelZone content, boolean mustBeNew) implements ZoneOp {}
+  record FullZone(DomainName origin, ModelZone content, boolean mustBeNew) implements ZoneOp {}
 
   record Removal(DomainName origin) implements ZoneOp {}
 

@@ -2,7 +2,7 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.sim.RaftEntry.Config;
-import io.swarmdns.authority.sim.RaftPeer.Position;
+import io.swarmdns.authority.sim.RaftPeer.RaftRole;
 import io.swarmdns.gossip.log.CommittedEntries;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
@@ -57,10 +57,10 @@ final class SimLog implements ReplicatedLog {
   private final NavigableMap<Long, CompletableFuture<Long>> proposals = new TreeMap<>();
   private @Nullable PendingChange change;
   private @Nullable Transfer transfer;
-  private final Map<Long, CompletableFuture<Void>> spreading = new TreeMap<>();
+  private final Map<Long, CompletableFuture<Void>> commitBroadcasts = new TreeMap<>();
   private LogHealth health = new LogHealth.Ok();
   private long readyTerm = -1;
-  private Set<LogMember> toldMembers = Set.of();
+  private Set<LogMember> reportedMembers = Set.of();
 
   private record PendingChange(CompletableFuture<Void> done, Set<LogMember> wanted) {}
 
@@ -84,7 +84,7 @@ final class SimLog implements ReplicatedLog {
         new SimApplier(
             process, store, machine, snapshotEvery, ENTRIES_BEFORE_SNAPSHOT_MAX, new Progress());
     applier.open(existed);
-    toldMembers = store.configAt(store.snapshotIndex()).members();
+    reportedMembers = store.configAt(store.snapshotIndex()).members();
   }
 
   /// The first node's.
@@ -138,16 +138,16 @@ final class SimLog implements ReplicatedLog {
     raft.receive(message);
     var leading = raft.leadership();
     if (leading != null && message instanceof RaftMessage.AppendReply) {
-      completeSpreading(leading);
+      completeBroadcasts(leading);
       handOverIfPossible(leading);
     }
   }
 
-  private void completeSpreading(RaftLeadership leading) {
-    spreading
+  private void completeBroadcasts(RaftLeaderState leading) {
+    commitBroadcasts
         .entrySet()
         .removeIf(spread -> {
-          boolean heard = leading.majorityHeard(spread.getKey());
+          boolean heard = leading.majorityAcked(spread.getKey());
           if (heard) {
             callbacks.execute(() -> spread.getValue().complete(null));
           }
@@ -155,14 +155,14 @@ final class SimLog implements ReplicatedLog {
         });
   }
 
-  private void handOverIfPossible(RaftLeadership leading) {
+  private void handOverIfPossible(RaftLeaderState leading) {
     var under = transfer;
     if (under != null && leading.matched(under.to()) >= store.lastIndex()) {
-      leading.sendTakeOver(under.to());
+      leading.sendTimeoutNow(under.to());
     } else if (under == null
         && isLeader()
         && raft.vote().filter(Vote.WITNESS::equals).isPresent()) {
-      String heir = leading.heir(true);
+      String heir = leading.transferTarget(true);
       if (heir != null) {
         transferLeadership(heir).exceptionally(_ -> null);
       }
@@ -170,14 +170,14 @@ final class SimLog implements ReplicatedLog {
   }
 
   private boolean isLeader() {
-    return raft.position() == Position.LEADER && readyTerm == raft.term();
+    return raft.role() == RaftRole.LEADER && readyTerm == raft.term();
   }
 
-  private @Nullable RuntimeException obstacle() {
+  private @Nullable RuntimeException rejection() {
     if (!health.follows()) {
       return new LogUnavailableException(Reason.STOPPED, "the log has stopped: " + health);
     }
-    if (raft.position() != Position.LEADER) {
+    if (raft.role() != RaftRole.LEADER) {
       return new NotLeaderException(raft.leader());
     }
     if (!isLeader()) {
@@ -195,9 +195,9 @@ final class SimLog implements ReplicatedLog {
       throw new IllegalArgumentException(
           "an entry of " + entry.length + " bytes; 1 to " + ENTRY_BYTES_MAX + " are allowed");
     }
-    var obstacle = obstacle();
-    if (obstacle != null) {
-      return CompletableFuture.failedFuture(obstacle);
+    var rejection = rejection();
+    if (rejection != null) {
+      return CompletableFuture.failedFuture(rejection);
     }
     if (disk.isLow()) {
       return CompletableFuture.failedFuture(
@@ -246,7 +246,7 @@ final class SimLog implements ReplicatedLog {
     if (!health.follows() || raft.vote().isEmpty()) {
       return LogRole.NONE;
     }
-    return switch (raft.position()) {
+    return switch (raft.role()) {
       case LEADER -> isLeader() ? LogRole.LEADER : LogRole.NEW_LEADER;
       case CANDIDATE -> LogRole.CANDIDATE;
       case FOLLOWER ->
@@ -265,7 +265,7 @@ final class SimLog implements ReplicatedLog {
     }
   }
 
-  private void tell(java.util.function.Consumer<LogListener> what) {
+  private void notifyListeners(java.util.function.Consumer<LogListener> what) {
     for (var listener : listeners) {
       callbacks.execute(() -> what.accept(listener));
     }
@@ -273,11 +273,11 @@ final class SimLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Void> changeMembers(MemberChange wanted) {
-    var obstacle = obstacle();
+    var rejection = rejection();
     var leading = raft.leadership();
-    if (obstacle != null || leading == null) {
+    if (rejection != null || leading == null) {
       return CompletableFuture.failedFuture(
-          obstacle == null ? new NotLeaderException(raft.leader()) : obstacle);
+          rejection == null ? new NotLeaderException(raft.leader()) : rejection);
     }
     if (change != null || !leading.isSettled()) {
       return CompletableFuture.failedFuture(
@@ -304,11 +304,11 @@ final class SimLog implements ReplicatedLog {
   @Override
   @SuppressWarnings("ReferenceEquality") // this very attempt, or a later one
   public CompletableFuture<Void> transferLeadership(String peerId) {
-    var obstacle = obstacle();
+    var rejection = rejection();
     var leading = raft.leadership();
-    if (obstacle != null || leading == null) {
+    if (rejection != null || leading == null) {
       return CompletableFuture.failedFuture(
-          obstacle == null ? new NotLeaderException(raft.leader()) : obstacle);
+          rejection == null ? new NotLeaderException(raft.leader()) : rejection);
     }
     if (!RaftPeer.voters(store.config().members()).contains(peerId) || peerId.equals(id)) {
       return CompletableFuture.failedFuture(
@@ -334,20 +334,20 @@ final class SimLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Void> spreadCommit() {
+  public CompletableFuture<Void> broadcastCommit() {
     var leading = raft.leadership();
     if (!isLeader() || leading == null) {
       return CompletableFuture.failedFuture(new NotLeaderException(raft.leader()));
     }
     var done = new CompletableFuture<Void>();
-    spreading.put(leading.sendNow(), done);
-    completeSpreading(leading);
+    commitBroadcasts.put(leading.sendNow(), done);
+    completeBroadcasts(leading);
     return done;
   }
 
   @Override
-  public void takeSnapshotSoon() {
-    applier.wantSnapshot();
+  public void requestSnapshot() {
+    applier.requestSnapshot();
   }
 
   @Override
@@ -382,13 +382,13 @@ final class SimLog implements ReplicatedLog {
       raft.stop();
       applier.close();
       failAll(new OutcomeUnknownException("the log has stopped", null));
-      tell(listener -> listener.healthChanged(why));
+      notifyListeners(listener -> listener.healthChanged(why));
     }
   }
 
   private void failAll(RuntimeException why) {
     List<CompletableFuture<?>> failed = new ArrayList<>(proposals.values());
-    failed.addAll(spreading.values());
+    failed.addAll(commitBroadcasts.values());
     if (change != null) {
       failed.add(change.done());
     }
@@ -396,7 +396,7 @@ final class SimLog implements ReplicatedLog {
       failed.add(transfer.done());
     }
     proposals.clear();
-    spreading.clear();
+    commitBroadcasts.clear();
     change = null;
     transfer = null;
     failed.forEach(future -> callbacks.execute(() -> future.completeExceptionally(why)));
@@ -419,7 +419,7 @@ final class SimLog implements ReplicatedLog {
     }
   }
 
-  private final class RaftEvents implements RaftPeer.Owner {
+  private final class RaftEvents implements RaftPeer.Listener {
     @Override
     public void committed(long index) {
       applier.commit(index);
@@ -446,12 +446,12 @@ final class SimLog implements ReplicatedLog {
       failAll(new OutcomeUnknownException("leadership was lost", null));
       transfer = handedOver;
       if (told) {
-        tell(listener -> listener.leadershipLost(term));
+        notifyListeners(listener -> listener.leadershipLost(term));
       }
     }
 
     @Override
-    public void follows(String leader) {
+    public void leaderChanged(String leader) {
       var under = transfer;
       transfer = null;
       if (under != null) {
@@ -474,7 +474,7 @@ final class SimLog implements ReplicatedLog {
     }
 
     @Override
-    public void dismissed() {
+    public void removed() {
       stop(new LogHealth.Removed());
       disk.replace();
     }
@@ -496,24 +496,24 @@ final class SimLog implements ReplicatedLog {
 
     @Override
     public void began(long term) {
-      if (raft.position() == Position.LEADER && raft.term() == term) {
+      if (raft.role() == RaftRole.LEADER && raft.term() == term) {
         configCommitted(store.configAt(applier.applied())); // its leader may have ended halfway
         readyTerm = term;
-        tell(listener -> listener.leadershipGained(term));
+        notifyListeners(listener -> listener.leadershipGained(term));
       }
     }
 
     @Override
     public void configured(Config config) {
       var gone = new TreeSet<String>();
-      toldMembers.forEach(member -> gone.add(member.peerId()));
+      reportedMembers.forEach(member -> gone.add(member.peerId()));
       config.members().forEach(member -> gone.remove(member.peerId()));
       store.config().members().forEach(member -> gone.remove(member.peerId()));
       if (!config.isJoint()) {
-        toldMembers = config.members();
-        tell(listener -> listener.membersChanged(config.members()));
+        reportedMembers = config.members();
+        notifyListeners(listener -> listener.membersChanged(config.members()));
         if (raft.leadership() != null) {
-          gone.forEach(peer -> raft.send(new RaftMessage.Dismissed(id, peer, raft.term())));
+          gone.forEach(peer -> raft.send(new RaftMessage.Removed(id, peer, raft.term())));
         }
       }
       configCommitted(config);

@@ -9,6 +9,6 @@ class SimLogContractTest extends ReplicatedLogContract {
 
   @Override
   protected LogCluster cluster() {
-    return new SimCluster(SEED);
+    return new SimLogCluster(SEED);
   }
 }

@@ -16,7 +16,7 @@ final class SimMachine {
   private final SimDisk disk;
   private final int snapshotEvery;
   private final InstantSource clock;
-  private int beginning = 1;
+  private int incarnation = 1;
   private int logPort = FIRST_PORT;
   private boolean wiped;
   private @Nullable SimNode node;
@@ -64,8 +64,8 @@ final class SimMachine {
     return clock;
   }
 
-  int beginning() {
-    return beginning;
+  int incarnation() {
+    return incarnation;
   }
 
   int logPort() {
@@ -89,7 +89,7 @@ final class SimMachine {
     return wiped;
   }
 
-  void runs(SimNode newNode, SimProcess newProcess) {
+  void attach(SimNode newNode, SimProcess newProcess) {
     node = newNode;
     process = newProcess;
     wiped = false;
@@ -100,7 +100,7 @@ final class SimMachine {
     if (node != null && process != null) {
       process.kill();
       disk.crash();
-      node.bury();
+      node.releaseAfterCrash();
       node = null;
       process = null;
     }
@@ -109,7 +109,7 @@ final class SimMachine {
   /// A new disk: the node begins anew, as another peer.
   void wipe() {
     disk.replace();
-    beginning++;
+    incarnation++;
     wiped = true;
   }
 

@@ -43,8 +43,8 @@ import java.util.function.Consumer;
 final class SimNode {
   private static final int EDITOR_DELAY_MICROS_MAX = 2_000;
   private static final int UPLOAD_PART_BYTES = 100;
-  private static final long KEEPER_MICROS = 1_000_000;
-  private static final long NEWS_MICROS = 8_000;
+  private static final long RECONCILE_MICROS = 1_000_000;
+  private static final long PROGRESS_MICROS = 8_000;
 
   private final SimMachine machine;
   private final SimProcess process;
@@ -56,24 +56,24 @@ final class SimNode {
   private final ZoneStore store;
   private final GroupState state;
   private final Editor editor;
-  private final ProgressTracker board = new ProgressTracker();
+  private final ProgressTracker tracker = new ProgressTracker();
   private final LiveWaits waits;
-  private final MembershipReconciler keeper;
+  private final MembershipReconciler reconciler;
   private final GossipView gossip;
   private final SimLog log;
   private final SwitchedExecutor serial;
   private final Optional<NodeTransfers> transfers;
-  private final List<LogListener> editorsEars = new ArrayList<>();
+  private final List<LogListener> editorListeners = new ArrayList<>();
   private final Map<Long, CompletableFuture<EditOutcome>> calls = new HashMap<>();
   private final Map<String, Long> sessions = new TreeMap<>();
   private long lastCall;
   private long progressTerm = -1;
-  private boolean reportPlanned;
-  private boolean newsPlanned;
+  private boolean reportScheduled;
+  private boolean broadcastScheduled;
   private boolean ready;
   private boolean stopped;
-  private int answersOwed;
-  private int falseLeads;
+  private int pendingEdits;
+  private int staleLeaderChecks;
 
   /// The editor's executor: events of the process while it lives, at once for the clearing up after
   /// its death.
@@ -96,7 +96,7 @@ final class SimNode {
       SimProcess process,
       SimNetwork network,
       Oracle oracle,
-      Optional<OutsideWorld> outside,
+      Optional<ExternalServers> outside,
       EditorFaults faults,
       Start start) {
     this.machine = machine;
@@ -105,7 +105,7 @@ final class SimNode {
     this.oracle = oracle;
     this.session = process.random().nextLong();
     this.lastCall = session; // an answer to the node before this start is nobody's
-    this.peerId = PeerIds.of(machine.name(), machine.beginning());
+    this.peerId = PeerIds.of(machine.name(), machine.incarnation());
     hasher = new NameHash(process.random().nextLong());
     store = new ZoneStore(hasher, faults.validator(new ZoneChecks(hasher)));
     var own = new OwnEntries(store);
@@ -122,7 +122,7 @@ final class SimNode {
           case JOIN ->
               SimLog.join(
                   peerId, process, network, machine.disk(), observed, machine.snapshotEvery());
-          case AGAIN ->
+          case RESTART ->
               SimLog.open(
                   peerId, process, network, machine.disk(), observed, machine.snapshotEvery());
         };
@@ -131,7 +131,7 @@ final class SimNode {
         new Editor(
             state,
             own,
-            new OverheardLog(faults.log(log), editorsEars),
+            new ListenerCapturingLog(faults.log(log), editorListeners),
             serial,
             faults.clock(machine.clock()),
             () -> {
@@ -142,41 +142,41 @@ final class SimNode {
               faults.at(EditorFaults.Stage.ENTRY_FORMAT);
               return FeatureLevel.OURS;
             });
-    waits = new LiveWaits(board, this::liveNodes);
+    waits = new LiveWaits(tracker, this::liveNodes);
     var judged =
-        new JudgedLog(
+        new MembershipCheckingLog(
             log, peerId, state::settings, gossip, machine.clock(), machine.clock().millis());
-    keeper =
+    reconciler =
         new MembershipReconciler(
-            judged, () -> GroupRoster.of(state.settings(), 0), gossip::heard, peerId, machine.clock());
+            judged, () -> GroupRoster.of(state.settings(), 0), gossip::aliveNodes, peerId, machine.clock());
     state.subscribe((position, _) -> applied());
-    log.subscribe(new Ears());
-    process.receiveBy(this::receive);
-    process.after(process.random().nextLong(KEEPER_MICROS), this::keep);
-    board.recordLocal(report());
+    log.subscribe(new LeadershipListener());
+    process.setReceiver(this::receive);
+    process.after(process.random().nextLong(RECONCILE_MICROS), this::reconcile);
+    tracker.recordLocal(report());
     transfers =
         outside.map(
-            world -> new NodeTransfers(this, process, world, hasher, editor, log, waits, board));
+            world -> new NodeTransfers(this, process, world, hasher, editor, log, waits, tracker));
   }
 
   /// How a node comes to its log.
   enum Start {
     FIRST,
     JOIN,
-    AGAIN
+    RESTART
   }
 
-  private final class Ears implements LogListener {
+  private final class LeadershipListener implements LogListener {
     @Override
     public void leadershipGained(long term) {
-      for (var report : board.all()) {
+      for (var report : tracker.all()) {
         if (!report.getNode().equals(name())) {
-          board.forget(report.getNode());
+          tracker.forget(report.getNode());
         }
       }
       sessions.clear();
       becomeReady();
-      news();
+      scheduleBroadcast();
     }
   }
 
@@ -204,8 +204,8 @@ final class SimNode {
     return log;
   }
 
-  ProgressTracker board() {
-    return board;
+  ProgressTracker tracker() {
+    return tracker;
   }
 
   Optional<NodeTransfers> transfers() {
@@ -216,13 +216,13 @@ final class SimNode {
     return gossip;
   }
 
-  boolean runs() {
-    return process.runs();
+  boolean isRunning() {
+    return process.isRunning();
   }
 
   /// Edits of which nobody has been told here what became of them.
-  int answersOwed() {
-    return answersOwed;
+  int pendingEdits() {
+    return pendingEdits;
   }
 
   /// Whether the editor has no work left, so that it will not be reported as stalled.
@@ -236,29 +236,29 @@ final class SimNode {
   }
 
   /// How many times in a row this node was seen to act as a leader that it is not.
-  int falseLeads() {
+  int staleLeaderChecks() {
     boolean keepsProposals = !editor.isLeader() && store.proposalCount() > 0;
     boolean leadsAlone = editor.isLeader() && log.status().role() != LogRole.LEADER;
-    falseLeads = runs() && (keepsProposals || leadsAlone) ? falseLeads + 1 : 0;
-    return falseLeads;
+    staleLeaderChecks = isRunning() && (keepsProposals || leadsAlone) ? staleLeaderChecks + 1 : 0;
+    return staleLeaderChecks;
   }
 
   boolean isReady() {
     return ready;
   }
 
-  boolean leads() {
+  boolean isLeader() {
     return editor.isLeader();
   }
 
-  GossipView.Facts facts() {
-    return new GossipView.Facts(machine.name(), peerId, machine.logPort(), machine.region(), ready);
+  GossipView.Metadata metadata() {
+    return new GossipView.Metadata(machine.name(), peerId, machine.logPort(), machine.region(), ready);
   }
 
-  private void keep() {
-    keeper.tick();
+  private void reconcile() {
+    reconciler.tick();
     waits.check();
-    process.after(KEEPER_MICROS, this::keep);
+    process.after(RECONCILE_MICROS, this::reconcile);
     if (process.random().nextInt(8) == 0) {
       fold();
     }
@@ -289,16 +289,16 @@ final class SimNode {
   }
 
   private void applied() {
-    board.recordLocal(report());
-    if (!reportPlanned) {
-      reportPlanned = true;
-      process.after(process.random().nextLong(NEWS_MICROS), this::tellLeader);
+    tracker.recordLocal(report());
+    if (!reportScheduled) {
+      reportScheduled = true;
+      process.after(process.random().nextLong(PROGRESS_MICROS), this::reportToLeader);
     }
-    news();
+    scheduleBroadcast();
   }
 
-  private void tellLeader() {
-    reportPlanned = false;
+  private void reportToLeader() {
+    reportScheduled = false;
     if (editor.isLeader()) {
       return;
     }
@@ -306,19 +306,19 @@ final class SimNode {
         .leader()
         .ifPresent(leader ->
             network.send(
-                process, PeerIds.node(leader), new SwarmMessage.Report(report(), session)));
+                process, PeerIds.node(leader), new ClusterMessage.Report(report(), session)));
   }
 
   /// The leader tells all how far all are.
-  private void news() {
-    if (editor.isLeader() && !newsPlanned) {
-      newsPlanned = true;
-      process.after(process.random().nextLong(NEWS_MICROS), this::tellAll);
+  private void scheduleBroadcast() {
+    if (editor.isLeader() && !broadcastScheduled) {
+      broadcastScheduled = true;
+      process.after(process.random().nextLong(PROGRESS_MICROS), this::broadcastProgress);
     }
   }
 
-  private void tellAll() {
-    newsPlanned = false;
+  private void broadcastProgress() {
+    broadcastScheduled = false;
     var status = log.status();
     if (status.role() != LogRole.LEADER) {
       return;
@@ -328,67 +328,67 @@ final class SimNode {
             .setCommittedIndex(status.committedIndex())
             .setTerm(status.term())
             .setLeader(peerId)
-            .addAllNodes(board.all())
+            .addAllNodes(tracker.all())
             .build();
     sessions.forEach(
-        (node, theirs) -> network.send(process, node, new SwarmMessage.Progress(progress, theirs)));
+        (node, theirs) -> network.send(process, node, new ClusterMessage.Progress(progress, theirs)));
   }
 
   /// Once a second: what was lost on the way is said again.
-  void repeatNews() {
-    tellLeader();
+  void resendProgress() {
+    reportToLeader();
     if (editor.isLeader()) {
-      tellAll();
+      broadcastProgress();
     }
   }
 
   private void receive(Object message) {
     switch (message) {
       case RaftMessage raft -> log.receive(raft);
-      case SwarmMessage.Submit submit -> take(submit);
-      case SwarmMessage.Submitted(long call, var outcome) -> {
+      case ClusterMessage.Submit submit -> onSubmit(submit);
+      case ClusterMessage.Submitted(long call, var outcome) -> {
         var waiting = calls.remove(call);
         if (waiting != null) {
           waiting.complete(outcome);
         }
       }
-      case SwarmMessage.Report(var report, long theirs) -> hear(report, theirs);
-      case SwarmMessage.Progress(var progress, long ours) -> {
+      case ClusterMessage.Report(var report, long theirs) -> onProgress(report, theirs);
+      case ClusterMessage.Progress(var progress, long ours) -> {
         if (ours == session) {
-          hear(progress);
+          onProgress(progress);
         }
       }
       default -> throw new IllegalStateException("received " + message);
     }
   }
 
-  private void hear(AppliedReport report, long theirs) {
+  private void onProgress(AppliedReport report, long theirs) {
     if (!editor.isLeader()) {
       return;
     }
     Long before = sessions.put(report.getNode(), theirs);
     if (before == null || before != theirs) {
-      board.forget(report.getNode());
+      tracker.forget(report.getNode());
     }
-    board.recordPeer(report);
-    news();
+    tracker.recordPeer(report);
+    scheduleBroadcast();
   }
 
-  private void hear(SwarmProgress progress) {
+  private void onProgress(SwarmProgress progress) {
     if (progress.getTerm() < progressTerm || editor.isLeader()) {
       return;
     }
     if (progress.getTerm() > progressTerm) {
       progressTerm = progress.getTerm();
-      for (var report : board.all()) {
+      for (var report : tracker.all()) {
         if (!report.getNode().equals(machine.name())) {
-          board.forget(report.getNode());
+          tracker.forget(report.getNode());
         }
       }
     }
     for (var report : progress.getNodesList()) {
       if (!report.getNode().equals(machine.name())) {
-        board.recordPeer(report);
+        tracker.recordPeer(report);
       }
     }
     if (log.status().appliedIndex() >= progress.getCommittedIndex()) {
@@ -402,15 +402,15 @@ final class SimNode {
         .settings()
         .nodes()
         .forEach((node, enrolled) -> {
-          String excuse = "";
+          String skipReason = "";
           if (enrolled.getDraining()) {
-            excuse = "draining";
+            skipReason = "draining";
           } else if (!gossip.isAlive(node)) {
-            excuse = "dead";
+            skipReason = "dead";
           } else if (!gossip.isReady(node)) {
-            excuse = "starting";
+            skipReason = "starting";
           }
-          nodes.put(node, excuse);
+          nodes.put(node, skipReason);
         });
     return nodes;
   }
@@ -430,7 +430,7 @@ final class SimNode {
     network.send(
         process,
         PeerIds.node(leader.get()),
-        new SwarmMessage.Submit(machine.name(), call, edit, live, deadlineMicros));
+        new ClusterMessage.Submit(machine.name(), call, edit, live, deadlineMicros));
     return outcome;
   }
 
@@ -443,7 +443,7 @@ final class SimNode {
     return outcome;
   }
 
-  private void take(SwarmMessage.Submit submit) {
+  private void onSubmit(ClusterMessage.Submit submit) {
     if (process.nowMicros() > submit.deadlineMicros()) {
       return;
     }
@@ -452,7 +452,7 @@ final class SimNode {
             .thenAccept(outcome -> {
               if (!stopped) {
                 network.send(
-                    process, submit.from(), new SwarmMessage.Submitted(submit.call(), outcome));
+                    process, submit.from(), new ClusterMessage.Submitted(submit.call(), outcome));
               }
             });
   }
@@ -464,13 +464,13 @@ final class SimNode {
           case SimEdit.Zones zones when !zones.upload().isEmpty() -> upload(zones);
           case SimEdit.Zones zones -> editor.submit(request(zones, ByteString.EMPTY));
         };
-    answersOwed++;
-    var _ = outcome.thenRun(() -> answersOwed--);
+    pendingEdits++;
+    var _ = outcome.thenRun(() -> pendingEdits--);
     if (live) {
       var _ =
           outcome.thenAccept(done -> {
             if (done instanceof EditOutcome.Committed && !stopped) {
-              log.spreadCommit().exceptionally(_ -> null);
+              log.broadcastCommit().exceptionally(_ -> null);
             }
           });
     }
@@ -482,7 +482,7 @@ final class SimNode {
     if (state.outcome(zones.id()).isPresent()) {
       return editor.submit(request(zones, ByteString.EMPTY)); // the parts are not needed any more
     }
-    var whole = (SimEdit.Whole) zones.zones().getFirst();
+    var whole = (SimEdit.FullZone) zones.zones().getFirst();
     byte[] stream = stream(whole);
     // Each attempt has an upload of its own: parts of two must not mix.
     var upload = ByteString.copyFromUtf8("%016x".formatted(process.random().nextLong()));
@@ -515,7 +515,7 @@ final class SimNode {
             });
   }
 
-  private byte[] stream(SimEdit.Whole whole) {
+  private byte[] stream(SimEdit.FullZone whole) {
     var version = whole.content().build(whole.origin(), hasher);
     var out = new ByteArrayOutputStream();
     try {
@@ -533,11 +533,11 @@ final class SimNode {
     for (var zone : edit.zones()) {
       zones.add(
           switch (zone) {
-            case SimEdit.Steps(var origin, var operations, boolean byUpdate) ->
+            case SimEdit.Incremental(var origin, var operations, boolean byUpdate) ->
                 byUpdate
                     ? new ZoneEditRequest.DnsUpdate(origin, operations)
                     : new ZoneEditRequest.Incremental(origin, operations);
-            case SimEdit.Whole(var origin, var content, boolean mustBeNew) ->
+            case SimEdit.FullZone(var origin, var content, boolean mustBeNew) ->
                 new ZoneEditRequest.FullZone(content.build(origin, hasher), mustBeNew, upload);
             case SimEdit.Removal(var origin) -> new ZoneEditRequest.Removal(origin);
             case SimEdit.RollBack(var origin, int serial) ->
@@ -548,16 +548,16 @@ final class SimNode {
   }
 
   /// After the process died: gives back what a dead process's memory would not hold any more.
-  void bury() {
+  void releaseAfterCrash() {
     stopped = true;
     ready = false;
     transfers.ifPresent(NodeTransfers::end);
     serial.now = Runnable::run;
     log.close();
-    editorsEars.forEach(ears -> ears.leadershipLost(0));
+    editorListeners.forEach(listener -> listener.leadershipLost(0));
     var zones = store.current().zones().stream().map(Zone::origin).toList();
     state.clear();
-    Reckoning.empty(name(), state, store, zones, oracle.requests());
+    FinalChecks.checkEmpty(name(), state, store, zones, oracle.requests());
     store.epochs().collect();
   }
 }

@@ -24,7 +24,7 @@ import org.xbill.DNS.Type;
 
 /// A server that the swarm fetches a zone from. It changes the zone, tells some node, and gives the
 /// whole zone or what has changed; now and then it is down, refuses, or breaks off.
-final class SimPrimary implements OtherServer {
+final class SimPrimary implements ExternalServer {
   private static final int SECOND = 1_000_000;
   private static final int REFRESH_SECONDS = 5;
   private static final int EXPIRE_SECONDS_MAX = 86_400;
@@ -34,7 +34,7 @@ final class SimPrimary implements OtherServer {
 
   private final String name;
   private final ServerAddress address;
-  private final SimSwarm swarm;
+  private final ClusterSimulation cluster;
   private final EventQueue queue;
   private final RandomGenerator random;
   private final Trace trace;
@@ -47,27 +47,27 @@ final class SimPrimary implements OtherServer {
   /// The serial that each node had when it was looked at last.
   private final Map<SimNode, Integer> seen = new WeakHashMap<>();
 
-  private ModelZone now;
+  private ModelZone current;
   private boolean isUp = true;
-  private boolean isCalm;
+  private boolean faultsStopped;
 
   SimPrimary(
       String name,
       ServerAddress address,
-      SimSwarm swarm,
+      ClusterSimulation cluster,
       EventQueue queue,
       RandomGenerator random,
       Trace trace) {
     this.name = name;
     this.address = address;
-    this.swarm = swarm;
+    this.cluster = cluster;
     this.queue = queue;
     this.random = random;
     this.trace = trace;
     origin = DomainName.parse(name + ".test.");
     expireSeconds = random.nextInt(3) == 0 ? random.nextInt(15, 60) : EXPIRE_SECONDS_MAX;
-    now = ModelZone.of(origin, random.nextBoolean() ? -5 : 1); // soon 0, or not
-    versions.put(now.serial(), now);
+    current = ModelZone.of(origin, random.nextBoolean() ? -5 : 1); // soon 0, or not
+    versions.put(current.serial(), current);
   }
 
   ServerAddress address() {
@@ -79,7 +79,7 @@ final class SimPrimary implements OtherServer {
   }
 
   ModelZone zone() {
-    return now;
+    return current;
   }
 
   @Override
@@ -88,33 +88,33 @@ final class SimPrimary implements OtherServer {
   }
 
   @Override
-  public boolean isCalm() {
-    return isCalm;
+  public boolean faultsStopped() {
+    return faultsStopped;
   }
 
   void start() {
-    queue.after(random.nextInt(4 * SECOND), this::live);
+    queue.after(random.nextInt(4 * SECOND), this::tick);
   }
 
-  void calm() {
-    isCalm = true;
+  void stopFaults() {
+    faultsStopped = true;
     isUp = true;
-    tell();
+    sendNotify();
   }
 
-  void fallSilent() {
+  void stop() {
     isUp = false;
   }
 
-  private void live() {
-    if (isCalm) {
+  private void tick() {
+    if (faultsStopped) {
       return;
     }
     if (random.nextInt(8) == 0) {
       isUp = !isUp;
     } else if (isUp) {
       change();
-      tell();
+      sendNotify();
     }
     start();
   }
@@ -129,66 +129,66 @@ final class SimPrimary implements OtherServer {
         random.nextInt(4) == 0
             ? new EditOperation.DeleteName(owner)
             : new EditOperation.SetRRset(owner, TYPE_TXT, 60 * random.nextInt(3), texts);
-    var next = now.become(now.after(origin, List.of(operation)), false);
-    if (next.serial() != now.serial()) {
-      now = next.withSerial(now.serial() + random.nextInt(1, 3));
-      versions.put(now.serial(), now);
-      trace.add(name, "changes", now.serial());
+    var next = current.withContent(current.after(origin, List.of(operation)), false);
+    if (next.serial() != current.serial()) {
+      current = next.withSerial(current.serial() + random.nextInt(1, 3));
+      versions.put(current.serial(), current);
+      trace.add(name, "changes", current.serial());
     }
   }
 
-  private void tell() {
-    var machine = swarm.anyUp();
+  private void sendNotify() {
+    var machine = cluster.anyUp();
     var node = machine == null ? null : machine.node();
-    if (node != null && node.runs()) {
-      node.transfers().ifPresent(transfers -> transfers.notified(origin, address));
+    if (node != null && node.isRunning()) {
+      node.transfers().ifPresent(transfers -> transfers.onNotify(origin, address));
     }
   }
 
   @Override
   public List<byte[]> answer(byte[] query, boolean isDatagram) {
-    Message asked;
+    Message request;
     try {
-      asked = new Message(query);
+      request = new Message(query);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    if (!isCalm && random.nextInt(15) == 0) {
-      var refusal = answer(asked, List.of());
+    if (!faultsStopped && random.nextInt(15) == 0) {
+      var refusal = answer(request, List.of());
       refusal.getHeader().setRcode(Rcode.REFUSED);
       return List.of(refusal.toWire(MESSAGE_BYTES_MAX));
     }
-    if (asked.getQuestion().getType() == Type.SOA) {
-      return List.of(answer(asked, List.of(soa(now.serial()))).toWire(MESSAGE_BYTES_MAX));
+    if (request.getQuestion().getType() == Type.SOA) {
+      return List.of(answer(request, List.of(soa(current.serial()))).toWire(MESSAGE_BYTES_MAX));
     }
-    return isDatagram ? List.of() : messages(asked, records(asked));
+    return isDatagram ? List.of() : messages(request, records(request));
   }
 
-  private List<Record> records(Message asked) {
-    if (asked.getQuestion().getType() == Type.IXFR) {
-      int known = (int) ((SOARecord) asked.getSection(Section.AUTHORITY).getFirst()).getSerial();
-      if (known == now.serial()) {
+  private List<Record> records(Message request) {
+    if (request.getQuestion().getType() == Type.IXFR) {
+      int known = (int) ((SOARecord) request.getSection(Section.AUTHORITY).getFirst()).getSerial();
+      if (known == current.serial()) {
         return List.of(soa(known));
       }
       if (versions.containsKey(known) && random.nextInt(5) > 0) {
         return changes(known);
       }
     }
-    var records = new ArrayList<Record>(List.of(soa(now.serial())));
-    records.addAll(ModelRecords.of(now));
-    records.add(soa(now.serial()));
+    var records = new ArrayList<Record>(List.of(soa(current.serial())));
+    records.addAll(ModelRecords.of(current));
+    records.add(soa(current.serial()));
     return records;
   }
 
   /// RFC 1995 §4: a sequence for each version since.
   private List<Record> changes(int since) {
-    var records = new ArrayList<Record>(List.of(soa(now.serial())));
+    var records = new ArrayList<Record>(List.of(soa(current.serial())));
     var before = versions.get(since);
     for (var next : versions.values()) {
       if (before != null && SerialArithmetic.isAbove(next.serial(), before.serial())) {
         var gone = new ArrayList<>(ModelRecords.of(before));
         var added = new ArrayList<>(ModelRecords.of(next));
-        ModelRecords.leaveDifference(gone, added);
+        ModelRecords.removeCommon(gone, added);
         records.add(soa(before.serial()));
         records.addAll(gone);
         records.add(soa(next.serial()));
@@ -196,26 +196,26 @@ final class SimPrimary implements OtherServer {
         before = next;
       }
     }
-    records.add(soa(now.serial()));
+    records.add(soa(current.serial()));
     return records;
   }
 
-  private List<byte[]> messages(Message asked, List<Record> records) {
+  private List<byte[]> messages(Message request, List<Record> records) {
     var messages = new ArrayList<byte[]>();
     for (int at = 0; at < records.size(); ) {
       int end = Math.min(records.size(), at + random.nextInt(1, 12));
-      messages.add(answer(asked, records.subList(at, end)).toWire(MESSAGE_BYTES_MAX));
+      messages.add(answer(request, records.subList(at, end)).toWire(MESSAGE_BYTES_MAX));
       at = end;
     }
-    boolean breaksOff = !isCalm && random.nextInt(10) == 0;
+    boolean breaksOff = !faultsStopped && random.nextInt(10) == 0;
     return breaksOff ? messages.subList(0, random.nextInt(messages.size())) : messages;
   }
 
-  private static Message answer(Message asked, List<Record> records) {
-    var answer = new Message(asked.getHeader().getID());
+  private static Message answer(Message request, List<Record> records) {
+    var answer = new Message(request.getHeader().getID());
     answer.getHeader().setFlag(Flags.QR);
     answer.getHeader().setFlag(Flags.AA);
-    answer.addRecord(asked.getQuestion(), Section.QUESTION);
+    answer.addRecord(request.getQuestion(), Section.QUESTION);
     records.forEach(record -> answer.addRecord(record, Section.ANSWER));
     return answer;
   }
@@ -247,19 +247,19 @@ final class SimPrimary implements OtherServer {
         return;
       }
       if (before != null && node.isReady() && !SerialArithmetic.isAbove(serial, before)) {
-        throw new Violation(node.name() + " goes back to " + serial + " of " + origin);
+        throw new InvariantViolation(node.name() + " goes back to " + serial + " of " + origin);
       }
       var here = ModelZone.read(lease.get());
       var there = versions.get(serial);
       if (there == null || !here.isSame(there)) {
-        throw new Violation(
+        throw new InvariantViolation(
             node.name() + " has " + here + ", its primary had " + versions.get(serial));
       }
     }
   }
 
   /// What is wrong with a node's answers after a long silence; empty: nothing.
-  String notExpired(SimNode node) {
+  String expiryMismatch(SimNode node) {
     boolean has = hasExpired(node);
     return has == expireSeconds < EXPIRE_SECONDS_MAX
         ? ""
@@ -274,9 +274,9 @@ final class SimPrimary implements OtherServer {
       return node.name() + " does not have " + origin;
     }
     try (var lease = held.get()) {
-      if (lease.get().serial() != now.serial()) {
+      if (lease.get().serial() != current.serial()) {
         return "%s has serial %d of %s, not %d"
-            .formatted(node.name(), lease.get().serial(), origin, now.serial());
+            .formatted(node.name(), lease.get().serial(), origin, current.serial());
       }
     }
     return hasExpired(node) ? origin + " has expired at " + node.name() : "";

@@ -12,7 +12,7 @@ final class SimProcess {
   private final String machine;
   private final EventQueue queue;
   private final RandomGenerator random;
-  private final Deque<Runnable> heldUp = new ArrayDeque<>();
+  private final Deque<Runnable> deferred = new ArrayDeque<>();
   private boolean alive = true;
   private boolean paused;
   private Consumer<Object> inbox = _ -> {};
@@ -36,7 +36,7 @@ final class SimProcess {
   }
 
   /// Whether it does anything now.
-  boolean runs() {
+  boolean isRunning() {
     return alive && !paused;
   }
 
@@ -58,14 +58,14 @@ final class SimProcess {
       return;
     }
     if (paused) {
-      heldUp.addLast(action);
+      deferred.addLast(action);
     } else {
       action.run();
     }
   }
 
   /// Who takes messages from now on.
-  void receiveBy(Consumer<Object> receiver) {
+  void setReceiver(Consumer<Object> receiver) {
     inbox = receiver;
   }
 
@@ -80,14 +80,14 @@ final class SimProcess {
 
   void resume() {
     paused = false;
-    while (!paused && !heldUp.isEmpty()) {
-      run(heldUp.removeFirst());
+    while (!paused && !deferred.isEmpty()) {
+      run(deferred.removeFirst());
     }
   }
 
   void kill() {
     alive = false;
-    heldUp.clear();
+    deferred.clear();
   }
 
   /// A thread of this process: tasks in their order, each after a delay of its own.

@@ -10,7 +10,7 @@ public final class SimRun {
   /// @param args a seed, to read its trace; or the first and the last of many
   public static void main(String[] args) {
     if (args.length == 1) {
-      System.out.println(SimSwarm.run(Long.parseLong(args[0]), System.out::println));
+      System.out.println(ClusterSimulation.run(Long.parseLong(args[0]), System.out::println));
       return;
     }
     long last = Long.parseLong(args[1]);
@@ -21,7 +21,7 @@ public final class SimRun {
     long events = 0;
     for (long seed = Long.parseLong(args[0]); seed <= last && failures < FAILURES_MAX; seed++) {
       try {
-        var result = SimSwarm.run(seed);
+        var result = ClusterSimulation.run(seed);
         acknowledged += result.acknowledged();
         applications += result.applications();
         events += result.events();
@@ -29,7 +29,7 @@ public final class SimRun {
         failures++;
         String text = String.valueOf(e);
         System.out.println("seed " + seed + ": " + text.substring(0, Math.min(400, text.length())));
-        if (!(e instanceof Violation)) {
+        if (!(e instanceof InvariantViolation)) {
           e.printStackTrace(System.out);
         }
       }

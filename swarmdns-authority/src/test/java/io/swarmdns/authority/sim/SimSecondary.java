@@ -28,7 +28,7 @@ import org.xbill.DNS.Type;
 
 /// A server that has copies of the swarm's zones. It fetches what it is told of, and nothing by
 /// itself, from whichever node it likes.
-final class SimSecondary implements OtherServer {
+final class SimSecondary implements ExternalServer {
   private static final int SECOND = 1_000_000;
   private static final int PAUSE_MICROS_MAX = 8 * SECOND;
 
@@ -40,25 +40,25 @@ final class SimSecondary implements OtherServer {
 
   private final String name;
   private final ServerAddress address;
-  private final SimSwarm swarm;
+  private final ClusterSimulation cluster;
   private final EventQueue queue;
   private final RandomGenerator random;
   private final Trace trace;
   private final Map<DomainName, ModelZone> copies = new TreeMap<>();
   private boolean isUp = true;
-  private boolean isCalm;
-  private long calmMicros;
+  private boolean faultsStopped;
+  private long faultsStoppedMicros;
 
   SimSecondary(
       String name,
       ServerAddress address,
-      SimSwarm swarm,
+      ClusterSimulation cluster,
       EventQueue queue,
       RandomGenerator random,
       Trace trace) {
     this.name = name;
     this.address = address;
-    this.swarm = swarm;
+    this.cluster = cluster;
     this.queue = queue;
     this.random = random;
     this.trace = trace;
@@ -74,24 +74,24 @@ final class SimSecondary implements OtherServer {
   }
 
   @Override
-  public boolean isCalm() {
-    return isCalm;
+  public boolean faultsStopped() {
+    return faultsStopped;
   }
 
   void start() {
     queue.after(
         random.nextInt(12 * SECOND),
         () -> {
-          if (!isCalm) {
+          if (!faultsStopped) {
             isUp = !isUp;
             start();
           }
         });
   }
 
-  void calm() {
-    isCalm = true;
-    calmMicros = queue.nowMicros();
+  void stopFaults() {
+    faultsStopped = true;
+    faultsStoppedMicros = queue.nowMicros();
     isUp = true;
   }
 
@@ -101,24 +101,24 @@ final class SimSecondary implements OtherServer {
 
   @Override
   public List<byte[]> answer(byte[] query, boolean isDatagram) {
-    Message asked;
+    Message request;
     try {
-      asked = new Message(query);
+      request = new Message(query);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    var origin = origin(asked.getQuestion());
-    var answer = new Message(asked.getHeader().getID());
+    var origin = origin(request.getQuestion());
+    var answer = new Message(request.getHeader().getID());
     answer.getHeader().setFlag(Flags.QR);
     answer.getHeader().setFlag(Flags.AA);
-    answer.getHeader().setOpcode(asked.getHeader().getOpcode());
-    answer.addRecord(asked.getQuestion(), Section.QUESTION);
+    answer.getHeader().setOpcode(request.getHeader().getOpcode());
+    answer.addRecord(request.getQuestion(), Section.QUESTION);
     var copy = copies.get(origin);
-    if (asked.getHeader().getOpcode() == Opcode.NOTIFY) {
-      int serial = (int) ((SOARecord) asked.getSection(Section.ANSWER).getFirst()).getSerial();
+    if (request.getHeader().getOpcode() == Opcode.NOTIFY) {
+      int serial = (int) ((SOARecord) request.getSection(Section.ANSWER).getFirst()).getSerial();
       trace.add(name, "is told of", origin, serial);
-      if (isCalm && queue.nowMicros() > calmMicros + LAGGING_MICROS_MAX) {
-        swarm.requireSerial(origin, serial);
+      if (faultsStopped && queue.nowMicros() > faultsStoppedMicros + LAGGING_MICROS_MAX) {
+        cluster.requireSerial(origin, serial);
       }
       fetchSoon(origin, serial, SECOND / 2);
     } else if (copy == null) {
@@ -149,7 +149,7 @@ final class SimSecondary implements OtherServer {
             fetch(origin);
           }
           var copy = copies.get(origin);
-          if (swarm.zones().containsKey(origin)
+          if (cluster.zones().containsKey(origin)
               && (copy == null || SerialArithmetic.isAbove(serial, copy.serial()))) {
             fetchSoon(origin, serial, Math.min(PAUSE_MICROS_MAX, 2 * pauseMicros));
           }
@@ -158,9 +158,9 @@ final class SimSecondary implements OtherServer {
 
   /// Asks one node.
   private void fetch(DomainName origin) {
-    var machine = swarm.anyUp();
-    var node = machine == null || !swarm.isMember(machine) ? null : machine.node();
-    if (node == null || !node.runs() || !node.isReady()) {
+    var machine = cluster.anyUp();
+    var node = machine == null || !cluster.isMember(machine) ? null : machine.node();
+    if (node == null || !node.isRunning() || !node.isReady()) {
       return;
     }
     var held = node.store().lease(origin);
@@ -168,21 +168,21 @@ final class SimSecondary implements OtherServer {
       return;
     }
     try (var lease = held.get()) {
-      if (!swarm.isOutdated(origin, node)) {
-        take(node, lease);
+      if (!cluster.isOutdated(origin, node)) {
+        transferFrom(node, lease);
       }
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
   }
 
-  private void take(SimNode node, Lease<ZoneVersion> zone) throws InterruptedException {
+  private void transferFrom(SimNode node, Lease<ZoneVersion> zone) throws InterruptedException {
     var origin = zone.get().origin();
     var copy = copies.get(origin);
     boolean byDatagram = copy != null && random.nextInt(4) == 0;
-    var records = ask(node, zone.get(), copy, byDatagram);
+    var records = requestTransfer(node, zone.get(), copy, byDatagram);
     if (records.isEmpty() || records.size() == 1 && byDatagram) {
-      records = ask(node, zone.get(), copy, false);
+      records = requestTransfer(node, zone.get(), copy, false);
     }
     if (records.isEmpty()) {
       return; // it has ended too early
@@ -195,7 +195,7 @@ final class SimSecondary implements OtherServer {
     var there = ModelZone.read(zone.get());
     trace.add(name, "takes", origin, serial, node.name(), records.size());
     if (!next.isSame(there)) {
-      throw new Violation(
+      throw new InvariantViolation(
           "%s has made %s of %s and %s; %s has %s"
               .formatted(name, next, copy, records, node.name(), there));
     }
@@ -203,7 +203,7 @@ final class SimSecondary implements OtherServer {
   }
 
   /// The records of the whole answer; none when the connection breaks.
-  private List<Record> ask(
+  private List<Record> requestTransfer(
       SimNode node, ZoneVersion zone, @Nullable ModelZone copy, boolean byDatagram)
       throws InterruptedException {
     var type = copy == null ? Type.AXFR : Type.IXFR;
@@ -215,12 +215,12 @@ final class SimSecondary implements OtherServer {
     var serial = copy == null ? OptionalInt.empty() : OptionalInt.of(copy.serial());
     int bytesMax =
         byDatagram ? DATAGRAM_BYTES : MESSAGE_BYTES[random.nextInt(MESSAGE_BYTES.length)];
-    int messagesMax = isCalm || random.nextInt(6) > 0 ? Integer.MAX_VALUE : random.nextInt(3);
+    int messagesMax = faultsStopped || random.nextInt(6) > 0 ? Integer.MAX_VALUE : random.nextInt(3);
     var messages = new ArrayList<byte[]>();
     var sent =
         node.transfers()
             .orElseThrow()
-            .answers()
+            .responder()
             .send(
                 new TransferQuery(query.toWire(), zone.origin(), serial, byDatagram, bytesMax),
                 zone,
@@ -234,7 +234,7 @@ final class SimSecondary implements OtherServer {
       try {
         records.addAll(new Message(message).getSection(Section.ANSWER));
       } catch (IOException e) {
-        throw new Violation("a message that cannot be read: " + e);
+        throw new InvariantViolation("a message that cannot be read: " + e);
       }
     }
     return records;
@@ -242,7 +242,7 @@ final class SimSecondary implements OtherServer {
 
   /// What it lacks at rest; empty: nothing.
   String missing() {
-    for (var zone : swarm.zones().entrySet()) {
+    for (var zone : cluster.zones().entrySet()) {
       var copy = copies.get(zone.getKey());
       if (copy == null || !zone.getValue().isSame(copy)) {
         return "%s has %s of %s, not %d"

@@ -27,41 +27,41 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param servers by address
 record SimSockets(
-    SimProcess process, SimThreads threads, Function<ServerAddress, OtherServer> servers)
+    SimProcess process, SimThreads threads, Function<ServerAddress, ExternalServer> servers)
     implements ClientSockets {
-  private static final int WAY_MICROS_MAX = 40_000;
+  private static final int LATENCY_MICROS_MAX = 40_000;
 
   /// One datagram of so many gets lost on its way, or its answer.
   private static final int LOST_ONE_IN = 12;
 
-  private int way() {
-    return 200 + process.random().nextInt(WAY_MICROS_MAX);
+  private int latency() {
+    return 200 + process.random().nextInt(LATENCY_MICROS_MAX);
   }
 
   @Override
-  public DatagramSocket datagrams(ServerAddress to) throws IOException {
+  public DatagramSocket openUdp(ServerAddress to) throws IOException {
     return new Datagrams(this, servers.apply(to));
   }
 
   @Override
   public Socket connect(ServerAddress to, Duration max) throws IOException {
     var server = servers.apply(to);
-    if (threads.await(way(), () -> false) || !server.isUp()) {
+    if (threads.await(latency(), () -> false) || !server.isUp()) {
       throw new ConnectException("refused");
     }
     return new Stream(this, server);
   }
 
   private static final class Datagrams extends DatagramSocket {
-    private final SimSockets way;
-    private final OtherServer server;
+    private final SimSockets sockets;
+    private final ExternalServer server;
     private byte @Nullable [] arrived;
     private @Nullable Thread reader;
     private int waitSeconds;
 
-    Datagrams(SimSockets way, OtherServer server) throws SocketException {
+    Datagrams(SimSockets sockets, ExternalServer server) throws SocketException {
       super((SocketAddress) null);
-      this.way = way;
+      this.sockets = sockets;
       this.server = server;
     }
 
@@ -74,20 +74,20 @@ record SimSockets(
     @Override
     public void send(DatagramPacket packet) {
       byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
-      if (way.process.random().nextInt(LOST_ONE_IN) > 0 || server.isCalm()) {
-        way.process.after(
-            way.way(),
+      if (sockets.process.random().nextInt(LOST_ONE_IN) > 0 || server.faultsStopped()) {
+        sockets.process.after(
+            sockets.latency(),
             () -> {
               if (server.isUp()) {
                 server
                     .answer(query, true)
-                    .forEach(answer -> way.process.after(way.way(), () -> arrives(answer)));
+                    .forEach(answer -> sockets.process.after(sockets.latency(), () -> deliver(answer)));
               }
             });
       }
     }
 
-    private void arrives(byte[] answer) {
+    private void deliver(byte[] answer) {
       arrived = answer;
       LockSupport.unpark(reader);
     }
@@ -95,7 +95,7 @@ record SimSockets(
     @Override
     public void receive(DatagramPacket packet) throws IOException {
       reader = Thread.currentThread();
-      way.threads.await(TimeUnit.SECONDS.toMicros(waitSeconds), () -> arrived != null);
+      sockets.threads.await(TimeUnit.SECONDS.toMicros(waitSeconds), () -> arrived != null);
       if (Thread.currentThread().isInterrupted()) {
         throw new SocketException("the process has ended");
       }
@@ -111,12 +111,12 @@ record SimSockets(
 
   /// A connection for one question.
   private static final class Stream extends Socket {
-    private final SimSockets way;
-    private final OtherServer server;
+    private final SimSockets sockets;
+    private final ExternalServer server;
     private InputStream answers = InputStream.nullInputStream();
 
-    Stream(SimSockets way, OtherServer server) {
-      this.way = way;
+    Stream(SimSockets sockets, ExternalServer server) {
+      this.sockets = sockets;
       this.server = server;
     }
 
@@ -128,7 +128,7 @@ record SimSockets(
       return new ByteArrayOutputStream() {
         @Override
         public void write(byte[] message) throws IOException {
-          way.threads.await(way.way(), () -> false);
+          sockets.threads.await(sockets.latency(), () -> false);
           if (Thread.currentThread().isInterrupted() || !server.isUp()) {
             throw new SocketException("Connection reset");
           }
@@ -159,7 +159,7 @@ record SimSockets(
         @Override
         public int read(byte[] to, int from, int length) throws IOException {
           if (length > 1) {
-            way.threads.await(way.way(), () -> false);
+            sockets.threads.await(sockets.latency(), () -> false);
           }
           if (Thread.currentThread().isInterrupted() || !server.isUp()) {
             throw new SocketException("Connection reset");

@@ -30,11 +30,11 @@ final class SimThreads extends AbstractExecutorService {
 
   private final SimProcess process;
   private final EventQueue queue;
-  private final Thread.Builder builder = virtual(this::plan);
+  private final Thread.Builder builder = virtual(this::schedule);
   private final Set<Thread> threads = new LinkedHashSet<>();
 
   /// What threads do next, each until it waits.
-  private final Deque<Runnable> planned = new ArrayDeque<>();
+  private final Deque<Runnable> scheduled = new ArrayDeque<>();
 
   /// The next step of a thread that has got the monitor that it waited for.
   private final BlockingQueue<Runnable> unblocked = new LinkedBlockingQueue<>();
@@ -70,17 +70,17 @@ final class SimThreads extends AbstractExecutorService {
     }
   }
 
-  private void plan(Runnable step) {
+  private void schedule(Runnable step) {
     if (isAtMonitor()) {
       unblocked.add(step);
       return;
     }
-    planned.add(step);
+    scheduled.add(step);
     if (!ended) {
       process.after(
           process.random().nextInt(DELAY_MICROS_MAX),
           () -> {
-            if (planned.remove(step)) {
+            if (scheduled.remove(step)) {
               run(step);
             }
           });
@@ -144,11 +144,11 @@ final class SimThreads extends AbstractExecutorService {
   void end() {
     ended = true;
     List.copyOf(threads).forEach(Thread::interrupt);
-    while (!planned.isEmpty()) {
-      run(planned.removeFirst());
+    while (!scheduled.isEmpty()) {
+      run(scheduled.removeFirst());
     }
     if (!threads.isEmpty()) {
-      throw new Violation("a thread does not hear that it is to end: " + threads);
+      throw new InvariantViolation("a thread does not hear that it is to end: " + threads);
     }
   }
 

@@ -25,18 +25,18 @@ final class SimTimer extends AbstractExecutorService implements ScheduledExecuto
     ended = true;
   }
 
-  private final class Planned extends CompletableFuture<Object> implements ScheduledFuture<Object> {
+  private final class Task extends CompletableFuture<Object> implements ScheduledFuture<Object> {
     private final Runnable action;
     private final long pauseMicros;
     private long atMicros;
 
     /// @param pauseMicros before it is done again; 0: it is done once
-    Planned(Runnable action, long pauseMicros) {
+    Task(Runnable action, long pauseMicros) {
       this.action = action;
       this.pauseMicros = pauseMicros;
     }
 
-    Planned after(long delayMicros) {
+    Task after(long delayMicros) {
       atMicros = process.nowMicros() + delayMicros;
       process.after(delayMicros, this::run);
       return this;
@@ -65,11 +65,11 @@ final class SimTimer extends AbstractExecutorService implements ScheduledExecuto
     }
   }
 
-  private Planned plan(Runnable action, long delayMicros, long pauseMicros) {
+  private Task plan(Runnable action, long delayMicros, long pauseMicros) {
     if (ended) {
       throw new RejectedExecutionException("the process has ended");
     }
-    return new Planned(action, pauseMicros).after(delayMicros);
+    return new Task(action, pauseMicros).after(delayMicros);
   }
 
   @Override

@@ -22,17 +22,17 @@ class SimulationTest {
 
   private static final long LAST = Long.getLong("sim.to", 100);
   private static final long LAST_WITH_EDITOR_FAULTS = Long.getLong("sim.editor.to", 9);
-  private static final int FAILURES_TOLD_MAX = 20;
+  private static final int REPORTED_FAILURES_MAX = 20;
 
   @Test
-  void noSeedBreaksAPromise() {
+  void noSeedViolatesAnInvariant() {
     var failures = new ArrayList<String>();
     for (long seed = FIRST; seed <= LAST; seed++) {
       try {
-        SimSwarm.run(seed);
+        ClusterSimulation.run(seed);
       } catch (AssertionError | RuntimeException e) {
         failures.add("seed " + seed + ": " + e);
-        if (failures.size() == FAILURES_TOLD_MAX) {
+        if (failures.size() == REPORTED_FAILURES_MAX) {
           break;
         }
       }
@@ -49,18 +49,18 @@ class SimulationTest {
   /// prove less with time.
   @ParameterizedTest
   @ValueSource(longs = {5, 8, 37, 59, 360, 287, 919, 574, 142})
-  void whatWasMendedStaysMended(long seed) {
-    SimSwarm.run(seed);
+  void regressionSeedsPass(long seed) {
+    ClusterSimulation.run(seed);
   }
 
   /// The usual checks also find proposals, zone memory and waiting clients that are left behind.
   @Test
-  void exceptionsAtEveryStageOfTheEditorBreakNoPromise() {
+  void editorExceptionsViolateNoInvariant() {
     var fired = EnumSet.noneOf(EditorFaults.Stage.class);
     for (long seed = 2; seed <= LAST_WITH_EDITOR_FAULTS; seed++) {
       long current = seed;
       var faults = EditorFaults.of(seed);
-      assertDoesNotThrow(() -> SimSwarm.run(current, null, faults), "seed " + seed);
+      assertDoesNotThrow(() -> ClusterSimulation.run(current, null, faults), "seed " + seed);
       fired.addAll(faults.fired());
     }
     assertEquals(EnumSet.allOf(EditorFaults.Stage.class), fired);
@@ -69,10 +69,10 @@ class SimulationTest {
   /// For people: prints the trace of the seed that the command line asks for.
   @Test
   @EnabledIfSystemProperty(named = "sim.seed", matches = "-?[0-9]+")
-  void oneSeedTold() {
+  void traceOneSeed() {
     var lines = new ArrayList<String>();
     try {
-      lines.add(SimSwarm.run(Long.getLong("sim.seed", 1), lines::add).toString());
+      lines.add(ClusterSimulation.run(Long.getLong("sim.seed", 1), lines::add).toString());
     } finally {
       lines.forEach(System.out::println);
     }
@@ -81,7 +81,7 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void theSameSeedIsTheSameRun(long seed) {
-    assertEquals(SimSwarm.run(seed), SimSwarm.run(seed));
-    assertNotEquals(SimSwarm.run(seed).traceHash(), SimSwarm.run(seed + 1).traceHash());
+    assertEquals(ClusterSimulation.run(seed), ClusterSimulation.run(seed));
+    assertNotEquals(ClusterSimulation.run(seed).traceHash(), ClusterSimulation.run(seed + 1).traceHash());
   }
 }

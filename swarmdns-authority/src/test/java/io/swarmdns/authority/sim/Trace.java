@@ -7,20 +7,20 @@ import java.util.function.Consumer;
 final class Trace {
   private final EventQueue queue;
   private final Consumer<String> reader;
-  private final boolean isRead;
+  private final boolean isPrinted;
   private long hash = 0xcbf29ce484222325L;
 
-  private Trace(EventQueue queue, Consumer<String> reader, boolean isRead) {
+  private Trace(EventQueue queue, Consumer<String> reader, boolean isPrinted) {
     this.queue = queue;
     this.reader = reader;
-    this.isRead = isRead;
+    this.isPrinted = isPrinted;
   }
 
   static Trace hashed(EventQueue queue) {
     return new Trace(queue, _ -> {}, false);
   }
 
-  static Trace readBy(EventQueue queue, Consumer<String> reader) {
+  static Trace printedTo(EventQueue queue, Consumer<String> reader) {
     return new Trace(queue, reader, true);
   }
 
@@ -31,17 +31,17 @@ final class Trace {
     for (Object detail : details) {
       mix(String.valueOf(detail).hashCode());
     }
-    if (isRead) {
-      tell(actor, what, details);
+    if (isPrinted) {
+      print(actor, what, details);
     }
   }
 
-  boolean isRead() {
-    return isRead;
+  boolean isPrinted() {
+    return isPrinted;
   }
 
   /// Says something to who reads this, that is not part of what happened.
-  void tell(String actor, String what, Object... details) {
+  void print(String actor, String what, Object... details) {
     var line = new StringBuilder();
     line.append("%10.4f %-5s %s".formatted(queue.nowMicros() / 1e6, actor, what));
     for (Object detail : details) {

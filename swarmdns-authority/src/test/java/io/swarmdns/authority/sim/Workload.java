@@ -33,10 +33,10 @@ final class Workload {
   };
 
   private final RandomGenerator random;
-  private final SwarmModel model;
+  private final ClusterModel model;
   private long made;
 
-  Workload(RandomGenerator random, SwarmModel model) {
+  Workload(RandomGenerator random, ClusterModel model) {
     this.random = random;
     this.model = model;
   }
@@ -98,7 +98,7 @@ final class Workload {
     var zone = model.zone(origin);
     int kind = random.nextInt(100);
     if (zone == null ? kind < 80 : kind < 3) {
-      return new SimEdit.Whole(origin, content(origin, 1 + random.nextInt(1_000)), true);
+      return new SimEdit.FullZone(origin, content(origin, 1 + random.nextInt(1_000)), true);
     }
     if (kind < 8) {
       return whole(origin);
@@ -115,14 +115,14 @@ final class Workload {
     for (int i = 0; i < count; i++) {
       operations.add(operation(origin));
     }
-    return new SimEdit.Steps(origin, operations, random.nextInt(3) == 0);
+    return new SimEdit.Incremental(origin, operations, random.nextInt(3) == 0);
   }
 
   /// The zone anew, with a serial that is mostly above what it has.
-  private SimEdit.Whole whole(DomainName origin) {
+  private SimEdit.FullZone whole(DomainName origin) {
     var zone = model.zone(origin);
     int serial = zone == null ? 1 : zone.serial() + random.nextInt(10) - 1;
-    return new SimEdit.Whole(origin, content(origin, serial), zone == null && random.nextBoolean());
+    return new SimEdit.FullZone(origin, content(origin, serial), zone == null && random.nextBoolean());
   }
 
   private ModelZone content(DomainName origin, int serial) {
@@ -132,7 +132,7 @@ final class Workload {
       operations.add(set(origin));
     }
     var zone = ModelZone.of(origin, serial);
-    return zone.become(zone.after(origin, operations), false).withSerial(serial);
+    return zone.withContent(zone.after(origin, operations), false).withSerial(serial);
   }
 
   private DomainName name(DomainName origin) {

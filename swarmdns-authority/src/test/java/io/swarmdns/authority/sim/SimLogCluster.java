@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// Simulated logs for the contract's tests: virtual time passes while somebody waits.
-final class SimCluster implements LogCluster {
+final class SimLogCluster implements LogCluster {
   private static final int SNAPSHOT_EVERY = 1_000_000;
   private static final int DELAY_MICROS_MAX = 5_000;
   private static final long WAIT_MICROS = 300_000_000;
@@ -42,7 +42,7 @@ final class SimCluster implements LogCluster {
     }
   }
 
-  SimCluster(long seed) {
+  SimLogCluster(long seed) {
     random = new SplittableRandom(seed);
     network = new SimNetwork(queue, random, DELAY_MICROS_MAX);
   }
@@ -84,9 +84,9 @@ final class SimCluster implements LogCluster {
         switch (how) {
           case FIRST -> SimLog.create(self(id), process, network, disk, machine, SNAPSHOT_EVERY);
           case JOIN -> SimLog.join(id, process, network, disk, machine, SNAPSHOT_EVERY);
-          case AGAIN -> SimLog.open(id, process, network, disk, machine, SNAPSHOT_EVERY);
+          case RESTART -> SimLog.open(id, process, network, disk, machine, SNAPSHOT_EVERY);
         };
-    process.receiveBy(message -> log.receive((RaftMessage) message));
+    process.setReceiver(message -> log.receive((RaftMessage) message));
     nodes.put(id, new Node(disk, process, log, machine));
   }
 
@@ -102,7 +102,7 @@ final class SimCluster implements LogCluster {
 
   @Override
   public ReplicatedLog log(String peerId) {
-    return new WaitedForLog(node(peerId).log, this::pass);
+    return new TimeAdvancingLog(node(peerId).log, this::advance);
   }
 
   @Override
@@ -113,7 +113,7 @@ final class SimCluster implements LogCluster {
   @Override
   public void stop(String peerId) {
     node(peerId).log.close();
-    pass();
+    advance();
     node(peerId).process.after(STEP_MICROS, () -> {});
   }
 
@@ -128,11 +128,11 @@ final class SimCluster implements LogCluster {
   @Override
   public void restart(String peerId) {
     node(peerId).process.kill();
-    begin(peerId, SimNode.Start.AGAIN);
+    begin(peerId, SimNode.Start.RESTART);
   }
 
   /// Lets a little time pass.
-  private void pass() {
+  private void advance() {
     queue.runUntil(queue.nowMicros() + STEP_MICROS);
   }
 
@@ -143,7 +143,7 @@ final class SimCluster implements LogCluster {
       if (queue.nowMicros() > until) {
         throw new AssertionError("never came: " + what);
       }
-      pass();
+      advance();
     }
   }
 

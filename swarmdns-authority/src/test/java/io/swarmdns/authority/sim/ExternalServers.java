@@ -18,25 +18,25 @@ import java.util.random.RandomGenerator;
 
 /// The servers around a swarm: primaries that it fetches zones from, and secondaries that fetch its
 /// zones.
-final class OutsideWorld {
-  private final SimSwarm swarm;
+final class ExternalServers {
+  private final ClusterSimulation cluster;
   private final EventQueue queue;
   private final List<SimPrimary> primaries = new ArrayList<>();
   private final List<SimSecondary> secondaries = new ArrayList<>();
-  private final Map<ServerAddress, OtherServer> servers = new HashMap<>();
+  private final Map<ServerAddress, ExternalServer> servers = new HashMap<>();
 
-  OutsideWorld(SimSwarm swarm, EventQueue queue, RandomGenerator random, Trace trace) {
-    this.swarm = swarm;
+  ExternalServers(ClusterSimulation cluster, EventQueue queue, RandomGenerator random, Trace trace) {
+    this.cluster = cluster;
     this.queue = queue;
     for (int i = random.nextInt(1, 3); i > 0; i--) {
       var address = ServerAddress.parse("192.0.2." + i);
-      var secondary = new SimSecondary("s" + i, address, swarm, queue, random, trace);
+      var secondary = new SimSecondary("s" + i, address, cluster, queue, random, trace);
       secondaries.add(secondary);
       servers.put(address, secondary);
     }
     for (int i = random.nextInt(1, 3); i > 0; i--) {
       var address = ServerAddress.parse("198.51.100." + i);
-      var primary = new SimPrimary("p" + i, address, swarm, queue, random, trace);
+      var primary = new SimPrimary("p" + i, address, cluster, queue, random, trace);
       primaries.add(primary);
       servers.put(address, primary);
     }
@@ -46,7 +46,7 @@ final class OutsideWorld {
     return queue;
   }
 
-  OtherServer at(ServerAddress address) {
+  ExternalServer at(ServerAddress address) {
     return Optional.ofNullable(servers.get(address)).orElseThrow();
   }
 
@@ -78,28 +78,28 @@ final class OutsideWorld {
   }
 
   /// From now on nothing breaks, and primaries leave their zones as they are.
-  void calm() {
-    primaries.forEach(SimPrimary::calm);
-    secondaries.forEach(SimSecondary::calm);
+  void stopFaults() {
+    primaries.forEach(SimPrimary::stopFaults);
+    secondaries.forEach(SimSecondary::stopFaults);
   }
 
   /// No primary answers until it is calm again.
-  void fallSilent() {
-    primaries.forEach(SimPrimary::fallSilent);
+  void stopPrimaries() {
+    primaries.forEach(SimPrimary::stop);
   }
 
   /// After a long silence every node has ended its answers for the zones whose SOA says so, and for
   /// no others.
   ///
   /// @return which has not; empty: all have
-  String notExpired() {
-    return first(SimPrimary::notExpired);
+  String expiryMismatch() {
+    return first(SimPrimary::expiryMismatch);
   }
 
   private String first(BiFunction<SimPrimary, SimNode, String> question) {
-    for (var machine : swarm.machines()) {
+    for (var machine : cluster.machines()) {
       var node = machine.node();
-      if (node != null && swarm.isMember(machine)) {
+      if (node != null && cluster.isMember(machine)) {
         for (var primary : primaries) {
           String answer = question.apply(primary, node);
           if (!answer.isEmpty()) {
@@ -112,7 +112,7 @@ final class OutsideWorld {
   }
 
   /// A zone was made: whoever has a copy of an earlier one of that name gives it up.
-  void madeAnew(DomainName origin) {
+  void onZoneCreated(DomainName origin) {
     secondaries.forEach(secondary -> secondary.forget(origin));
   }
 

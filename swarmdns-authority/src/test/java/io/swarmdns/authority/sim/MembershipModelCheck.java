@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A [MembershipReconciler] lives through what is made up from a seed, over a log that does what it is
-/// told: each time it looks, it must ask for what [KeeperModel] allows, and for nothing else.
-final class KeeperQuestions {
-  private static final int LOOKS = 60;
+/// told: each time it looks, it must ask for what [MembershipModel] allows, and for nothing else.
+final class MembershipModelCheck {
+  private static final int TICKS = 60;
   private static final int FIRST_PORT = 7_000;
   private static final String SELF = PeerIds.of("n0", 1);
 
@@ -47,18 +47,18 @@ final class KeeperQuestions {
   private final List<Node> nodes = new ArrayList<>();
   private final SettingsSource settings = new SettingsSource();
   private final RecordingLog log;
-  private final KeeperModel model = new KeeperModel(SELF);
-  private final MembershipReconciler keeper;
+  private final MembershipModel model = new MembershipModel(SELF);
+  private final MembershipReconciler reconciler;
   private long nowMillis = 1_800_000_000_000L;
-  private boolean leads = true;
-  private RecordingLog.@Nullable Asked underWay;
+  private boolean isLeader = true;
+  private RecordingLog.@Nullable Request inFlight;
 
   private static final class Node {
     final String name;
     final Role role;
     final String region;
     boolean alive = true;
-    int beginning = 1;
+    int incarnation = 1;
     int port = FIRST_PORT;
     long aliveSinceMillis;
 
@@ -70,18 +70,18 @@ final class KeeperQuestions {
     }
 
     String peerId() {
-      return PeerIds.of(name, beginning);
+      return PeerIds.of(name, incarnation);
     }
 
-    GossipNode heard() {
+    GossipNode gossipNode() {
       return new GossipNode(name, peerId(), name, port, region, aliveSinceMillis);
     }
   }
 
-  KeeperQuestions(long seed) {
+  MembershipModelCheck(long seed) {
     random = new Random(seed);
     log = new RecordingLog(SELF, Set.of(new LogMember(SELF, "n0", FIRST_PORT, Vote.VOTER)));
-    keeper =
+    reconciler =
         new MembershipReconciler(
             log,
             () -> GroupRoster.of(settings.now(), 0),
@@ -90,12 +90,12 @@ final class KeeperQuestions {
             () -> Instant.ofEpochMilli(nowMillis));
   }
 
-  void ask() {
+  void run() {
     setUp();
-    for (int i = 0; i < LOOKS; i++) {
-      happen();
-      look();
-      nowMillis += STEPS_MILLIS[random.nextInt(i < LOOKS / 2 ? 4 : STEPS_MILLIS.length)];
+    for (int i = 0; i < TICKS; i++) {
+      randomEvent();
+      tickAndCheck();
+      nowMillis += STEPS_MILLIS[random.nextInt(i < TICKS / 2 ? 4 : STEPS_MILLIS.length)];
     }
   }
 
@@ -109,11 +109,11 @@ final class KeeperQuestions {
       nodes.add(node);
       settings.set(enrolment(node, false));
       if (i > 0 && random.nextBoolean()) {
-        log.make(
+        log.apply(
             new MemberChange.Add(
                 new LogMember(node.peerId(), node.name, node.port, Vote.LISTENER)));
         if (node.role == Role.PRIMARY) {
-          log.make(new MemberChange.Promote(node.peerId(), Vote.VOTER));
+          log.apply(new MemberChange.Promote(node.peerId(), Vote.VOTER));
         }
         node.alive = random.nextInt(4) != 0; // else it was dead before this one began
       }
@@ -137,15 +137,15 @@ final class KeeperQuestions {
   }
 
   /// Something happens, or nothing.
-  private void happen() {
+  private void randomEvent() {
     var node = nodes.get(random.nextInt(nodes.size()));
     boolean isSelf = node.name.equals("n0");
     switch (random.nextInt(14)) {
-      case 0, 1 -> node.alive = isSelf || !node.alive && returns(node);
+      case 0, 1 -> node.alive = isSelf || !node.alive && revive(node);
       case 2 -> {
         if (!isSelf) {
-          node.beginning++;
-          node.alive = returns(node);
+          node.incarnation++;
+          node.alive = revive(node);
         }
       }
       case 3 -> node.port++;
@@ -153,19 +153,19 @@ final class KeeperQuestions {
       case 5, 6 -> settings.set(enrolment(node, false));
       case 7 -> settings.set(SettingsChange.newBuilder().addRemove(key(node)));
       case 8 -> {
-        leads = !leads;
-        log.leads(leads);
-        underWay = null; // of no interest to who does not lead
+        isLeader = !isLeader;
+        log.leading(isLeader);
+        inFlight = null; // of no interest to who does not lead
       }
-      default -> leads = true;
+      default -> isLeader = true;
     }
-    log.leads(leads);
+    log.leading(isLeader);
     if (random.nextInt(4) == 0) {
       progress();
     }
-    var pending = underWay;
+    var pending = inFlight;
     if (pending != null && random.nextInt(3) != 0) {
-      settle(pending);
+      complete(pending);
     }
   }
 
@@ -173,7 +173,7 @@ final class KeeperQuestions {
     return Settings.key(Kind.NODE, node.name);
   }
 
-  private boolean returns(Node node) {
+  private boolean revive(Node node) {
     node.aliveSinceMillis = nowMillis + random.nextInt(-1, 2); // a clock is set now and then
     return true;
   }
@@ -181,13 +181,13 @@ final class KeeperQuestions {
   /// The nodes get entries, some all of them.
   private void progress() {
     long committed = COMMITTED[random.nextInt(COMMITTED.length)];
-    log.reaches(committed);
+    log.setCommitted(committed);
     for (var node : nodes) {
       if (random.nextInt(4) == 0) {
-        log.isNotHeardOf(node.peerId());
+        log.forgetFollower(node.peerId());
       } else {
         boolean lags = random.nextInt(3) == 0;
-        log.matches(
+        log.setMatchIndex(
             node.peerId(),
             Math.max(-1, committed - (lags ? LAGS[random.nextInt(LAGS.length)] : 0)),
             random.nextInt(3) == 0 ? SILENT_MILLIS[random.nextInt(SILENT_MILLIS.length)] : 100);
@@ -196,44 +196,44 @@ final class KeeperQuestions {
   }
 
   /// What was asked for is done, or has failed.
-  private void settle(RecordingLog.Asked asked) {
-    underWay = null;
+  private void complete(RecordingLog.Request asked) {
+    inFlight = null;
     if (random.nextInt(4) == 0) {
       asked.done().completeExceptionally(new OutcomeUnknownException("so it is", null));
       return;
     }
     if (asked.change() instanceof MemberChange change) {
-      log.make(change);
+      log.apply(change);
     } else {
-      leads = random.nextBoolean();
-      log.leads(leads);
+      isLeader = random.nextBoolean();
+      log.leading(isLeader);
     }
     asked.done().complete(null);
   }
 
   private Map<String, GossipNode> alive() {
     var alive = new TreeMap<String, GossipNode>();
-    nodes.stream().filter(node -> node.alive).forEach(node -> alive.put(node.name, node.heard()));
+    nodes.stream().filter(node -> node.alive).forEach(node -> alive.put(node.name, node.gossipNode()));
     return alive;
   }
 
-  private void look() {
+  private void tickAndCheck() {
     var now = settings.now();
     var allowed =
-        model.see(
-            new KeeperModel.Look(
+        model.observe(
+            new MembershipModel.Observation(
                 nowMillis,
-                leads,
-                leads && underWay == null,
+                isLeader,
+                isLeader && inFlight == null,
                 alive(),
                 new HashMap<>(now.nodes()),
                 now.wantedVoters(),
                 log.status()));
-    keeper.tick();
-    var asked = log.takeAsked();
+    reconciler.tick();
+    var asked = log.takeRequest();
     if (asked.isEmpty() != allowed.isEmpty()
         || asked.filter(it -> !allowed.contains(it.change())).isPresent()) {
-      throw new Violation(
+      throw new InvariantViolation(
           "the keeper asks for "
               + asked
               + ", allowed are "
@@ -244,7 +244,7 @@ final class KeeperQuestions {
               + log.status());
     }
     if (asked.isPresent()) {
-      underWay = asked.get();
+      inFlight = asked.get();
     }
   }
 }

@@ -26,10 +26,10 @@ import java.util.Set;
 /// Edits one after the other while nothing is broken and nobody else edits: what becomes of each is
 /// certain then. Without it, an edit that is refused for no reason would not be noticed, as amid
 /// faults hardly any refusal can be judged.
-final class RestProbe {
+final class QuiescentProbe {
   private static final DomainName ORIGIN = DomainName.parse("probe.test.");
-  private static final DomainName THERE = DomainName.parse("w0.probe.test.");
-  private static final DomainName NOT_THERE = DomainName.parse("w9.probe.test.");
+  private static final DomainName PRESENT = DomainName.parse("w0.probe.test.");
+  private static final DomainName ABSENT = DomainName.parse("w9.probe.test.");
   private static final int TYPE_TXT = 16;
   private static final int FIRST_SERIAL = 4_294_967; // all four bytes matter
   private static final int TOO_LARGE_RECORDS = 100;
@@ -37,68 +37,68 @@ final class RestProbe {
   private static final Set<Refused.Kind> BY_PRECONDITION =
       Set.of(Refused.Kind.PRECONDITION, Refused.Kind.NO_SUCH_ZONE, Refused.Kind.ZONE_EXISTS);
 
-  private final SimSwarm swarm;
+  private final ClusterSimulation cluster;
   private final Workload workload;
 
-  RestProbe(SimSwarm swarm, Workload workload) {
-    this.swarm = swarm;
+  QuiescentProbe(ClusterSimulation cluster, Workload workload) {
+    this.cluster = cluster;
     this.workload = workload;
   }
 
-  void ask() {
+  void run() {
     settings();
     var first = content(FIRST_SERIAL);
-    done(upload(first), 1);
-    refused(zones(List.of(), new SimEdit.Whole(ORIGIN, first, true)), Refused.Kind.ZONE_EXISTS);
-    done(zones(holding(FIRST_SERIAL), steps(set(THERE, "new"))), 1);
-    for (var condition : broken()) {
-      var outcome = swarm.askAtRest(zones(List.of(condition), steps(set(THERE, "never"))));
-      if (!(outcome instanceof EditOutcome.Rejected(var why))
-          || !BY_PRECONDITION.contains(why.getKind())) {
-        throw new Violation("at rest, against " + condition + ": " + outcome);
+    assertCommitted(upload(first), 1);
+    assertRejected(zones(List.of(), new SimEdit.FullZone(ORIGIN, first, true)), Refused.Kind.ZONE_EXISTS);
+    assertCommitted(zones(satisfied(FIRST_SERIAL), steps(set(PRESENT, "new"))), 1);
+    for (var condition : violated()) {
+      var outcome = cluster.submitWhenQuiet(zones(List.of(condition), steps(set(PRESENT, "never"))));
+      if (!(outcome instanceof EditOutcome.Rejected(var reason))
+          || !BY_PRECONDITION.contains(reason.getKind())) {
+        throw new InvariantViolation("at rest, against " + condition + ": " + outcome);
       }
     }
-    done(zones(List.of(), steps(new DeleteRRset(NOT_THERE, TYPE_TXT))), 0);
-    done(zones(List.of(), steps(set(NOT_THERE, "a")), steps("probe2.test.")), 2);
-    done(zones(List.of(), new SimEdit.RollBack(ORIGIN, FIRST_SERIAL + 1)), 1);
-    done(zones(List.of(), new SimEdit.RollBack(ORIGIN, FIRST_SERIAL)), 1);
-    refused(
+    assertCommitted(zones(List.of(), steps(new DeleteRRset(ABSENT, TYPE_TXT))), 0);
+    assertCommitted(zones(List.of(), steps(set(ABSENT, "a")), steps("probe2.test.")), 2);
+    assertCommitted(zones(List.of(), new SimEdit.RollBack(ORIGIN, FIRST_SERIAL + 1)), 1);
+    assertCommitted(zones(List.of(), new SimEdit.RollBack(ORIGIN, FIRST_SERIAL)), 1);
+    assertRejected(
         zones(List.of(), new SimEdit.RollBack(ORIGIN, FIRST_SERIAL - 1)),
         Refused.Kind.NO_SUCH_SERIAL);
-    refused(zones(List.of(), steps(tooLarge())), Refused.Kind.TOO_LARGE);
-    long index = done(upload(content(FIRST_SERIAL + 100)), 1);
-    swarm.requireLive(index);
-    done(zones(List.of(), new SimEdit.Removal(ORIGIN), removal("probe2.test.")), 2);
-    refused(zones(List.of(), steps(set(THERE, "x"))), Refused.Kind.NO_SUCH_ZONE);
-    refused(
+    assertRejected(zones(List.of(), steps(tooLarge())), Refused.Kind.TOO_LARGE);
+    long index = assertCommitted(upload(content(FIRST_SERIAL + 100)), 1);
+    cluster.requireLive(index);
+    assertCommitted(zones(List.of(), new SimEdit.Removal(ORIGIN), removal("probe2.test.")), 2);
+    assertRejected(zones(List.of(), steps(set(PRESENT, "x"))), Refused.Kind.NO_SUCH_ZONE);
+    assertRejected(
         zones(List.of(), new SimEdit.RollBack(ORIGIN, FIRST_SERIAL)), Refused.Kind.NO_SUCH_ZONE);
-    swarm.requireLive(done(zones(List.of(), new SimEdit.Whole(ORIGIN, first, true)), 1));
+    cluster.requireLive(assertCommitted(zones(List.of(), new SimEdit.FullZone(ORIGIN, first, true)), 1));
   }
 
   /// One more edit, which all nodes have in the end.
-  void again() {
+  void editOnceMore() {
     long index =
-        done(
+        assertCommitted(
             zones(
                 List.of(),
-                new SimEdit.Steps(ORIGIN, List.of(set(NOT_THERE, "after a long peace")), false)),
+                new SimEdit.Incremental(ORIGIN, List.of(set(ABSENT, "after a long peace")), false)),
             1);
-    swarm.requireLive(index);
+    cluster.requireLive(index);
   }
 
   private void settings() {
     var key = Settings.key(Kind.TSIG_KEY, "probe");
     var one = setting("one");
     var change = SettingsChange.newBuilder().setAuthor("probe");
-    done(settings(change.clone().addAbsent(key).addSet(one)), 0);
-    refused(settings(change.clone().addAbsent(key).addSet(one)), Refused.Kind.PRECONDITION);
-    done(settings(change.clone().addExpected(one).addSet(setting("two"))), 0);
-    refused(settings(change.clone().addExpected(one).addRemove(key)), Refused.Kind.PRECONDITION);
-    done(settings(change.clone().addRemove(key)), 0);
+    assertCommitted(settings(change.clone().addAbsent(key).addSet(one)), 0);
+    assertRejected(settings(change.clone().addAbsent(key).addSet(one)), Refused.Kind.PRECONDITION);
+    assertCommitted(settings(change.clone().addExpected(one).addSet(setting("two"))), 0);
+    assertRejected(settings(change.clone().addExpected(one).addRemove(key)), Refused.Kind.PRECONDITION);
+    assertCommitted(settings(change.clone().addRemove(key)), 0);
     var all = change.clone();
     ofEachKind().forEach(all::addSet);
-    done(settings(all), 0);
-    refused(settings(change.clone().addExpected(one)), Refused.Kind.PRECONDITION);
+    assertCommitted(settings(all), 0);
+    assertRejected(settings(change.clone().addExpected(one)), Refused.Kind.PRECONDITION);
   }
 
   /// Settings that nodes only keep here; those that steer the swarm have been set before.
@@ -138,24 +138,24 @@ final class RestProbe {
   }
 
   /// The edit is made, and asked for again, is not made again.
-  private long done(SimEdit edit, int zones) {
-    if (!(swarm.askAtRest(edit) instanceof EditOutcome.Committed first)
+  private long assertCommitted(SimEdit edit, int zones) {
+    if (!(cluster.submitWhenQuiet(edit) instanceof EditOutcome.Committed first)
         || first.zones().size() != zones) {
-      throw new Violation("at rest, not made as it should be: " + edit.text());
+      throw new InvariantViolation("at rest, not made as it should be: " + edit.text());
     }
-    if (!(swarm.askAtRest(edit) instanceof EditOutcome.Committed again)
+    if (!(cluster.submitWhenQuiet(edit) instanceof EditOutcome.Committed again)
         || !again.repeated()
         || again.index() != first.index()
         || !again.zones().equals(first.zones())) {
-      throw new Violation("at rest, made twice: " + edit.text());
+      throw new InvariantViolation("at rest, made twice: " + edit.text());
     }
     return first.index();
   }
 
-  private void refused(SimEdit edit, Refused.Kind kind) {
-    var outcome = swarm.askAtRest(edit);
-    if (!(outcome instanceof EditOutcome.Rejected(var why)) || why.getKind() != kind) {
-      throw new Violation("at rest, not refused as " + kind + ": " + edit.text() + ": " + outcome);
+  private void assertRejected(SimEdit edit, Refused.Kind kind) {
+    var outcome = cluster.submitWhenQuiet(edit);
+    if (!(outcome instanceof EditOutcome.Rejected(var reason)) || reason.getKind() != kind) {
+      throw new InvariantViolation("at rest, not refused as " + kind + ": " + edit.text() + ": " + outcome);
     }
   }
 
@@ -165,17 +165,17 @@ final class RestProbe {
 
   private SimEdit upload(ModelZone content) {
     var id = workload.nextId();
-    return new SimEdit.Zones(id, List.of(new SimEdit.Whole(ORIGIN, content, false)), List.of(), id);
+    return new SimEdit.Zones(id, List.of(new SimEdit.FullZone(ORIGIN, content, false)), List.of(), id);
   }
 
-  private static SimEdit.Steps steps(EditOperation operation) {
-    return new SimEdit.Steps(ORIGIN, List.of(operation), false);
+  private static SimEdit.Incremental steps(EditOperation operation) {
+    return new SimEdit.Incremental(ORIGIN, List.of(operation), false);
   }
 
   /// A second zone, new.
-  private static SimEdit.Whole steps(String origin) {
+  private static SimEdit.FullZone steps(String origin) {
     var name = DomainName.parse(origin);
-    return new SimEdit.Whole(name, ModelZone.of(name, 1), true);
+    return new SimEdit.FullZone(name, ModelZone.of(name, 1), true);
   }
 
   private static SimEdit.Removal removal(String origin) {
@@ -197,7 +197,7 @@ final class RestProbe {
     for (int i = 0; i < TOO_LARGE_RECORDS; i++) {
       records.add(txt("%0250d".formatted(i)));
     }
-    return new SetRRset(THERE, TYPE_TXT, ModelZone.TTL_SECONDS, records);
+    return new SetRRset(PRESENT, TYPE_TXT, ModelZone.TTL_SECONDS, records);
   }
 
   private static ModelZone content(int serial) {
@@ -206,36 +206,36 @@ final class RestProbe {
       operations.add(set(DomainName.parse("w" + i + ".probe.test."), "text" + i + serial));
     }
     var zone = ModelZone.of(ORIGIN, serial);
-    return zone.become(zone.after(ORIGIN, operations), false).withSerial(serial);
+    return zone.withContent(zone.after(ORIGIN, operations), false).withSerial(serial);
   }
 
-  private static List<Precondition> holding(int serial) {
+  private static List<Precondition> satisfied(int serial) {
     return List.of(
         new Precondition.ZoneExists(ORIGIN),
         new Precondition.ZoneAbsent(DomainName.parse("other.test.")),
         new Precondition.SerialIs(ORIGIN, serial),
-        new Precondition.RRsetExists(ORIGIN, THERE, TYPE_TXT),
-        new Precondition.RRsetAbsent(ORIGIN, THERE, RrType.A),
-        new Precondition.NameExists(ORIGIN, THERE),
-        new Precondition.NameAbsent(ORIGIN, NOT_THERE),
+        new Precondition.RRsetExists(ORIGIN, PRESENT, TYPE_TXT),
+        new Precondition.RRsetAbsent(ORIGIN, PRESENT, RrType.A),
+        new Precondition.NameExists(ORIGIN, PRESENT),
+        new Precondition.NameAbsent(ORIGIN, ABSENT),
         new Precondition.RRsetEquals(
             ORIGIN,
-            THERE,
+            PRESENT,
             TYPE_TXT,
             Precondition.RRsetEquals.ANY_TTL,
             List.of(txt("text0" + serial))));
   }
 
-  private static List<Precondition> broken() {
+  private static List<Precondition> violated() {
     return List.of(
         new Precondition.ZoneAbsent(ORIGIN),
         new Precondition.ZoneExists(DomainName.parse("other.test.")),
         new Precondition.SerialIs(ORIGIN, FIRST_SERIAL),
-        new Precondition.RRsetExists(ORIGIN, THERE, RrType.A),
-        new Precondition.RRsetAbsent(ORIGIN, THERE, TYPE_TXT),
-        new Precondition.NameExists(ORIGIN, NOT_THERE),
-        new Precondition.NameAbsent(ORIGIN, THERE),
+        new Precondition.RRsetExists(ORIGIN, PRESENT, RrType.A),
+        new Precondition.RRsetAbsent(ORIGIN, PRESENT, TYPE_TXT),
+        new Precondition.NameExists(ORIGIN, ABSENT),
+        new Precondition.NameAbsent(ORIGIN, PRESENT),
         new Precondition.RRsetEquals(
-            ORIGIN, THERE, TYPE_TXT, Precondition.RRsetEquals.ANY_TTL, List.of(txt("other"))));
+            ORIGIN, PRESENT, TYPE_TXT, Precondition.RRsetEquals.ANY_TTL, List.of(txt("other"))));
   }
 }

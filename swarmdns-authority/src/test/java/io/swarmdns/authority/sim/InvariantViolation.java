@@ -1,10 +1,10 @@
 package io.swarmdns.authority.sim;
 
 /// Something that must never be so has been so.
-final class Violation extends AssertionError {
+final class InvariantViolation extends AssertionError {
   private static final long serialVersionUID = 1;
 
-  Violation(String what) {
+  InvariantViolation(String what) {
     super(what);
   }
 }

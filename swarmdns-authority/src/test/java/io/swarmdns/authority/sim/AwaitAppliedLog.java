@@ -6,7 +6,7 @@ import io.swarmdns.gossip.log.ReplicatedLog;
 
 /// A log for those who sleep until what is committed is applied: it tells them how far it is when
 /// that is so, or when it takes too long.
-record AppliedLog(ReplicatedLog log, SimThreads threads) implements ForwardingLog {
+record AwaitAppliedLog(ReplicatedLog log, SimThreads threads) implements ForwardingLog {
   private static final long WAIT_MICROS_MAX = 5_000_000;
 
   @Override

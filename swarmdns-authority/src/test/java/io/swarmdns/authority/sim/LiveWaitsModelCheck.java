@@ -17,12 +17,12 @@ import java.util.concurrent.CompletableFuture;
 
 /// A [ProgressTracker] and those who wait at it hear made-up news from a seed; what they say is
 /// compared with plain collections after each.
-final class LiveQuestions {
-  private static final int NEWS = 120;
+final class LiveWaitsModelCheck {
+  private static final int EVENTS = 120;
   private static final int WAITS_MAX = 6;
   private static final String SELF = "a";
   private static final List<String> NODES = List.of(SELF, "b", "c", "d");
-  private static final List<String> EXCUSES = List.of("", "", "dead", "draining");
+  private static final List<String> SKIP_REASONS = List.of("", "", "dead", "draining");
   private static final String TOO_LATE = "too late";
 
   /// Own digests that are kept.
@@ -30,35 +30,35 @@ final class LiveQuestions {
 
   private final Random random;
   private final boolean isLong;
-  private final ProgressTracker board = new ProgressTracker();
+  private final ProgressTracker tracker = new ProgressTracker();
   private final Map<String, String> enrolled = new TreeMap<>();
-  private final LiveWaits waits = new LiveWaits(board, () -> enrolled);
+  private final LiveWaits waits = new LiveWaits(tracker, () -> enrolled);
   private final Map<String, AppliedReport> reports = new TreeMap<>();
   private final TreeMap<Long, ByteString> digests = new TreeMap<>();
   private final Set<String> diverged = new TreeSet<>();
   private final List<Wait> waiting = new ArrayList<>();
   private long ownIndex = -1;
-  private int told;
+  private int notifications;
 
   /// Somebody who waits.
   ///
-  /// @param heard of which nodes it was told, in that order
-  private record Wait(long index, List<String> heard, CompletableFuture<List<NodeLive>> outcome) {}
+  /// @param reported of which nodes it was told, in that order
+  private record Wait(long index, List<String> reported, CompletableFuture<List<NodeLive>> outcome) {}
 
   /// @param isLong whether more is applied than digests are kept
-  LiveQuestions(long seed, boolean isLong) {
+  LiveWaitsModelCheck(long seed, boolean isLong) {
     random = new Random(seed);
     this.isLong = isLong;
-    board.subscribe(() -> told++);
+    tracker.subscribe(() -> notifications++);
   }
 
-  void ask() {
+  void run() {
     NODES.forEach(node -> enrolled.put(node, ""));
-    for (int i = 0; i < NEWS; i++) {
-      int before = told;
-      boolean isNews = happen();
-      if (isNews != told > before) {
-        throw new Violation("listeners of the board were told of no news, or not of news");
+    for (int i = 0; i < EVENTS; i++) {
+      int before = notifications;
+      boolean isNews = randomEvent();
+      if (isNews != notifications > before) {
+        throw new InvariantViolation("listeners of the board were told of no news, or not of news");
       }
       compare();
     }
@@ -69,27 +69,27 @@ final class LiveQuestions {
     }
   }
 
-  private boolean happen() {
+  private boolean randomEvent() {
     String other = NODES.get(1 + random.nextInt(NODES.size() - 1));
     return switch (random.nextInt(12)) {
-      case 0, 1, 2, 3 -> own();
-      case 4, 5, 6 -> hear(report(other, ownIndex + random.nextInt(-3, 2)));
+      case 0, 1, 2, 3 -> recordLocal();
+      case 4, 5, 6 -> recordPeer(report(other, ownIndex + random.nextInt(-3, 2)));
       case 7 -> {
-        board.forget(other);
+        tracker.forget(other);
         reports.remove(other);
         diverged.remove(other);
         yield true;
       }
       case 8 -> {
         if (random.nextInt(4) == 0) {
-          board.reset();
+          tracker.reset();
           digests.clear();
           diverged.clear();
         }
         yield false;
       }
       case 9 -> {
-        enrolled.put(other, EXCUSES.get(random.nextInt(EXCUSES.size())));
+        enrolled.put(other, SKIP_REASONS.get(random.nextInt(SKIP_REASONS.size())));
         if (random.nextInt(6) == 0) {
           enrolled.remove(other);
         }
@@ -112,10 +112,10 @@ final class LiveQuestions {
     };
   }
 
-  private boolean own() {
+  private boolean recordLocal() {
     ownIndex++;
     var report = report(SELF, ownIndex);
-    board.recordLocal(report);
+    tracker.recordLocal(report);
     reports.put(SELF, report);
     digests.put(ownIndex, report.getDigest());
     if (digests.size() > DIGESTS_MAX) {
@@ -139,8 +139,8 @@ final class LiveQuestions {
         .build();
   }
 
-  private boolean hear(AppliedReport report) {
-    board.recordPeer(report);
+  private boolean recordPeer(AppliedReport report) {
+    tracker.recordPeer(report);
     String node = report.getNode();
     var known = reports.get(node);
     if (known != null && known.getIndex() > report.getIndex()) {
@@ -167,7 +167,7 @@ final class LiveQuestions {
                 index,
                 live -> {
                   if (!live.getLive() || !live.getReason().isEmpty()) {
-                    throw new Violation("told of one that is not live: " + live);
+                    throw new InvariantViolation("told of one that is not live: " + live);
                   }
                   heard.add(live.getNode());
                 })));
@@ -188,13 +188,13 @@ final class LiveQuestions {
 
   private void compare() {
     for (String node : NODES) {
-      require(board.index(node) == index(node), "another index of " + node);
-      require(board.hasDiverged(node) == diverged.contains(node), node + " has diverged, or not");
+      require(tracker.index(node) == index(node), "another index of " + node);
+      require(tracker.hasDiverged(node) == diverged.contains(node), node + " has diverged, or not");
     }
-    require(board.all().equals(List.copyOf(reports.values())), "other reports");
+    require(tracker.all().equals(List.copyOf(reports.values())), "other reports");
     for (var wait : List.copyOf(waiting)) {
-      var heard = new HashSet<>(wait.heard());
-      require(heard.size() == wait.heard().size(), "told of a node twice");
+      var heard = new HashSet<>(wait.reported());
+      require(heard.size() == wait.reported().size(), "told of a node twice");
       for (String node : enrolled.keySet()) {
         require(index(node) < wait.index() || heard.contains(node), "not told of " + node);
       }
@@ -212,9 +212,9 @@ final class LiveQuestions {
 
   private void requireOutcome(Wait wait, String reason) {
     var expected = new ArrayList<NodeLive>();
-    enrolled.forEach((node, excuse) -> {
+    enrolled.forEach((node, skipReason) -> {
       boolean live = index(node) >= wait.index();
-      String why = excuse.isEmpty() ? reason : excuse;
+      String why = skipReason.isEmpty() ? reason : skipReason;
       expected.add(
           NodeLive.newBuilder().setNode(node).setLive(live).setReason(live ? "" : why).build());
     });
@@ -224,21 +224,21 @@ final class LiveQuestions {
   /// So many own digests that the oldest are not kept, and others' at that bound.
   private void manyDigests() {
     for (int i = 0; i < DIGESTS_MAX + 10; i++) {
-      own();
+      recordLocal();
     }
     String node = NODES.getLast();
     for (long index = digests.firstKey() - 2; index < digests.firstKey() + 3; index++) {
-      board.forget(node);
+      tracker.forget(node);
       reports.remove(node);
       diverged.remove(node);
-      hear(report(node, index).toBuilder().setDigest(ByteString.copyFromUtf8("other")).build());
+      recordPeer(report(node, index).toBuilder().setDigest(ByteString.copyFromUtf8("other")).build());
       compare();
     }
   }
 
   private void require(boolean holds, String what) {
     if (!holds) {
-      throw new Violation(
+      throw new InvariantViolation(
           what + ": heard were " + reports + ", enrolled are " + enrolled + ", " + waiting);
     }
   }

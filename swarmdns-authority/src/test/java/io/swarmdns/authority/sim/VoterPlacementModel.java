@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 /// @param voters peer ids
 /// @param listeners peer ids
 /// @param leader one of the voters
-record PlacementModel(
+record VoterPlacementModel(
     List<LogNode> nodes, Set<String> voters, Set<String> listeners, String leader, int wanted) {
 
-  PlacementModel {
+  VoterPlacementModel {
     nodes = List.copyOf(nodes);
     voters = new TreeSet<>(voters);
     listeners = new TreeSet<>(listeners);
@@ -36,13 +36,13 @@ record PlacementModel(
   Set<MemberStep> allowed() {
     return Stream.<Supplier<Set<MemberStep>>>of(
             this::admissions,
-            this::replacementsOfTheGone,
+            this::replacements,
             this::removalsOfVoters,
             this::removalsOfListeners,
-            this::swapsOfTheLeaving,
-            this::demotionsOfTheDraining,
+            this::swaps,
+            this::drainDemotions,
             this::promotions,
-            this::heirs,
+            this::successorPromotions,
             this::demotions,
             this::swapsForSpread)
         .map(Supplier::get)
@@ -63,7 +63,7 @@ record PlacementModel(
     return steps;
   }
 
-  private Set<MemberStep> replacementsOfTheGone() {
+  private Set<MemberStep> replacements() {
     Set<MemberStep> steps = new HashSet<>();
     for (String voter : otherVoters()) {
       if (isGone(voter)) {
@@ -83,7 +83,7 @@ record PlacementModel(
           enrolled(voter)
               .map(node -> node.draining() || voters.contains(node.peerId()))
               .orElse(true);
-      if (isGone(voter) && mayGo && canDecide(without(voter))) {
+      if (isGone(voter) && mayGo && hasQuorum(without(voter))) {
         steps.add(new MemberStep.Remove(voter));
       }
     }
@@ -96,7 +96,7 @@ record PlacementModel(
     return steps;
   }
 
-  private Set<MemberStep> swapsOfTheLeaving() {
+  private Set<MemberStep> swaps() {
     Set<MemberStep> steps = new HashSet<>();
     for (String voter : otherVoters()) {
       boolean leaves =
@@ -120,20 +120,20 @@ record PlacementModel(
   /// Never from an odd number to an even one, unless the next odd one can be had.
   private Set<MemberStep> promotions() {
     int nextOdd = voters.size() + (voters.size() % 2 == 0 ? 1 : 2);
-    return voters.size() < wanted && nextOdd <= voters.size() + ready().size()
-        ? promotions(voters, ready())
+    return voters.size() < wanted && nextOdd <= voters.size() + candidates().size()
+        ? promotions(voters, candidates())
         : Set.of();
   }
 
   /// Only who can lead is an heir.
-  private Set<MemberStep> heirs() {
+  private Set<MemberStep> successorPromotions() {
     boolean hasHeir =
         without(leader).stream()
             .map(this::member)
             .flatMap(Optional::stream)
             .anyMatch(node -> isAlive(node) && !node.draining() && node.role() == Role.PRIMARY);
-    var able = ready().stream().filter(node -> node.role() == Role.PRIMARY).toList();
-    return isToLeave(leader) && !hasHeir ? promotions(without(leader), able) : Set.of();
+    var able = candidates().stream().filter(node -> node.role() == Role.PRIMARY).toList();
+    return isLeaving(leader) && !hasHeir ? promotions(without(leader), able) : Set.of();
   }
 
   private Set<MemberStep> promotions(Set<String> others, List<LogNode> able) {
@@ -143,8 +143,8 @@ record PlacementModel(
   }
 
   /// Only where the swarm would stand still once all that are to leave have stopped.
-  private Set<MemberStep> demotionsOfTheDraining() {
-    long toLeave = otherVoters().stream().filter(this::isToLeave).count();
+  private Set<MemberStep> drainDemotions() {
+    long toLeave = otherVoters().stream().filter(this::isLeaving).count();
     return 2 * toLeave < voters.size()
         ? Set.of()
         : demotions(
@@ -154,19 +154,19 @@ record PlacementModel(
   }
 
   private Set<MemberStep> demotions() {
-    return voters.size() <= wanted || isToLeave(leader) ? Set.of() : demotions(otherVoters());
+    return voters.size() <= wanted || isLeaving(leader) ? Set.of() : demotions(otherVoters());
   }
 
   private Set<MemberStep> demotions(Collection<String> able) {
     var may = new ArrayList<String>();
-    able.stream().filter(voter -> canDecide(without(voter))).forEach(may::add);
-    if (may.stream().anyMatch(this::isToLeave)) {
-      may.removeIf(voter -> !isToLeave(voter));
+    able.stream().filter(voter -> hasQuorum(without(voter))).forEach(may::add);
+    if (may.stream().anyMatch(this::isLeaving)) {
+      may.removeIf(voter -> !isLeaving(voter));
     }
-    long longest = may.stream().mapToLong(this::silence).max().orElse(0);
+    long longest = may.stream().mapToLong(this::silentMillis).max().orElse(0);
     Set<MemberStep> steps = new HashSet<>();
     may.stream()
-        .filter(voter -> silence(voter) == longest)
+        .filter(voter -> silentMillis(voter) == longest)
         .forEach(voter -> steps.add(new MemberStep.Demote(voter)));
     return steps;
   }
@@ -174,12 +174,12 @@ record PlacementModel(
   /// Swaps that give a vote to a region without one and take none's last.
   private Set<MemberStep> swapsForSpread() {
     Set<MemberStep> steps = new HashSet<>();
-    if (!knowsWhereAllVotersAre()) {
+    if (!allRegionsKnown()) {
       return steps;
     }
     int before = regions(voters).size();
     for (String voter : otherVoters()) {
-      for (var node : ready()) {
+      for (var node : candidates()) {
         var after = without(voter);
         after.add(node.peerId());
         if (regions(after).size() > before) {
@@ -193,7 +193,7 @@ record PlacementModel(
   /// The most regions that as many voters can be in, of all that could vote: by trying all of them.
   int mostRegions() {
     var able = new ArrayList<>(otherVoters());
-    ready().forEach(node -> able.add(node.peerId()));
+    candidates().forEach(node -> able.add(node.peerId()));
     int most = 0;
     for (int chosen = 0; chosen < 1 << able.size(); chosen++) {
       if (Integer.bitCount(chosen) == voters.size() - 1) {
@@ -214,14 +214,14 @@ record PlacementModel(
     return regions(voters).size();
   }
 
-  boolean knowsWhereAllVotersAre() {
+  boolean allRegionsKnown() {
     return voters.stream()
         .map(this::member)
         .allMatch(node -> node.filter(it -> isAlive(it) || !it.region().isEmpty()).isPresent());
   }
 
   /// The situation after a step.
-  PlacementModel after(MemberStep step) {
+  VoterPlacementModel after(MemberStep step) {
     var votes = new TreeSet<>(voters);
     var others = new TreeSet<>(listeners);
     switch (step) {
@@ -239,17 +239,17 @@ record PlacementModel(
       case MemberStep.Remove(String peer) ->
           move(peer, votes.contains(peer) ? votes : others, new TreeSet<>());
     }
-    return new PlacementModel(nodes, votes, others, leader, wanted);
+    return new VoterPlacementModel(nodes, votes, others, leader, wanted);
   }
 
   private static void move(String peer, Set<String> from, Set<String> to) {
     if (!from.isEmpty() && !from.remove(peer) || !to.add(peer)) {
-      throw new Violation("a step that cannot be made: " + peer + " from " + from + " to " + to);
+      throw new InvariantViolation("a step that cannot be made: " + peer + " from " + from + " to " + to);
     }
   }
 
   private Set<String> successors(String voter) {
-    return best(without(voter), ready());
+    return best(without(voter), candidates());
   }
 
   /// Those with whom the others' votes are spread most evenly; of these the primaries, if any is
@@ -277,7 +277,7 @@ record PlacementModel(
   }
 
   /// Who may be given a vote.
-  private List<LogNode> ready() {
+  private List<LogNode> candidates() {
     return nodes.stream()
         .filter(node -> listeners.contains(node.peerId()))
         .filter(node -> node.role() != Role.BACKUP && !node.draining())
@@ -303,7 +303,7 @@ record PlacementModel(
   }
 
   /// Whether more than half of them are alive and answer the leader.
-  private boolean canDecide(Set<String> peers) {
+  private boolean hasQuorum(Set<String> peers) {
     long alive =
         peers.stream()
             .filter(
@@ -336,11 +336,11 @@ record PlacementModel(
     return enrolled(peer).map(node -> isLater(node.peerId(), peer)).orElse(true);
   }
 
-  private boolean isToLeave(String peer) {
+  private boolean isLeaving(String peer) {
     return member(peer).map(LogNode::draining).orElseGet(() -> isGone(peer));
   }
 
-  private long silence(String peer) {
+  private long silentMillis(String peer) {
     return member(peer).map(LogNode::silentForMillis).orElse(0L);
   }
 
@@ -354,7 +354,7 @@ record PlacementModel(
     return !peer.isEmpty()
         && !other.isEmpty()
         && name(peer).equals(name(other))
-        && beginning(peer) > beginning(other);
+        && incarnation(peer) > incarnation(other);
   }
 
   /// A peer is named after its node and its beginning, with a dot between.
@@ -362,7 +362,7 @@ record PlacementModel(
     return peer.substring(0, peer.lastIndexOf('.'));
   }
 
-  static int beginning(String peer) {
+  static int incarnation(String peer) {
     return Integer.parseInt(peer.substring(peer.lastIndexOf('.') + 1));
   }
 }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Breaks things, one after the other, and mends most of them after a while.
-final class Faults {
+final class FaultInjector {
   private static final int SECOND = 1_000_000;
 
-  private final SimSwarm swarm;
+  private final ClusterSimulation cluster;
   private final EventQueue queue;
   private final RandomGenerator random;
   private final Trace trace;
@@ -16,9 +16,9 @@ final class Faults {
   private boolean stopped;
 
   /// @param pauseMicrosMax between two faults at most
-  Faults(
-      SimSwarm swarm, EventQueue queue, RandomGenerator random, Trace trace, int pauseMicrosMax) {
-    this.swarm = swarm;
+  FaultInjector(
+      ClusterSimulation cluster, EventQueue queue, RandomGenerator random, Trace trace, int pauseMicrosMax) {
+    this.cluster = cluster;
     this.queue = queue;
     this.random = random;
     this.trace = trace;
@@ -67,73 +67,73 @@ final class Faults {
     } else if (kind < 85) {
       wipe();
     } else if (kind < 90) {
-      swarm.addNode();
+      cluster.addNode();
     } else if (kind < 94) {
-      swarm.drainOrRemove(anyone());
+      cluster.drainOrRemove(randomMachine());
     } else {
       snapshotOrHandOver();
     }
     start();
   }
 
-  private SimMachine anyone() {
-    var machines = swarm.machines();
+  private SimMachine randomMachine() {
+    var machines = cluster.machines();
     return machines.get(random.nextInt(machines.size()));
   }
 
   private void crash() {
-    var machine = anyone();
+    var machine = randomMachine();
     if (machine.isUp()) {
       trace.add(machine.name(), "crashes");
       machine.crash();
       int longest = random.nextInt(6) == 0 ? 75 * SECOND : 8 * SECOND;
-      later(SECOND / 5, longest, () -> swarm.restart(machine));
+      later(SECOND / 5, longest, () -> cluster.restart(machine));
     }
   }
 
   private void powerCut() {
     trace.add("", "power cut");
-    for (var machine : swarm.machines()) {
+    for (var machine : cluster.machines()) {
       machine.crash();
-      later(SECOND / 5, 6 * SECOND, () -> swarm.restart(machine));
+      later(SECOND / 5, 6 * SECOND, () -> cluster.restart(machine));
     }
   }
 
   private void partition() {
     var sides = new ArrayList<List<String>>(List.of(new ArrayList<>(), new ArrayList<>()));
-    for (var machine : swarm.machines()) {
+    for (var machine : cluster.machines()) {
       sides.get(random.nextInt(2)).add(machine.name());
     }
     trace.add("", "partition", sides);
     for (String left : sides.get(0)) {
       for (String right : sides.get(1)) {
-        swarm.network().cut(left, right);
-        swarm.network().cut(right, left);
+        cluster.network().cut(left, right);
+        cluster.network().cut(right, left);
       }
     }
-    later(SECOND, 15 * SECOND, () -> swarm.network().heal());
+    later(SECOND, 15 * SECOND, () -> cluster.network().heal());
   }
 
   private void oneWay() {
-    var from = anyone().name();
+    var from = randomMachine().name();
     boolean toAll = random.nextBoolean();
-    for (var machine : swarm.machines()) {
+    for (var machine : cluster.machines()) {
       if (!machine.name().equals(from) && (toAll || random.nextInt(3) == 0)) {
         trace.add("", "cut", from, machine.name());
         if (random.nextBoolean()) {
-          swarm.network().cut(from, machine.name());
+          cluster.network().cut(from, machine.name());
         } else {
-          swarm.network().cut(machine.name(), from);
+          cluster.network().cut(machine.name(), from);
         }
       }
     }
-    later(SECOND, 10 * SECOND, () -> swarm.network().heal());
+    later(SECOND, 10 * SECOND, () -> cluster.network().heal());
   }
 
   private void pause() {
-    var machine = anyone();
+    var machine = randomMachine();
     var process = machine.process();
-    if (process != null && process.runs()) {
+    if (process != null && process.isRunning()) {
       trace.add(machine.name(), "is stopped");
       process.pause();
       later(SECOND / 5, 8 * SECOND, process::resume);
@@ -141,20 +141,20 @@ final class Faults {
   }
 
   private void slow() {
-    var from = anyone().name();
-    for (var machine : swarm.machines()) {
-      swarm.network().slow(from, machine.name(), random.nextInt(SECOND / 2));
+    var from = randomMachine().name();
+    for (var machine : cluster.machines()) {
+      cluster.network().slow(from, machine.name(), random.nextInt(SECOND / 2));
     }
-    later(SECOND, 10 * SECOND, () -> swarm.network().heal());
+    later(SECOND, 10 * SECOND, () -> cluster.network().heal());
   }
 
   private void loss() {
-    swarm.network().lose(random.nextDouble() * 0.2);
-    later(SECOND, 10 * SECOND, () -> swarm.network().lose(0));
+    cluster.network().lose(random.nextDouble() * 0.2);
+    later(SECOND, 10 * SECOND, () -> cluster.network().lose(0));
   }
 
   private void diskFills() {
-    var machine = anyone();
+    var machine = randomMachine();
     boolean completely = random.nextInt(3) == 0;
     trace.add(machine.name(), completely ? "disk is full" : "disk is nearly full");
     machine.disk().setLow(true);
@@ -165,27 +165,27 @@ final class Faults {
         () -> {
           machine.disk().setLow(false);
           machine.disk().setFull(false);
-          swarm.restartIfStopped(machine);
+          cluster.restartIfStopped(machine);
         });
   }
 
   private void wipe() {
-    var machine = anyone();
-    if (swarm.mayBeWiped(machine)) {
+    var machine = randomMachine();
+    if (cluster.mayBeWiped(machine)) {
       trace.add(machine.name(), "loses its disk");
       machine.crash();
       machine.wipe();
-      later(SECOND / 2, 12 * SECOND, () -> swarm.restart(machine));
+      later(SECOND / 2, 12 * SECOND, () -> cluster.restart(machine));
     }
   }
 
   private void snapshotOrHandOver() {
-    var node = anyone().node();
-    if (node == null || !node.runs()) {
+    var node = randomMachine().node();
+    if (node == null || !node.isRunning()) {
       return;
     }
     if (random.nextBoolean()) {
-      node.log().takeSnapshotSoon();
+      node.log().requestSnapshot();
     } else {
       var members = new ArrayList<>(RaftPeer.voters(node.log().members()));
       if (!members.isEmpty()) {

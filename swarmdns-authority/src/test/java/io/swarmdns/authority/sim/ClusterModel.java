@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What all edits together should have come to, in the order in which the log has them.
-final class SwarmModel {
+final class ClusterModel {
   private final TreeMap<DomainName, ModelZone> zones = new TreeMap<>();
 
   /// What a zone was since it last became another as a whole, by serial.
@@ -26,18 +26,18 @@ final class SwarmModel {
   private final Map<DomainName, Map<Integer, ModelZone>> everSeen = new HashMap<>();
 
   /// Where in the log each zone was made last.
-  private final Map<DomainName, Long> madeAt = new HashMap<>();
+  private final Map<DomainName, Long> createdAt = new HashMap<>();
 
-  private Consumer<DomainName> made = _ -> {};
+  private Consumer<DomainName> creationListener = _ -> {};
 
   /// @param listener is told of each zone that is made, or made anew
-  void subscribeMade(Consumer<DomainName> listener) {
-    made = listener;
+  void onZoneCreated(Consumer<DomainName> listener) {
+    creationListener = listener;
   }
 
   /// The index of the entry that has made a zone; -1 when none has.
-  long madeAt(DomainName origin) {
-    return madeAt.getOrDefault(origin, -1L);
+  long createdAt(DomainName origin) {
+    return createdAt.getOrDefault(origin, -1L);
   }
 
   SortedMap<DomainName, ModelZone> zones() {
@@ -52,29 +52,29 @@ final class SwarmModel {
   ///
   /// @param index of its entry
   /// @param serials what the log says became of the zones
-  void done(SimEdit.Zones edit, long index, List<ZoneSerial> serials) {
+  void onCommitted(SimEdit.Zones edit, long index, List<ZoneSerial> serials) {
     edit.preconditions().forEach(this::require);
-    Map<String, ZoneSerial> said = new HashMap<>();
-    serials.forEach(serial -> said.put(serial.getOrigin(), serial));
+    Map<String, ZoneSerial> logged = new HashMap<>();
+    serials.forEach(serial -> logged.put(serial.getOrigin(), serial));
     for (var zone : edit.zones()) {
       var before = zones.get(zone.origin());
       var after = after(zone, before);
       boolean changed =
-          zone instanceof SimEdit.Whole whole && (before == null || !whole.content().isSame(before))
-              || !(zone instanceof SimEdit.Whole)
+          zone instanceof SimEdit.FullZone whole && (before == null || !whole.content().isSame(before))
+              || !(zone instanceof SimEdit.FullZone)
                   && after.filter(it -> it.equals(before)).isEmpty();
       if (before == null && after.isEmpty()) {
         changed = false;
       }
-      var result = said.remove(zone.origin().toString());
+      var result = logged.remove(zone.origin().toString());
       if ((result != null) != changed) {
-        throw new Violation(
+        throw new InvariantViolation(
             "edit " + id(edit) + " of " + zone + ": the log says " + result + ", not " + after);
       }
       if (result != null
           && (result.getRemoved() != after.isEmpty()
               || (after.isPresent() && result.getSerial() != after.get().serial()))) {
-        throw new Violation(
+        throw new InvariantViolation(
             "edit "
                 + id(edit)
                 + " of "
@@ -87,14 +87,14 @@ final class SwarmModel {
                 + (before == null ? "nothing" : before.serial()));
       }
       if (before == null && after.isPresent()) {
-        madeAt.put(zone.origin(), index);
-        made.accept(zone.origin());
+        createdAt.put(zone.origin(), index);
+        creationListener.accept(zone.origin());
       }
       // A zone that is brought in as it is already keeps its history.
-      put(zone.origin(), after.orElse(null), changed && zone instanceof SimEdit.Whole);
+      put(zone.origin(), after.orElse(null), changed && zone instanceof SimEdit.FullZone);
     }
-    if (!said.isEmpty()) {
-      throw new Violation("edit " + id(edit) + " changed what it did not name: " + said);
+    if (!logged.isEmpty()) {
+      throw new InvariantViolation("edit " + id(edit) + " changed what it did not name: " + logged);
     }
   }
 
@@ -120,46 +120,46 @@ final class SwarmModel {
     versions.computeIfAbsent(origin, _ -> new HashMap<>()).put(after.serial(), after);
     var other = everSeen.computeIfAbsent(origin, _ -> new HashMap<>()).put(after.serial(), after);
     if (other != null && !other.equals(after)) {
-      throw new Violation(
+      throw new InvariantViolation(
           "zone " + origin + " has had serial " + after.serial() + " with other content");
     }
     if (before != null && after.serial() - before.serial() < 0) {
-      throw new Violation(
+      throw new InvariantViolation(
           "zone " + origin + " goes from serial " + before.serial() + " back to " + after.serial());
     }
   }
 
   private Optional<ModelZone> after(SimEdit.ZoneOp op, @Nullable ModelZone before) {
     return switch (op) {
-      case SimEdit.Steps(var origin, var operations, boolean byUpdate) -> {
-        var zone = there(op, before);
-        yield Optional.of(zone.become(zone.after(origin, operations), byUpdate));
+      case SimEdit.Incremental(var origin, var operations, boolean byUpdate) -> {
+        var zone = requireZone(op, before);
+        yield Optional.of(zone.withContent(zone.after(origin, operations), byUpdate));
       }
-      case SimEdit.Whole(var origin, var content, boolean mustBeNew) -> {
+      case SimEdit.FullZone(var origin, var content, boolean mustBeNew) -> {
         if (mustBeNew && before != null) {
-          throw new Violation("zone " + origin + " was created though it was there");
+          throw new InvariantViolation("zone " + origin + " was created though it was there");
         }
         yield Optional.of(
             Optional.ofNullable(before).filter(zone -> zone.isSame(content)).orElse(content));
       }
       case SimEdit.Removal _ -> Optional.empty();
       case SimEdit.RollBack(var origin, int serial) -> {
-        var now = there(op, before);
+        var now = requireZone(op, before);
         var was = versions.getOrDefault(origin, Map.of()).get(serial);
         if (was == null) {
-          throw new Violation("zone " + origin + " went back to " + serial + ", never its serial");
+          throw new InvariantViolation("zone " + origin + " went back to " + serial + ", never its serial");
         }
         yield Optional.of(
             serial == now.serial()
                 ? now
-                : now.become(was.rrsets(), false).withSerial(now.serial() + 1));
+                : now.withContent(was.rrsets(), false).withSerial(now.serial() + 1));
       }
     };
   }
 
-  private static ModelZone there(SimEdit.ZoneOp op, @Nullable ModelZone zone) {
+  private static ModelZone requireZone(SimEdit.ZoneOp op, @Nullable ModelZone zone) {
     if (zone == null) {
-      throw new Violation("done without the zone: " + op);
+      throw new InvariantViolation("done without the zone: " + op);
     }
     return zone;
   }
@@ -183,7 +183,7 @@ final class SwarmModel {
           }
         };
     if (!holds) {
-      throw new Violation("done though its precondition does not hold: " + condition);
+      throw new InvariantViolation("done though its precondition does not hold: " + condition);
     }
   }
 

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Asks [VoterPlacement] what to do in situations that are made up from a seed, and follows it
-/// until it has nothing more to do: each step must be one that [PlacementModel] allows, and the
+/// until it has nothing more to do: each step must be one that [VoterPlacementModel] allows, and the
 /// voters must be spread over as many regions as can be in the end.
-final class PlacementQuestions {
+final class VoterPlacementModelCheck {
   private static final int SITUATIONS = 60;
   private static final int STEPS_MAX = 40;
   private static final int NODES_MIN = 3;
@@ -33,104 +33,104 @@ final class PlacementQuestions {
 
   private final Random random;
 
-  PlacementQuestions(long seed) {
+  VoterPlacementModelCheck(long seed) {
     random = new Random(seed);
   }
 
-  void ask() {
+  void run() {
     for (int i = 0; i < SITUATIONS; i++) {
-      follow(situation());
+      runToCompletion(randomSituation());
     }
   }
 
-  private void follow(PlacementModel begin) {
+  private void runToCompletion(VoterPlacementModel begin) {
     var now = begin;
     for (int steps = 0; steps < STEPS_MAX; steps++) {
-      var step = judged(now);
+      var step = checkedStep(now);
       if (step.isEmpty()) {
-        if (now.knowsWhereAllVotersAre() && now.regionCount() != now.mostRegions()) {
-          throw new Violation("votes in fewer regions than could be: " + now);
+        if (now.allRegionsKnown() && now.regionCount() != now.mostRegions()) {
+          throw new InvariantViolation("votes in fewer regions than could be: " + now);
         }
         return;
       }
       now = now.after(step.get());
     }
-    throw new Violation("no end of steps from " + begin);
+    throw new InvariantViolation("no end of steps from " + begin);
   }
 
-  private Optional<MemberStep> judged(PlacementModel now) {
+  private Optional<MemberStep> checkedStep(VoterPlacementModel now) {
     var step = next(now, now.nodes());
     var allowed = now.allowed();
     if (step.isEmpty() != allowed.isEmpty() || !allowed.containsAll(step.stream().toList())) {
-      throw new Violation("placed by " + step + ", allowed are " + allowed + ": " + now);
+      throw new InvariantViolation("placed by " + step + ", allowed are " + allowed + ": " + now);
     }
     var shuffled = new ArrayList<>(now.nodes());
     Collections.shuffle(shuffled, random);
     if (!step.equals(next(now, shuffled))) {
-      throw new Violation("another step for the same nodes in another order: " + now);
+      throw new InvariantViolation("another step for the same nodes in another order: " + now);
     }
     return step;
   }
 
-  private static Optional<MemberStep> next(PlacementModel now, List<LogNode> nodes) {
+  private static Optional<MemberStep> next(VoterPlacementModel now, List<LogNode> nodes) {
     return VoterPlacement.next(nodes, now.voters(), now.listeners(), now.leader(), now.wanted());
   }
 
-  private PlacementModel situation() {
+  private VoterPlacementModel randomSituation() {
     var nodes = new ArrayList<LogNode>();
     Set<String> voters = new TreeSet<>();
     Set<String> listeners = new TreeSet<>();
     int count = random.nextInt(NODES_MIN, NODES_MAX + 1);
     int regions = 1 + random.nextInt(4);
     // Some situations are nearly calm: what is less urgent is asked there.
-    int troubles = random.nextInt(4);
+    int faultLevel = random.nextInt(4);
     String leader = PeerIds.of("n0", 1);
     voters.add(leader);
     nodes.add(
         new LogNode(
             "n0",
             leader,
-            role(troubles),
+            role(faultLevel),
             region(regions),
             1_000_000,
             0,
             true,
             true,
-            rarely(troubles)));
+            rarely(faultLevel)));
     for (int i = 1; i < count; i++) {
       // Names with a dot, and beginnings that text would order otherwise.
       String name = (random.nextInt(8) == 0 ? "n." : "n") + i;
-      int beginning = 9 + random.nextInt(2);
-      var node = node(name, beginning, regions, troubles);
+      int incarnation = 9 + random.nextInt(2);
+      var node = node(name, incarnation, regions, faultLevel);
       int memberOf = random.nextInt(8);
-      int asMember = rarely(troubles) ? beginning - 1 + random.nextInt(3) : beginning;
+      int asMember = rarely(faultLevel) ? incarnation - 1 + random.nextInt(3) : incarnation;
       String peer = PeerIds.of(name, asMember);
       if (memberOf < 4 && node.role() != Role.BACKUP) {
         voters.add(peer);
       } else if (memberOf < 7) {
         listeners.add(peer);
       }
-      if (!rarely(troubles)) {
+      if (!rarely(faultLevel)) {
         nodes.add(node);
       }
     }
     if (random.nextInt(16) == 0) {
       nodes.removeFirst(); // the leader's own node was taken out
     }
-    return new PlacementModel(
+    return new VoterPlacementModel(
         nodes, voters, listeners, leader, List.of(1, 3, 5, 7).get(random.nextInt(4)));
   }
 
-  private LogNode node(String name, int beginning, int regions, int troubles) {
-    boolean draining = rarely(troubles);
-    boolean caughtUp = !rarely(troubles);
-    boolean answers = !rarely(troubles);
-    String peer = PeerIds.of(name, beginning);
-    if (rarely(troubles)) {
+  private LogNode node(String name, int incarnation, int regions, int faultLevel) {
+    boolean draining = rarely(faultLevel);
+    boolean caughtUp = !rarely(faultLevel);
+    boolean answers = !rarely(faultLevel);
+    String peer = PeerIds.of(name, incarnation);
+    if (rarely(faultLevel)) {
       return new LogNode(
           name,
           random.nextInt(4) == 0 ? "" : peer,
-          role(troubles),
+          role(faultLevel),
           random.nextInt(3) == 0 ? "" : region(regions),
           0,
           SILENT_MILLIS[random.nextInt(SILENT_MILLIS.length)],
@@ -140,18 +140,18 @@ final class PlacementQuestions {
     }
     return new LogNode(
         name,
-        rarely(troubles) && random.nextInt(4) == 0 ? "" : peer,
-        role(troubles),
+        rarely(faultLevel) && random.nextInt(4) == 0 ? "" : peer,
+        role(faultLevel),
         region(regions),
-        rarely(troubles) ? ALIVE_MILLIS[random.nextInt(ALIVE_MILLIS.length)] : 1_000_000,
+        rarely(faultLevel) ? ALIVE_MILLIS[random.nextInt(ALIVE_MILLIS.length)] : 1_000_000,
         0,
         caughtUp,
         answers,
         draining);
   }
 
-  private Role role(int troubles) {
-    return switch (random.nextInt(4 + troubles)) {
+  private Role role(int faultLevel) {
+    return switch (random.nextInt(4 + faultLevel)) {
       case 0 -> Role.WITNESS;
       case 1 -> Role.BACKUP;
       default -> Role.PRIMARY;
@@ -162,7 +162,7 @@ final class PlacementQuestions {
     return "r" + random.nextInt(regions);
   }
 
-  private boolean rarely(int troubles) {
-    return random.nextInt(12) < troubles;
+  private boolean rarely(int faultLevel) {
+    return random.nextInt(12) < faultLevel;
   }
 }

@@ -16,13 +16,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Compares what nodes have come to, with each other and with the model.
-final class Reckoning {
+final class FinalChecks {
   private record Content(int serial, ZoneDigest digest) {}
 
-  private Reckoning() {}
+  private FinalChecks() {}
 
   /// The node has these zones.
-  static void content(SimNode node, SortedMap<DomainName, ModelZone> zones) {
+  static void checkContent(SimNode node, SortedMap<DomainName, ModelZone> zones) {
     var here = new TreeMap<DomainName, ModelZone>();
     for (var zone : node.store().current().zones()) {
       try (var lease = node.store().lease(zone.origin()).orElseThrow()) {
@@ -30,12 +30,12 @@ final class Reckoning {
       }
     }
     if (!here.equals(zones)) {
-      throw new Violation(node.name() + " has zones " + here + ", should have " + zones);
+      throw new InvariantViolation(node.name() + " has zones " + here + ", should have " + zones);
     }
   }
 
   /// The digest of all zones is that of its definition, taken from the zones anew.
-  static void digest(SimNode node) {
+  static void checkDigest(SimNode node) {
     byte[] sum = new byte[32];
     for (var zone : contents(node).entrySet()) {
       var serial = ByteBuffer.allocate(Integer.BYTES).putInt(zone.getValue().serial());
@@ -53,17 +53,17 @@ final class Reckoning {
       }
     }
     if (!node.state().position().digest().equals(ByteString.copyFrom(sum))) {
-      throw new Violation(node.name() + " has a digest that is not that of its zones");
+      throw new InvariantViolation(node.name() + " has a digest that is not that of its zones");
     }
   }
 
   /// Nobody waits any more.
-  static void nothingOwed(SimNode node) {
-    if (node.answersOwed() != 0 || node.liveWaits() != 0) {
-      throw new Violation(
+  static void checkNothingPending(SimNode node) {
+    if (node.pendingEdits() != 0 || node.liveWaits() != 0) {
+      throw new InvariantViolation(
           node.name()
               + " owes "
-              + node.answersOwed()
+              + node.pendingEdits()
               + " answers and has "
               + node.liveWaits()
               + " waits at rest");
@@ -73,7 +73,7 @@ final class Reckoning {
   /// Nothing is left of what a node had.
   ///
   /// @param zones that it had
-  static void empty(
+  static void checkEmpty(
       String node,
       GroupState state,
       ZoneStore store,
@@ -90,19 +90,19 @@ final class Reckoning {
             && state.heldTerm() == -1
             && position.digest().isEmpty();
     if (!isEmpty) {
-      throw new Violation(node + " has something left after it was cleared");
+      throw new InvariantViolation(node + " has something left after it was cleared");
     }
     state
         .snapshot()
         .ifPresentOrElse(
             LogSnapshot::close,
             () -> {
-              throw new Violation(node + " keeps uploads after it was cleared");
+              throw new InvariantViolation(node + " keeps uploads after it was cleared");
             });
   }
 
   /// Two nodes at rest have the same of everything.
-  static void same(SimNode one, SimNode other, Collection<ByteString> requests) {
+  static void checkSame(SimNode one, SimNode other, Collection<ByteString> requests) {
     equal(
         one,
         other,
@@ -124,19 +124,19 @@ final class Reckoning {
       equal(
           one,
           other,
-          "outcome of " + SwarmModel.idText(request),
+          "outcome of " + ClusterModel.idText(request),
           one.state().outcome(request),
           other.state().outcome(request));
     }
     if (other.store().proposalCount() != 0) {
-      throw new Violation(
+      throw new InvariantViolation(
           other.name() + " keeps " + other.store().proposalCount() + " proposals at rest");
     }
   }
 
   private static void equal(SimNode one, SimNode other, String what, Object a, Object b) {
     if (!Objects.equals(a, b)) {
-      throw new Violation(
+      throw new InvariantViolation(
           what + ": " + one.name() + " has " + a + ", " + other.name() + " has " + b);
     }
   }

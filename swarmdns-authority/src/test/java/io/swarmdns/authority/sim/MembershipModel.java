@@ -19,26 +19,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /// What a [MembershipReconciler] may ask of its log, by all that it has seen since it began.
-final class KeeperModel {
+final class MembershipModel {
   private static final long LAG_MAX = 1_000;
 
   private final String self;
-  private final List<Look> looks = new ArrayList<>();
+  private final List<Observation> observations = new ArrayList<>();
 
   /// What was to be seen at one time.
   ///
   /// @param decides whether this node led and nothing that it had asked for was under way
   /// @param alive by name
-  record Look(
+  record Observation(
       long millis,
-      boolean leads,
+      boolean isLeader,
       boolean decides,
       Map<String, GossipNode> alive,
       Map<String, EnrolledNode> enrolled,
       int wanted,
       LogStatus status) {}
 
-  KeeperModel(String self) {
+  MembershipModel(String self) {
     this.self = self;
   }
 
@@ -46,27 +46,27 @@ final class KeeperModel {
   ///
   /// @return what may be asked for: [MemberChange]s, or names of peers to hand leadership to;
   ///   empty: nothing
-  Set<Object> see(Look now) {
-    looks.add(now);
+  Set<Object> observe(Observation now) {
+    observations.add(now);
     if (!now.decides()) {
       return Set.of();
     }
-    Set<Object> allowed = new HashSet<>(moves(now));
+    Set<Object> allowed = new HashSet<>(addressChanges(now));
     var nodes = now.enrolled().keySet().stream().map(name -> node(name, now)).toList();
     if (allowed.isEmpty()) {
       placement(now, nodes).allowed().forEach(step -> allowed.add(change(step, now)));
     }
     if (allowed.isEmpty()) {
-      allowed.addAll(weighings(now, nodes));
+      allowed.addAll(voteChanges(now, nodes));
     }
     if (allowed.isEmpty()) {
-      allowed.addAll(heirs(now, nodes));
+      allowed.addAll(successors(now, nodes));
     }
     return allowed;
   }
 
-  private LogNode node(String name, Look now) {
-    var last = lastHeard(name);
+  private LogNode node(String name, Observation now) {
+    var last = lastSeen(name);
     boolean isAlive = now.alive().containsKey(name);
     String peer = last.map(GossipNode::peerId).orElseGet(() -> newestMember(name, now));
     long alive = last.map(node -> now.millis() - node.aliveSinceMillis()).orElse(0L);
@@ -76,23 +76,23 @@ final class KeeperModel {
         enrolment(name, now).getRole(),
         last.map(GossipNode::region).orElse(""),
         isAlive ? Math.max(1, alive) : 0,
-        isAlive ? 0 : silence(name, now),
+        isAlive ? 0 : silentMillis(name, now),
         isCaughtUp(peer, now),
-        answers(peer, now),
+        isResponsive(peer, now),
         enrolment(name, now).getDraining());
   }
 
-  private static EnrolledNode enrolment(String name, Look now) {
+  private static EnrolledNode enrolment(String name, Observation now) {
     return now.enrolled().getOrDefault(name, EnrolledNode.getDefaultInstance());
   }
 
   /// As a node was when it was last heard since it was enrolled.
-  private Optional<GossipNode> lastHeard(String name) {
-    for (var look : looks.reversed()) {
-      if (!look.enrolled().containsKey(name)) {
+  private Optional<GossipNode> lastSeen(String name) {
+    for (var observation : observations.reversed()) {
+      if (!observation.enrolled().containsKey(name)) {
         return Optional.empty();
       }
-      var heard = look.alive().get(name);
+      var heard = observation.alive().get(name);
       if (heard != null) {
         return Optional.of(heard);
       }
@@ -101,21 +101,21 @@ final class KeeperModel {
   }
 
   /// How long a leader has seen a node dead, without a break.
-  private long silence(String name, Look now) {
+  private long silentMillis(String name, Observation now) {
     long since = now.millis();
-    for (var look : looks.reversed()) {
-      boolean isDead = look.enrolled().containsKey(name) && !look.alive().containsKey(name);
-      if (!look.leads() || look.decides() && !isDead) {
+    for (var observation : observations.reversed()) {
+      boolean isDead = observation.enrolled().containsKey(name) && !observation.alive().containsKey(name);
+      if (!observation.isLeader() || observation.decides() && !isDead) {
         break;
       }
-      if (look.decides()) {
-        since = look.millis();
+      if (observation.decides()) {
+        since = observation.millis();
       }
     }
     return Math.max(1, now.millis() - since);
   }
 
-  private boolean isCaughtUp(String peer, Look now) {
+  private boolean isCaughtUp(String peer, Observation now) {
     var follower = now.status().followers().get(peer);
     long matched = follower == null ? -1 : follower.matchIndex();
     return peer.equals(self)
@@ -123,7 +123,7 @@ final class KeeperModel {
   }
 
   /// Whether it has told this leader anything, and lately.
-  private boolean answers(String peer, Look now) {
+  private boolean isResponsive(String peer, Observation now) {
     var follower = now.status().followers().get(peer);
     return peer.equals(self)
         || (follower != null
@@ -131,23 +131,23 @@ final class KeeperModel {
             && follower.silentMillis() <= VoterPlacement.ANSWERED_WITHIN_MILLIS);
   }
 
-  private static String newestMember(String name, Look now) {
+  private static String newestMember(String name, Observation now) {
     return now.status().members().stream()
         .map(LogMember::peerId)
-        .filter(peer -> PeerIds.of(name, PlacementModel.beginning(peer)).equals(peer))
-        .reduce("", (one, other) -> PlacementModel.isLater(one, other) ? one : other);
+        .filter(peer -> PeerIds.of(name, VoterPlacementModel.incarnation(peer)).equals(peer))
+        .reduce("", (one, other) -> VoterPlacementModel.isLater(one, other) ? one : other);
   }
 
-  private PlacementModel placement(Look now, List<LogNode> nodes) {
+  private VoterPlacementModel placement(Observation now, List<LogNode> nodes) {
     Set<String> voters = new HashSet<>();
     Set<String> listeners = new HashSet<>();
     for (var member : now.status().members()) {
       (member.vote() == Vote.LISTENER ? listeners : voters).add(member.peerId());
     }
-    return new PlacementModel(nodes, voters, listeners, self, now.wanted());
+    return new VoterPlacementModel(nodes, voters, listeners, self, now.wanted());
   }
 
-  private MemberChange change(MemberStep step, Look now) {
+  private MemberChange change(MemberStep step, Observation now) {
     return switch (step) {
       case MemberStep.AddListener(String peer) ->
           now.alive().values().stream()
@@ -155,7 +155,7 @@ final class KeeperModel {
               .map(node -> new LogMember(peer, node.host(), node.logPort(), Vote.LISTENER))
               .map(MemberChange.Add::new)
               .findFirst()
-              .orElseThrow(() -> new Violation("adds one that is dead: " + peer));
+              .orElseThrow(() -> new InvariantViolation("adds one that is dead: " + peer));
       case MemberStep.Promote(String peer) -> new MemberChange.Promote(peer, vote(peer, now));
       case MemberStep.Replace(String voter, String peer) ->
           new MemberChange.Replace(voter, peer, vote(peer, now));
@@ -166,13 +166,13 @@ final class KeeperModel {
     };
   }
 
-  private static Vote vote(String peer, Look now) {
+  private static Vote vote(String peer, Observation now) {
     var enrolment = enrolment(PeerIds.node(peer), now);
     boolean leads = enrolment.getRole() == Role.PRIMARY && !enrolment.getDraining();
     return leads ? Vote.VOTER : Vote.WITNESS;
   }
 
-  private static Set<Object> moves(Look now) {
+  private static Set<Object> addressChanges(Observation now) {
     Set<Object> moves = new HashSet<>();
     for (var node : now.alive().values()) {
       for (var member : now.status().members()) {
@@ -186,7 +186,7 @@ final class KeeperModel {
   }
 
   /// Voters that should lead and may not, and the other way; not the leader itself while it leaves.
-  private Set<Object> weighings(Look now, List<LogNode> nodes) {
+  private Set<Object> voteChanges(Observation now, List<LogNode> nodes) {
     Set<Object> weighings = new HashSet<>();
     for (var member : now.status().members()) {
       boolean isKnown = nodes.stream().anyMatch(node -> node.peerId().equals(member.peerId()));
@@ -202,7 +202,7 @@ final class KeeperModel {
   }
 
   /// To whom a leader that is to leave may hand over.
-  private Set<Object> heirs(Look now, List<LogNode> nodes) {
+  private Set<Object> successors(Observation now, List<LogNode> nodes) {
     Set<Object> heirs = new HashSet<>();
     var enrolment = now.enrolled().get(PeerIds.node(self));
     if (enrolment != null && !enrolment.getDraining()) {

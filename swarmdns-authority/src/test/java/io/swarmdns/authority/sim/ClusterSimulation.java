@@ -27,9 +27,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A whole swarm for one seed: nodes, clients and faults, then peace, then the reckoning.
-final class SimSwarm {
+final class ClusterSimulation {
   /// Seconds of virtual time after the last fault, in which everything must have come to rest.
-  private static final int REST_SECONDS_MAX = 300;
+  private static final int QUIESCE_SECONDS_MAX = 300;
 
   /// Seconds after the last fault until edits must be possible again.
   private static final int EDITS_SECONDS_MAX = 60;
@@ -41,7 +41,7 @@ final class SimSwarm {
   private static final int LIVE_SECONDS_MAX = 10;
 
   /// One seed of so many goes on into a long peace.
-  private static final int LONG_PEACE_IN = 15;
+  private static final int LONG_QUIET_ONE_IN = 15;
 
   /// One seed of so many has more digests than are kept.
   private static final int MANY_DIGESTS_IN = 10;
@@ -66,9 +66,9 @@ final class SimSwarm {
   private static final int GOSSIP_MICROS = 500_000;
 
   /// Looks in a row at which a node may still act as a leader that it no longer is.
-  private static final int FALSE_LEADS_MAX = 3;
+  private static final int STALE_LEADER_CHECKS_MAX = 3;
 
-  private static final int LOOK_MICROS = 1_000_000;
+  private static final int CHECK_MICROS = 1_000_000;
 
   private final EventQueue queue;
   private final RandomGenerator random;
@@ -79,12 +79,12 @@ final class SimSwarm {
   private final EditorFaults editorFaults;
   private final List<SimMachine> machines = new ArrayList<>();
   private final List<SimClient> clients = new ArrayList<>();
-  private final Set<String> notWanted = new HashSet<>();
+  private final Set<String> decommissioned = new HashSet<>();
   private final int snapshotEvery;
   private final int syncMicrosMax;
 
   /// The servers around it; empty for every other seed.
-  private final Optional<OutsideWorld> outside;
+  private final Optional<ExternalServers> external;
 
   private long lastDoneMicros;
   private int gossips;
@@ -101,22 +101,22 @@ final class SimSwarm {
   /// Long logs take as long as many short ones.
   private static final int LONG_ONE_IN = 100;
 
-  private SimSwarm(
+  private ClusterSimulation(
       long seed, java.util.function.@Nullable Consumer<String> reader, EditorFaults editorFaults) {
     this.editorFaults = editorFaults;
     queue = new EventQueue();
     random = new SplittableRandom(seed);
-    trace = reader == null ? Trace.hashed(queue) : Trace.readBy(queue, reader);
+    trace = reader == null ? Trace.hashed(queue) : Trace.printedTo(queue, reader);
     network = new SimNetwork(queue, random, random.nextInt(500, 20_000));
     oracle = new Oracle(trace);
     workload = new Workload(random, oracle.model());
     snapshotEvery = random.nextInt(5, 60);
     syncMicrosMax = random.nextInt(500, 15_000);
-    outside =
+    external =
         seed % 2 == 0
-            ? Optional.of(new OutsideWorld(this, queue, new SplittableRandom(~seed), trace))
+            ? Optional.of(new ExternalServers(this, queue, new SplittableRandom(~seed), trace))
             : Optional.empty();
-    outside.ifPresent(world -> oracle.model().subscribeMade(world::madeAnew));
+    external.ifPresent(world -> oracle.model().onZoneCreated(world::onZoneCreated));
   }
 
   /// Runs one seed.
@@ -134,34 +134,34 @@ final class SimSwarm {
   /// Runs one seed with exceptions in the editors, in addition to the other faults.
   static Result run(
       long seed, java.util.function.@Nullable Consumer<String> reader, EditorFaults editorFaults) {
-    new PlacementQuestions(seed).ask();
-    new KeeperQuestions(seed).ask();
-    new LiveQuestions(seed, seed % MANY_DIGESTS_IN == 0).ask();
+    new VoterPlacementModelCheck(seed).run();
+    new MembershipModelCheck(seed).run();
+    new LiveWaitsModelCheck(seed, seed % MANY_DIGESTS_IN == 0).run();
     long memoryBefore = Region.bytesInUse();
     if (seed % LONG_ONE_IN == 1) {
-      new StateQuestions(seed).ask();
+      new GroupStateModelCheck(seed).run();
     }
-    var swarm = new SimSwarm(seed, reader, editorFaults);
-    try (var _ = new TracedLog(swarm.trace)) {
+    var cluster = new ClusterSimulation(seed, reader, editorFaults);
+    try (var _ = new TraceAppender(cluster.trace)) {
       try {
-        swarm.live();
-        swarm.reckon();
+        cluster.simulate();
+        cluster.runFinalChecks();
       } finally {
-        swarm.machines.forEach(SimMachine::crash);
+        cluster.machines.forEach(SimMachine::crash);
       }
     }
     if (Region.bytesInUse() != memoryBefore) {
-      throw new Violation(
+      throw new InvariantViolation(
           Region.bytesInUse() - memoryBefore + " bytes of zones were not given back");
     }
     return new Result(
-        swarm.trace.hash(),
-        swarm.oracle.acknowledgedCount(),
-        swarm.oracle.applications(),
-        swarm.queue.planned());
+        cluster.trace.hash(),
+        cluster.oracle.acknowledgedCount(),
+        cluster.oracle.applications(),
+        cluster.queue.scheduledCount());
   }
 
-  private void live() {
+  private void simulate() {
     int nodes = random.nextInt(3, 7);
     boolean withWitness = random.nextInt(4) == 0;
     for (int i = 0; i < nodes; i++) {
@@ -173,14 +173,14 @@ final class SimSwarm {
     }
     start(machines.getFirst(), SimNode.Start.FIRST);
     gossip();
-    look();
+    checkInvariants();
     int wanted = new int[] {1, 3, 3, 3, 5}[random.nextInt(5)];
     setUp(wanted);
     for (var machine : machines.subList(1, machines.size())) {
       start(machine, SimNode.Start.JOIN);
       enrol(machine);
     }
-    waitFor("all are members", STARTING_SECONDS_MAX, this::isComplete);
+    waitFor("all are members", STARTING_SECONDS_MAX, this::missingMembers);
     // Editor faults need edits that share an entry, or that wait behind each other.
     int clientCount = editorFaults.isEnabled() ? BUSY_CLIENTS : random.nextInt(1, 4);
     int thinkMicrosMax = editorFaults.isEnabled() ? SECOND / 4 : 3 * SECOND;
@@ -191,12 +191,12 @@ final class SimSwarm {
       clients.add(client);
       client.start();
     }
-    outside.ifPresent(world -> {
+    external.ifPresent(world -> {
       change(world.settings());
       waitFor("other servers are known", STARTING_SECONDS_MAX, () -> isKnown(world));
       world.start();
     });
-    var faults = new Faults(this, queue, random, trace, random.nextInt(1, 9) * SECOND);
+    var faults = new FaultInjector(this, queue, random, trace, random.nextInt(1, 9) * SECOND);
     faults.start();
     editorFaults.start();
     int seconds = random.nextInt(10) == 0 ? 120 : random.nextInt(8, 40);
@@ -205,18 +205,18 @@ final class SimSwarm {
     faults.stop();
     editorFaults.stop();
     heal();
-    outside.ifPresent(OutsideWorld::calm);
-    long peaceMicros = queue.nowMicros();
-    waitFor("edits are possible", EDITS_SECONDS_MAX, () -> lastDoneMicros > peaceMicros);
+    external.ifPresent(ExternalServers::stopFaults);
+    long quietMicros = queue.nowMicros();
+    waitFor("edits are possible", EDITS_SECONDS_MAX, () -> lastDoneMicros > quietMicros);
     clients.forEach(SimClient::stop);
-    waitFor("rest", REST_SECONDS_MAX, this::isAtRest);
+    waitFor("rest", QUIESCE_SECONDS_MAX, this::pendingWork);
     trace.add("", "rest");
-    new RestProbe(this, workload).ask();
-    waitFor("rest after the probe", REST_SECONDS_MAX, this::isAtRest);
-    awaitOthers();
+    new QuiescentProbe(this, workload).run();
+    waitFor("rest after the probe", QUIESCE_SECONDS_MAX, this::pendingWork);
+    awaitExternalServers();
     oracle.checkAcknowledged(leaderNow().state());
-    if (random.nextInt(LONG_PEACE_IN) == 0) {
-      longPeace(); // in which requests are forgotten, too
+    if (random.nextInt(LONG_QUIET_ONE_IN) == 0) {
+      longQuietPeriod(); // in which requests are forgotten, too
     }
   }
 
@@ -226,7 +226,7 @@ final class SimSwarm {
     for (var machine : machines) {
       var node = machine.node();
       if (node != null && !node.peerId().equals(leader.peerId()) && isEnrolled(leader, machine)) {
-        node.log().takeSnapshotSoon();
+        node.log().requestSnapshot();
         queue.runUntil(queue.nowMicros() + SECOND);
         machine.crash();
         restart(machine);
@@ -235,14 +235,14 @@ final class SimSwarm {
     }
   }
 
-  private void awaitOthers() {
-    outside.ifPresent(world -> {
+  private void awaitExternalServers() {
+    external.ifPresent(world -> {
       waitFor("other servers as they should be", FOLLOWED_SECONDS_MAX, world::missing);
-      waitFor("rest after transfers", REST_SECONDS_MAX, this::isAtRest);
+      waitFor("rest after transfers", QUIESCE_SECONDS_MAX, this::pendingWork);
     });
   }
 
-  private boolean isKnown(OutsideWorld world) {
+  private boolean isKnown(ExternalServers world) {
     var leader = leader();
     return leader != null
         && world.primaries().stream()
@@ -251,12 +251,12 @@ final class SimSwarm {
 
   /// What takes longer than faults last: the place of a voter that stays dead is given away, and
   /// what dead clients have left behind is forgotten.
-  private void longPeace() {
+  private void longQuietPeriod() {
     var victim = someVoter();
     boolean replaceable = leaderNow().log().members().stream().anyMatch(this::couldVote);
     trace.add("", "a voter dies for long", victim == null ? "none" : victim.name());
     if (victim != null) {
-      String peer = PeerIds.of(victim.name(), victim.beginning());
+      String peer = PeerIds.of(victim.name(), victim.incarnation());
       victim.crash();
       if (replaceable) {
         waitFor(
@@ -265,25 +265,25 @@ final class SimSwarm {
             () -> RaftPeer.voters(leaderNow().log().members()).contains(peer) ? "it votes" : "");
       }
     }
-    outside.ifPresent(OutsideWorld::fallSilent);
+    external.ifPresent(ExternalServers::stopPrimaries);
     queue.runUntil(queue.nowMicros() + (long) FORGOTTEN_SECONDS * SECOND);
     if (victim != null) {
       restart(victim);
     }
-    outside.ifPresent(world -> {
+    external.ifPresent(world -> {
       restartFromSnapshot();
-      waitFor("end of answers", EXPIRED_SECONDS_MAX, world::notExpired);
-      world.calm();
+      waitFor("end of answers", EXPIRED_SECONDS_MAX, world::expiryMismatch);
+      world.stopFaults();
     });
-    new RestProbe(this, workload).again();
-    awaitOthers();
-    waitFor("rest after long peace", REST_SECONDS_MAX, this::isAtRest);
+    new QuiescentProbe(this, workload).editOnceMore();
+    awaitExternalServers();
+    waitFor("rest after long peace", QUIESCE_SECONDS_MAX, this::pendingWork);
     for (var machine : machines) {
       var node = machine.node();
       if (node != null && isEnrolled(leaderNow(), machine)) {
         var snapshot = node.state().snapshot();
         if (snapshot.isEmpty()) {
-          throw new Violation(node.name() + " takes no snapshot at rest");
+          throw new InvariantViolation(node.name() + " takes no snapshot at rest");
         }
         snapshot.get().close();
       }
@@ -316,7 +316,7 @@ final class SimSwarm {
   private SimNode leaderNow() {
     var leader = leader();
     if (leader == null) {
-      throw new Violation("no leader in peace; " + statuses());
+      throw new InvariantViolation("no leader in peace; " + statuses());
     }
     return leader;
   }
@@ -324,8 +324,8 @@ final class SimSwarm {
   /// Asks for an edit while nothing is broken, and lets time pass until it is known what became of
   /// it.
   @SuppressWarnings("ReferenceEquality") // a node is itself and nothing else
-  EditOutcome askAtRest(SimEdit edit) {
-    oracle.begins(edit);
+  EditOutcome submitWhenQuiet(SimEdit edit) {
+    oracle.onEditStarted(edit);
     trace.add("", "probes", edit.text());
     long until = queue.nowMicros() + (long) PROBE_SECONDS_MAX * SECOND;
     while (queue.nowMicros() < until) {
@@ -342,13 +342,13 @@ final class SimSwarm {
         if (outcome.isDone()
             && (outcome.join() instanceof EditOutcome.Committed
                 || outcome.join() instanceof EditOutcome.Rejected)) {
-          oracle.told(edit, outcome.join());
+          oracle.onOutcome(edit, outcome.join());
           return outcome.join();
         }
       }
       queue.runUntil(queue.nowMicros() + SECOND / 4);
     }
-    throw new Violation("no answer at rest to " + edit.text() + "; " + statuses());
+    throw new InvariantViolation("no answer at rest to " + edit.text() + "; " + statuses());
   }
 
   /// Asks at every node until it says that an edit is live at all, and checks that it is. A node
@@ -370,7 +370,7 @@ final class SimSwarm {
   private String notLive(SimNode node, SimNode leader, long index) {
     var told =
         node.live(
-            index, (long) LIVE_SECONDS_MAX * SECOND, live -> oracle.toldLive(index, List.of(live)));
+            index, (long) LIVE_SECONDS_MAX * SECOND, live -> oracle.onLiveReport(index, List.of(live)));
     long until = queue.nowMicros() + (long) LIVE_SECONDS_MAX * SECOND / 2;
     while (!told.isDone() && queue.nowMicros() < until) {
       queue.runUntil(queue.nowMicros() + SECOND / 100);
@@ -378,7 +378,7 @@ final class SimSwarm {
     if (!told.isDone()) {
       return "it still waits for entry " + index;
     }
-    oracle.toldLive(index, told.join());
+    oracle.onLiveReport(index, told.join());
     var names = new java.util.TreeSet<String>();
     for (var live : told.join()) {
       names.add(live.getNode());
@@ -404,20 +404,20 @@ final class SimSwarm {
             random.nextInt(4_000) - 2_000,
             snapshotEvery);
     machines.add(machine);
-    oracle.knows(machine);
+    oracle.addMachine(machine);
     return machine;
   }
 
   private void start(SimMachine machine, SimNode.Start how) {
-    trace.add(machine.name(), "starts", how, PeerIds.of(machine.name(), machine.beginning()));
+    trace.add(machine.name(), "starts", how, PeerIds.of(machine.name(), machine.incarnation()));
     var process = new SimProcess(machine.name(), queue, random);
     network.listen(process);
-    machine.runs(
-        new SimNode(machine, process, network, oracle, outside, editorFaults, how), process);
+    machine.attach(
+        new SimNode(machine, process, network, oracle, external, editorFaults, how), process);
   }
 
   private void setUp(int wantedVoters) {
-    oracle.wants(wantedVoters);
+    oracle.setWantedVoters(wantedVoters);
     var first = machines.getFirst();
     var change =
         SettingsChange.newBuilder()
@@ -444,7 +444,7 @@ final class SimSwarm {
     change.setRequestId(workload.nextId()).setAuthor("op");
     var operator = new SimClient("op", this, queue, random, trace, SECOND);
     clients.add(operator);
-    operator.ask(new SimEdit.Settings(change.build()), () -> {});
+    operator.submit(new SimEdit.Settings(change.build()), () -> {});
   }
 
   /// Nodes hear each other.
@@ -453,41 +453,41 @@ final class SimSwarm {
     gossips++;
     for (var hearing : machines) {
       var here = hearing.node();
-      if (here == null || !here.runs()) {
+      if (here == null || !here.isRunning()) {
         continue;
       }
       for (var speaking : machines) {
         var there = speaking.node();
         if (there != null
-            && there.runs()
+            && there.isRunning()
             && network.connects(speaking.name(), hearing.name())
             && network.connects(hearing.name(), speaking.name())) {
-          here.gossip().sees(there.facts(), queue.nowMicros(), hearing.clock().millis());
+          here.gossip().observe(there.metadata(), queue.nowMicros(), hearing.clock().millis());
         }
       }
-      here.gossip().age(queue.nowMicros());
+      here.gossip().detectFailures(queue.nowMicros());
       if (gossips % 2 == 0) {
-        here.repeatNews();
+        here.resendProgress();
       }
     }
   }
 
   /// What must hold at any time.
-  private void look() {
-    queue.after(LOOK_MICROS, this::look);
+  private void checkInvariants() {
+    queue.after(CHECK_MICROS, this::checkInvariants);
     for (var machine : machines) {
       var node = machine.node();
       if (node == null) {
         continue;
       }
-      oracle.checkNamed(node);
-      outside.ifPresent(world -> world.check(node));
-      if (node.falseLeads() >= FALSE_LEADS_MAX) {
-        throw new Violation(node.name() + " does not lead, and takes edits or keeps proposals");
+      oracle.checkReportedLive(node);
+      external.ifPresent(world -> world.check(node));
+      if (node.staleLeaderChecks() >= STALE_LEADER_CHECKS_MAX) {
+        throw new InvariantViolation(node.name() + " does not lead, and takes edits or keeps proposals");
       }
       var reason = node.log().stopReason();
-      if (reason.isPresent() && !machine.disk().isFull() && !mendsItself(reason.get())) {
-        throw new Violation(machine.name() + " has stopped: " + reason.get());
+      if (reason.isPresent() && !machine.disk().isFull() && !isRecoverable(reason.get())) {
+        throw new InvariantViolation(machine.name() + " has stopped: " + reason.get());
       }
       if (node.log().isRemoved()) {
         leave(machine);
@@ -495,7 +495,7 @@ final class SimSwarm {
     }
   }
 
-  private static boolean mendsItself(String reason) {
+  private static boolean isRecoverable(String reason) {
     return reason.startsWith("nothing can be written");
   }
 
@@ -505,21 +505,21 @@ final class SimSwarm {
     machine.crash();
     machine.wipe();
     if (oracle.isRemoved(machine.name())) {
-      notWanted.add(machine.name());
+      decommissioned.add(machine.name());
     } else {
       start(machine, SimNode.Start.JOIN);
     }
   }
 
   void restart(SimMachine machine) {
-    if (machine.isUp() || notWanted.contains(machine.name())) {
+    if (machine.isUp() || decommissioned.contains(machine.name())) {
       return;
     }
     if (random.nextInt(5) == 0) {
       machine.moveLog();
     }
     if (RaftStore.existsOn(machine.disk())) {
-      start(machine, SimNode.Start.AGAIN);
+      start(machine, SimNode.Start.RESTART);
       return;
     }
     if (!machine.isWiped()) {
@@ -578,15 +578,15 @@ final class SimSwarm {
       return;
     }
     boolean oneIsLost =
-        RaftPeer.voters(leader.log().members()).stream().anyMatch(voter -> !isStill(voter));
+        RaftPeer.voters(leader.log().members()).stream().anyMatch(voter -> !isCurrentIncarnation(voter));
     if (left <= 3 || oneIsLost) {
       return;
     }
     if (random.nextBoolean()) {
-      oracle.drains(machine.name());
+      oracle.onDrain(machine.name());
       drain(machine, enrolled.getDraining(), true);
     } else {
-      oracle.removes(machine.name());
+      oracle.onRemove(machine.name());
       change(SettingsChange.newBuilder().addRemove(Settings.key(Kind.NODE, machine.name())));
     }
   }
@@ -602,7 +602,7 @@ final class SimSwarm {
   /// Whether so few voters have lost their disks that nothing acknowledged is lost with this one.
   boolean mayBeWiped(SimMachine machine) {
     var leader = leader();
-    if (leader == null || !leader.log().isSettled() || notWanted.contains(machine.name())) {
+    if (leader == null || !leader.log().isSettled() || decommissioned.contains(machine.name())) {
       return false;
     }
     int voters = RaftPeer.voters(leader.log().members()).size();
@@ -615,7 +615,7 @@ final class SimSwarm {
       String peer = member.peerId();
       var of = named(PeerIds.node(peer));
       // A listener may be getting a vote just now: it counts as well.
-      if (!isStill(peer)
+      if (!isCurrentIncarnation(peer)
           || of == machine
           || (member.vote().counts() && oracle.isRemoved(of.name()))) {
         lost.add(peer);
@@ -625,9 +625,9 @@ final class SimSwarm {
   }
 
   /// Whether the machine of this peer has not lost its disk since.
-  private boolean isStill(String peer) {
+  private boolean isCurrentIncarnation(String peer) {
     var of = named(PeerIds.node(peer));
-    return PeerIds.of(of.name(), of.beginning()).equals(peer);
+    return PeerIds.of(of.name(), of.incarnation()).equals(peer);
   }
 
   private SimMachine named(String name) {
@@ -639,7 +639,7 @@ final class SimSwarm {
     for (var machine : machines) {
       var node = machine.node();
       if (node != null
-          && node.runs()
+          && node.isRunning()
           && node.log().status().role() == LogRole.LEADER
           && (leader == null || leader.log().status().term() < node.log().status().term())) {
         leader = node;
@@ -654,8 +654,8 @@ final class SimSwarm {
     return up.isEmpty() ? null : up.get(random.nextInt(up.size()));
   }
 
-  void told(SimEdit edit, EditOutcome outcome) {
-    oracle.told(edit, outcome);
+  void onOutcome(SimEdit edit, EditOutcome outcome) {
+    oracle.onOutcome(edit, outcome);
     if (outcome instanceof EditOutcome.Committed) {
       lastDoneMicros = queue.nowMicros();
     }
@@ -683,7 +683,7 @@ final class SimSwarm {
       if (held != null) {
         try (held) {
           if (isMember(machine) && SerialArithmetic.isAbove(serial, held.get().serial())) {
-            throw new Violation(
+            throw new InvariantViolation(
                 "told of serial %d of %s, and %s has %d"
                     .formatted(serial, origin, machine.name(), held.get().serial()));
           }
@@ -694,13 +694,13 @@ final class SimSwarm {
 
   /// Whether a node has not heard yet that a zone was deleted, and there is another now.
   boolean isOutdated(DomainName origin, SimNode node) {
-    return node.state().position().index() < oracle.model().madeAt(origin);
+    return node.state().position().index() < oracle.model().createdAt(origin);
   }
 
   /// All zones as they should be.
   SortedMap<DomainName, ModelZone> zones() {
     var zones = new TreeMap<>(oracle.model().zones());
-    outside.ifPresent(
+    external.ifPresent(
         world -> world.primaries().forEach(primary -> zones.put(primary.origin(), primary.zone())));
     return zones;
   }
@@ -731,7 +731,7 @@ final class SimSwarm {
     String missing = condition.missing();
     while (!missing.isEmpty()) {
       if (queue.nowMicros() >= until) {
-        throw new Violation(
+        throw new InvariantViolation(
             "no " + what + " after " + secondsMax + " s: " + missing + "; " + statuses());
       }
       queue.runUntil(queue.nowMicros() + SECOND / 4);
@@ -749,7 +749,7 @@ final class SimSwarm {
     return text.toString();
   }
 
-  private String isComplete() {
+  private String missingMembers() {
     var leader = leader();
     if (leader == null) {
       return "no leader";
@@ -758,18 +758,18 @@ final class SimSwarm {
     if (settings.nodes().size() < machines.size()) {
       return "enrolled are " + settings.nodes().keySet();
     }
-    return membersAtRest(leader);
+    return pendingMemberChange(leader);
   }
 
   /// What the leader has still to do for the members.
-  private String membersAtRest(SimNode leader) {
+  private String pendingMemberChange(SimNode leader) {
     var settings = leader.state().settings();
     var members = leader.log().members();
     var wanted = new java.util.TreeSet<String>();
     long able = 0;
     for (var node : settings.nodes().entrySet()) {
       var machine = named(node.getKey());
-      wanted.add(PeerIds.of(machine.name(), machine.beginning()));
+      wanted.add(PeerIds.of(machine.name(), machine.incarnation()));
       if (machine.role() != Role.BACKUP && !node.getValue().getDraining()) {
         able++;
       }
@@ -836,7 +836,7 @@ final class SimSwarm {
     return leader.state().settings().nodes().containsKey(machine.name());
   }
 
-  private String isAtRest() {
+  private String pendingWork() {
     for (var client : clients) {
       if (client.isBusy()) {
         return "a client still waits";
@@ -846,7 +846,7 @@ final class SimSwarm {
     if (leader == null || !leader.log().isSettled()) {
       return "no leader, or members that change";
     }
-    String missing = membersAtRest(leader);
+    String missing = pendingMemberChange(leader);
     if (!missing.isEmpty()) {
       return missing;
     }
@@ -869,20 +869,20 @@ final class SimSwarm {
   }
 
   /// What must hold when everything is at rest.
-  private void reckon() {
+  private void runFinalChecks() {
     var leader = leader();
     if (leader == null) {
-      throw new Violation("no leader at the end");
+      throw new InvariantViolation("no leader at the end");
     }
-    Reckoning.content(leader, zones());
+    FinalChecks.checkContent(leader, zones());
     for (var machine : machines) {
       var node = machine.node();
       if (node != null && isEnrolled(leader, machine)) {
-        oracle.checkNamed(node);
-        Reckoning.digest(node);
-        Reckoning.nothingOwed(node);
+        oracle.checkReportedLive(node);
+        FinalChecks.checkDigest(node);
+        FinalChecks.checkNothingPending(node);
         oracle.histories().check(node.name(), node.state());
-        Reckoning.same(leader, node, oracle.requests());
+        FinalChecks.checkSame(leader, node, oracle.requests());
       }
     }
   }

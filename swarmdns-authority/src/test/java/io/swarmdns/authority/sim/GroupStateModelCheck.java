@@ -45,7 +45,7 @@ import java.util.random.RandomGenerator;
 /// Asks an editor, and states of a group, about what a simulated swarm is too short and too small
 /// for: long histories, zones that fill several parts of a snapshot, more requests than are
 /// remembered.
-final class StateQuestions {
+final class GroupStateModelCheck {
   private static final DomainName ORIGIN = DomainName.parse("long.test.");
   private static final int TYPE_TXT = 16;
   private static final int STEPS = 1_001;
@@ -54,26 +54,26 @@ final class StateQuestions {
   private static final int LARGE_NAMES = 12;
   private static final int STRING_BYTES_MAX = 255;
   private static final int REQUESTS_MAX = 100_000;
-  private static final long KEPT_MILLIS = 600_000;
+  private static final long RETENTION_MILLIS = 600_000;
 
   private final RandomGenerator random;
   private final Deque<Runnable> tasks = new ArrayDeque<>();
-  private final ShortLog log = new ShortLog();
+  private final TaskLog log = new TaskLog();
   private final HistoryModel model = new HistoryModel();
-  private final Side leader = new Side(1);
-  private final Side follower = new Side(2);
+  private final Replica leader = new Replica(1);
+  private final Replica follower = new Replica(2);
   private long now = 1_800_000_000_000L;
 
   /// A node's zones and state.
-  private static final class Side implements AutoCloseable {
+  private static final class Replica implements AutoCloseable {
     final ZoneStore store;
-    final OwnEntries own;
+    final OwnEntries proposedVersions;
     final GroupState state;
 
-    Side(int seed) {
+    Replica(int seed) {
       store = new ZoneStore(new NameHash(seed), ZoneValidator.NONE);
-      own = new OwnEntries(store);
-      state = new GroupState(store, own);
+      proposedVersions = new OwnEntries(store);
+      state = new GroupState(store, proposedVersions);
       state.clear();
     }
 
@@ -85,12 +85,12 @@ final class StateQuestions {
     }
   }
 
-  StateQuestions(long seed) {
+  GroupStateModelCheck(long seed) {
     random = new SplittableRandom(seed);
   }
 
   /// @throws Violation at the first wrong answer
-  void ask() {
+  void run() {
     try (leader;
         follower) {
       longHistory();
@@ -102,13 +102,13 @@ final class StateQuestions {
     var editor =
         new Editor(
             leader.state,
-            leader.own,
+            leader.proposedVersions,
             log,
             tasks::add,
             () -> Instant.ofEpochMilli(now),
             random::nextLong,
             () -> FeatureLevel.OURS);
-    run();
+    runTasks();
     edit(
         editor,
         new ZoneEditRequest.FullZone(
@@ -121,10 +121,10 @@ final class StateQuestions {
       edit(editor, set("large" + i % LARGE_NAMES, i, LARGE_BYTES - random.nextInt(1_000)));
     }
     check();
-    restored();
-    appliedAnew();
+    checkSnapshot();
+    checkReplay();
     tasks.add(() -> log.listeners.forEach(listener -> listener.leadershipLost(1)));
-    run();
+    runTasks();
   }
 
   private static ZoneEditRequest set(String label, int ttl, int bytes) {
@@ -156,14 +156,14 @@ final class StateQuestions {
     var outcome =
         editor.submit(new EditRequest(requestId(), "a", ZoneScope.ALL, "", List.of(), List.of(zone)));
     now += random.nextInt(3);
-    run();
+    runTasks();
     if (!(outcome.getNow(new EditOutcome.Unknown("it waits")) instanceof EditOutcome.Committed)) {
-      throw new Violation("an edit of a long history: " + outcome.getNow(null));
+      throw new InvariantViolation("an edit of a long history: " + outcome.getNow(null));
     }
   }
 
   /// Until nobody has anything to do.
-  private void run() {
+  private void runTasks() {
     while (!tasks.isEmpty()) {
       tasks.removeFirst().run();
     }
@@ -171,36 +171,36 @@ final class StateQuestions {
 
   private void check() {
     model.check("leader", leader.state);
-    same("the follower", follower);
+    checkSame("the follower", follower);
   }
 
-  private void same(String who, Side side) {
+  private void checkSame(String who, Replica side) {
     model.check(who, side.state);
     if (!side.state.position().equals(leader.state.position())
         || !content(side).equals(content(leader))) {
-      throw new Violation(who + " has other zones than the leader: " + side.state.position());
+      throw new InvariantViolation(who + " has other zones than the leader: " + side.state.position());
     }
   }
 
-  private static ModelZone content(Side side) {
+  private static ModelZone content(Replica side) {
     try (var lease = side.store.lease(ORIGIN).orElseThrow()) {
       return ModelZone.read(lease.get());
     }
   }
 
   /// What a snapshot leads to.
-  private void restored() {
+  private void checkSnapshot() {
     var position = leader.state.position();
     var out = new ByteArrayOutputStream();
-    try (var side = new Side(3);
+    try (var side = new Replica(3);
         var snapshot = leader.state.snapshot().orElseThrow()) {
       snapshot.writeTo(out);
       side.state.restore(
           new ByteArrayInputStream(out.toByteArray()), position.index(), position.term());
-      same("who has the snapshot", side);
+      checkSame("who has the snapshot", side);
       for (var request : log.requests) {
         if (!side.state.outcome(request).equals(leader.state.outcome(request))) {
-          throw new Violation("who has the snapshot remembers a request otherwise");
+          throw new InvariantViolation("who has the snapshot remembers a request otherwise");
         }
       }
     } catch (IOException e) {
@@ -209,42 +209,42 @@ final class StateQuestions {
   }
 
   /// A node whose log begins anew comes to the same.
-  private void appliedAnew() {
+  private void checkReplay() {
     follower.state.clear();
-    Reckoning.empty("the follower", follower.state, follower.store, List.of(ORIGIN), log.requests);
+    FinalChecks.checkEmpty("the follower", follower.state, follower.store, List.of(ORIGIN), log.requests);
     for (int i = 0; i < log.entries.size(); i++) {
       follower.state.apply(1, i, log.entries.get(i));
     }
-    same("the follower that began anew", follower);
+    checkSame("the follower that began anew", follower);
   }
 
   /// Requests are remembered for their time, and not more of them than there may be.
   private void manyRequests() {
-    try (var side = new Side(4)) {
+    try (var side = new Replica(4)) {
       long begun = now;
       var first = requestId();
       var second = requestId();
       long index = 0;
       remember(side, index++, begun, List.of(first));
       remember(side, index++, begun + 1, List.of(second));
-      remember(side, index++, begun + KEPT_MILLIS, List.of(requestId()));
+      remember(side, index++, begun + RETENTION_MILLIS, List.of(requestId()));
       requireKnown(side, first, true);
-      remember(side, index++, begun + KEPT_MILLIS + 1, List.of(requestId()));
+      remember(side, index++, begun + RETENTION_MILLIS + 1, List.of(requestId()));
       requireKnown(side, first, false);
       requireKnown(side, second, true);
       var batch = new ArrayList<ByteString>();
       for (int i = 0; i < REQUESTS_MAX - 3; i++) {
         batch.add(requestId());
       }
-      remember(side, index++, begun + KEPT_MILLIS + 1, batch);
+      remember(side, index++, begun + RETENTION_MILLIS + 1, batch);
       requireKnown(side, second, true);
-      remember(side, index, begun + KEPT_MILLIS + 1, List.of(requestId()));
+      remember(side, index, begun + RETENTION_MILLIS + 1, List.of(requestId()));
       requireKnown(side, second, false);
       requireKnown(side, batch.getFirst(), true);
     }
   }
 
-  private static void remember(Side side, long index, long millis, List<ByteString> requests) {
+  private static void remember(Replica side, long index, long millis, List<ByteString> requests) {
     var batch = ChangesetBatch.newBuilder();
     requests.forEach(
         request -> batch.addChangesets(FinishedChangeset.newBuilder().setRequestId(request)));
@@ -252,14 +252,14 @@ final class StateQuestions {
     side.state.apply(1, index, entry.toByteArray());
   }
 
-  private static void requireKnown(Side side, ByteString request, boolean known) {
+  private static void requireKnown(Replica side, ByteString request, boolean known) {
     if (side.state.outcome(request).isPresent() != known) {
-      throw new Violation("a request is remembered: " + !known + ", should be: " + known);
+      throw new InvariantViolation("a request is remembered: " + !known + ", should be: " + known);
     }
   }
 
   /// A log that commits and applies what is proposed when the tasks run.
-  private final class ShortLog extends UnaskedLog {
+  private final class TaskLog extends UnaskedLog {
     final List<byte[]> entries = new ArrayList<>();
     final List<ByteString> requests = new ArrayList<>();
     final List<LogListener> listeners = new ArrayList<>();
@@ -284,7 +284,7 @@ final class StateQuestions {
         for (var changeset : entry.getChangesets().getChangesetsList()) {
           requests.add(changeset.getRequestId());
           if (leader.state.outcome(changeset.getRequestId()).orElse(null) instanceof Applied.Done) {
-            model.done(entry, changeset);
+            model.onCommitted(entry, changeset);
           }
         }
       } catch (IOException e) {

@@ -19,14 +19,14 @@ import java.util.function.Supplier;
 /// The log as the keeper of its members sees it: each change that the keeper decides is judged by
 /// what its node knows at that moment. A change may be slow to come, but must not be wrong.
 ///
-/// @param beganMillis when the node that decides began: nobody has been silent to it for longer
-record JudgedLog(
+/// @param startMillis when the node that decides began: nobody has been silent to it for longer
+record MembershipCheckingLog(
     ReplicatedLog log,
     String self,
     Supplier<Settings> settings,
     GossipView gossip,
     InstantSource clock,
-    long beganMillis)
+    long startMillis)
     implements ForwardingLog {
 
   @Override
@@ -34,10 +34,10 @@ record JudgedLog(
     switch (change) {
       case MemberChange.Add(var listener) -> {
         require(isEnrolled(listener.peerId()), "adds one that is not enrolled", change);
-        require(heard(listener.peerId()).isPresent(), "adds one that it does not hear", change);
+        require(aliveNode(listener.peerId()).isPresent(), "adds one that it does not hear", change);
       }
       case MemberChange.Promote(String peer, var _) -> {
-        mayVote(peer, change);
+        requireEligible(peer, change);
         boolean leaves = !isEnrolled(self) || isDraining(self);
         require(
             voters().size() < settings.get().wantedVoters() || leaves,
@@ -45,13 +45,13 @@ record JudgedLog(
             change);
       }
       case MemberChange.Replace(String voter, String successor, var _) -> {
-        mayVote(successor, change);
+        requireEligible(successor, change);
         require(isGone(voter), "replaces one that is not gone", change);
       }
       case MemberChange.Swap(String voter, String listener, var _) -> {
-        mayVote(listener, change);
+        requireEligible(listener, change);
         require(
-            isDraining(voter) || isSilent(voter) || spreads(voter, listener),
+            isDraining(voter) || isSilent(voter) || improvesSpread(voter, listener),
             "swaps without a reason",
             change);
       }
@@ -63,7 +63,7 @@ record JudgedLog(
       case MemberChange.Demote(String peer) -> {
         require(
             voters().size() > settings.get().wantedVoters()
-                || (isDraining(peer) && !canDecideWithoutLeavers()),
+                || (isDraining(peer) && !hasQuorumWithoutLeavers()),
             "demotes one that is wanted",
             change);
         require(majorityWithout(peer), "leaves the decision to the dead", change);
@@ -77,7 +77,7 @@ record JudgedLog(
       }
       case MemberChange.Move(String peer, String host, int port) ->
           require(
-              heard(peer)
+              aliveNode(peer)
                   .filter(node -> node.host().equals(host) && node.logPort() == port)
                   .isPresent(),
               "moves one to where it is not",
@@ -95,7 +95,7 @@ record JudgedLog(
   @Override
   public CompletableFuture<Void> transferLeadership(String peerId) {
     require(isEnrolled(peerId) && !isDraining(peerId), "hands over to one that leaves", peerId);
-    require(heard(peerId).isPresent(), "hands over to one that is dead", peerId);
+    require(aliveNode(peerId).isPresent(), "hands over to one that is dead", peerId);
     require(
         log.status().members().stream()
             .anyMatch(
@@ -108,15 +108,15 @@ record JudgedLog(
 
   private void require(boolean holds, String wrong, Object what) {
     if (!holds) {
-      throw new Violation(self + " " + wrong + ": " + what + " of " + log.status().members());
+      throw new InvariantViolation(self + " " + wrong + ": " + what + " of " + log.status().members());
     }
   }
 
-  private void mayVote(String peer, Object change) {
+  private void requireEligible(String peer, Object change) {
     var node = Optional.ofNullable(settings.get().nodes().get(PeerIds.node(peer)));
     require(node.isPresent() && !isDraining(peer), "gives a vote to one that leaves", change);
     require(node.get().getRole() != Role.BACKUP, "gives a vote to a backup", change);
-    long since = heard(peer).map(GossipNode::aliveSinceMillis).orElse(Long.MAX_VALUE);
+    long since = aliveNode(peer).map(GossipNode::aliveSinceMillis).orElse(Long.MAX_VALUE);
     require(
         since <= clock.millis() - VoterPlacement.PROMOTE_AFTER_MILLIS,
         "gives a vote to one that has just come or is dead",
@@ -141,35 +141,35 @@ record JudgedLog(
     return node != null && node.getRole() == Role.WITNESS;
   }
 
-  private Optional<GossipNode> heard(String peer) {
-    return gossip.heard().stream().filter(node -> node.peerId().equals(peer)).findFirst();
+  private Optional<GossipNode> aliveNode(String peer) {
+    return gossip.aliveNodes().stream().filter(node -> node.peerId().equals(peer)).findFirst();
   }
 
   /// Whether its node was removed, or is another peer now, by gossip or by the log.
   private boolean isGone(String peer) {
     String node = PeerIds.node(peer);
     return !isEnrolled(peer)
-        || gossip.everHeard(node).filter(now -> !now.equals(peer)).isPresent()
+        || gossip.lastPeerId(node).filter(now -> !now.equals(peer)).isPresent()
         || log.status().members().stream()
             .map(LogMember::peerId)
             .anyMatch(
-                member -> PeerIds.node(member).equals(node) && beginning(member) > beginning(peer));
+                member -> PeerIds.node(member).equals(node) && incarnation(member) > incarnation(peer));
   }
 
-  private static int beginning(String peer) {
+  private static int incarnation(String peer) {
     return Integer.parseInt(peer.substring(peer.lastIndexOf('.') + 1));
   }
 
   private boolean isSilent(String peer) {
-    return heard(peer).isEmpty()
-        && clock.millis() - beganMillis >= VoterPlacement.REPLACE_AFTER_MILLIS;
+    return aliveNode(peer).isEmpty()
+        && clock.millis() - startMillis >= VoterPlacement.REPLACE_AFTER_MILLIS;
   }
 
   /// A voter whose node is another peer now does not count for its region.
-  private boolean spreads(String voter, String listener) {
+  private boolean improvesSpread(String voter, String listener) {
     var regions =
         voters().stream()
-            .filter(peer -> gossip.everHeard(PeerIds.node(peer)).filter(peer::equals).isPresent())
+            .filter(peer -> gossip.lastPeerId(PeerIds.node(peer)).filter(peer::equals).isPresent())
             .map(this::region)
             .toList();
     return regions.stream().filter(region(voter)::equals).count() > 1
@@ -181,7 +181,7 @@ record JudgedLog(
   }
 
   /// Draining nodes may stop at any moment, and those that are gone will not help.
-  private boolean canDecideWithoutLeavers() {
+  private boolean hasQuorumWithoutLeavers() {
     long staying =
         voters().stream()
             .filter(voter -> voter.equals(self) || !(isDraining(voter) || isGone(voter)))
@@ -192,7 +192,7 @@ record JudgedLog(
   private boolean majorityWithout(String peer) {
     var left = voters().stream().filter(voter -> !voter.equals(peer)).toList();
     long alive =
-        left.stream().filter(voter -> voter.equals(self) || heard(voter).isPresent()).count();
+        left.stream().filter(voter -> voter.equals(self) || aliveNode(voter).isPresent()).count();
     return alive > left.size() / 2;
   }
 }

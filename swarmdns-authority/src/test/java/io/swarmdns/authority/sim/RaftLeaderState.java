@@ -1,8 +1,8 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.sim.RaftMessage.Append;
+import io.swarmdns.authority.sim.RaftMessage.AppendEntries;
 import io.swarmdns.authority.sim.RaftMessage.AppendReply;
-import io.swarmdns.authority.sim.RaftMessage.Install;
+import io.swarmdns.authority.sim.RaftMessage.InstallSnapshot;
 import io.swarmdns.gossip.log.LogFollower;
 import io.swarmdns.gossip.log.LogMember;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// What a peer knows of the others while it leads in one term.
-final class RaftLeadership {
+final class RaftLeaderState {
   /// Entries in one message at most.
   private static final int ENTRIES_MAX = 16;
 
@@ -25,7 +25,7 @@ final class RaftLeadership {
   private final Consumer<RaftMessage> send;
   private final LongConsumer committedTo;
   private final Map<String, Follower> followers = new TreeMap<>();
-  private long ownDurable = -1;
+  private long localDurable = -1;
   private long committed;
   private long rounds;
 
@@ -43,14 +43,14 @@ final class RaftLeadership {
     }
   }
 
-  RaftLeadership(
+  RaftLeaderState(
       String id,
       SimProcess process,
       RaftStore store,
       Consumer<RaftMessage> send,
       LongConsumer committedTo) {
     this.id = id;
-    this.term = store.meta().term();
+    this.term = store.hardState().term();
     this.process = process;
     this.store = store;
     this.send = send;
@@ -85,7 +85,7 @@ final class RaftLeadership {
   }
 
   /// Whether no majority has answered since then.
-  boolean isForsaken(long sinceMicros) {
+  boolean hasLostQuorum(long sinceMicros) {
     var heard = new TreeSet<String>();
     heard.add(id);
     followers.forEach((peer, follower) -> {
@@ -102,14 +102,14 @@ final class RaftLeadership {
     followers.forEach(this::sendTo);
   }
 
-  /// @return the number of what was sent now: see [#majorityHeard]
+  /// @return the number of what was sent now: see [#majorityAcked]
   long sendNow() {
     tick();
     return rounds;
   }
 
   /// Whether a majority has answered what was sent at or after that.
-  boolean majorityHeard(long round) {
+  boolean majorityAcked(long round) {
     var heard = new TreeSet<String>();
     heard.add(id);
     followers.forEach((peer, follower) -> {
@@ -149,14 +149,14 @@ final class RaftLeadership {
     long previousTerm = store.termAt(previous);
     var snapshot = store.snapshot();
     if (previousTerm < 0 && snapshot != null) {
-      send.accept(new Install(id, peer, term, snapshot, round));
+      send.accept(new InstallSnapshot(id, peer, term, snapshot, round));
       return;
     }
     var entries = store.from(follower.next, ENTRIES_MAX);
-    send.accept(new Append(id, peer, term, previous, previousTerm, entries, committed, round));
+    send.accept(new AppendEntries(id, peer, term, previous, previousTerm, entries, committed, round));
   }
 
-  void take(AppendReply reply) {
+  void handle(AppendReply reply) {
     var follower = followers.get(reply.from());
     if (follower == null || reply.round() <= follower.answeredRound) {
       return;
@@ -177,8 +177,8 @@ final class RaftLeadership {
   }
 
   /// What this peer has itself on its disk.
-  void ownDurable(long index) {
-    ownDurable = Math.max(ownDurable, index);
+  void localDurable(long index) {
+    localDurable = Math.max(localDurable, index);
     commit();
   }
 
@@ -189,7 +189,7 @@ final class RaftLeadership {
         return;
       }
       var have = new TreeSet<String>();
-      if (ownDurable >= index) {
+      if (localDurable >= index) {
         have.add(id);
       }
       for (var follower : followers.entrySet()) {
@@ -206,7 +206,7 @@ final class RaftLeadership {
   }
 
   /// A voter other than this one, with everything that is here; those that vote only come last.
-  @Nullable String heir(boolean fullVotersOnly) {
+  @Nullable String transferTarget(boolean fullVotersOnly) {
     var heirs = new ArrayList<String>();
     for (var member : store.config().members()) {
       boolean suits =
@@ -218,7 +218,7 @@ final class RaftLeadership {
     return heirs.isEmpty() ? null : heirs.getFirst();
   }
 
-  void sendTakeOver(String peer) {
-    send.accept(new RaftMessage.TakeOver(id, peer, term));
+  void sendTimeoutNow(String peer) {
+    send.accept(new RaftMessage.TimeoutNow(id, peer, term));
   }
 }

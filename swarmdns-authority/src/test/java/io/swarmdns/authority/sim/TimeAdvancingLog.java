@@ -10,15 +10,15 @@ import java.util.concurrent.TimeoutException;
 
 /// A simulated log whose futures let virtual time pass while somebody waits for them.
 ///
-/// @param pass lets a little time pass
-record WaitedForLog(ReplicatedLog log, Runnable pass) implements ForwardingLog {
+/// @param advance lets a little time pass
+record TimeAdvancingLog(ReplicatedLog log, Runnable advance) implements ForwardingLog {
   private static final int STEPS_MAX = 500_000;
 
-  private static final class Waited<T> extends CompletableFuture<T> {
-    private final Runnable pass;
+  private static final class AdvancingFuture<T> extends CompletableFuture<T> {
+    private final Runnable advance;
 
-    Waited(CompletableFuture<T> future, Runnable pass) {
-      this.pass = pass;
+    AdvancingFuture(CompletableFuture<T> future, Runnable advance) {
+      this.advance = advance;
       var _ =
           future.whenComplete((value, failure) -> {
             if (failure == null) {
@@ -33,7 +33,7 @@ record WaitedForLog(ReplicatedLog log, Runnable pass) implements ForwardingLog {
     public T get(long timeout, TimeUnit unit)
         throws InterruptedException, ExecutionException, TimeoutException {
       for (int step = 0; step < STEPS_MAX && !isDone(); step++) {
-        pass.run();
+        advance.run();
       }
       return super.get(0, unit);
     }
@@ -41,21 +41,21 @@ record WaitedForLog(ReplicatedLog log, Runnable pass) implements ForwardingLog {
 
   @Override
   public CompletableFuture<Long> propose(byte[] entry) {
-    return new Waited<>(log.propose(entry), pass);
+    return new AdvancingFuture<>(log.propose(entry), advance);
   }
 
   @Override
   public CompletableFuture<Void> changeMembers(MemberChange change) {
-    return new Waited<>(log.changeMembers(change), pass);
+    return new AdvancingFuture<>(log.changeMembers(change), advance);
   }
 
   @Override
   public CompletableFuture<Void> transferLeadership(String peerId) {
-    return new Waited<>(log.transferLeadership(peerId), pass);
+    return new AdvancingFuture<>(log.transferLeadership(peerId), advance);
   }
 
   @Override
-  public CompletableFuture<Void> spreadCommit() {
-    return new Waited<>(log.spreadCommit(), pass);
+  public CompletableFuture<Void> broadcastCommit() {
+    return new AdvancingFuture<>(log.spreadCommit(), advance);
   }
 }
