@@ -34,8 +34,8 @@ class ExposedKeysTest {
     node = new TestNode(directory);
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
-            .setFeatureLevel(FeatureLevel.SIGNING_TOGETHER)
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
+            .setFeatureLevel(FeatureLevel.EXTERNAL_KEYS)
             .build());
     assertCommitted(edit(node, createZone(ZONE)));
   }

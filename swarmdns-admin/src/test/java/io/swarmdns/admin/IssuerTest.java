@@ -59,7 +59,7 @@ class IssuerTest {
   private void raiseFeatureLevel() throws Exception {
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
             .setFeatureLevel(FeatureLevel.ISSUER_REPLACED)
             .build());
   }

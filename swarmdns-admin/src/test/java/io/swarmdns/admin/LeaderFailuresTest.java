@@ -24,7 +24,7 @@ class LeaderFailuresTest {
       large.append("n").append(i).append(" 60 A 192.0.2.1\n");
     }
     try (var node = new TestNode(directory)) {
-      node.state.signTextsBy(_ -> {
+      node.state.setTextSigner(_ -> {
         throw new IllegalArgumentException("injected");
       });
       var created = edit(node, createZone("example."));
@@ -34,7 +34,7 @@ class LeaderFailuresTest {
         assertRefused(Refused.Kind.INTERNAL, node.importText(node.header("example"), text).getLast());
       }
       assertEquals(0, node.store.proposalCount());
-      node.state.signTextsBy(_ -> Optional.empty());
+      node.state.setTextSigner(_ -> Optional.empty());
       assertCommitted(edit(node, createZone("example.")));
     }
   }
@@ -44,7 +44,7 @@ class LeaderFailuresTest {
     try (var node = new TestNode(directory)) {
       node.hold(1)
           .state
-          .signTextsBy(_ -> {
+          .setTextSigner(_ -> {
             throw new IllegalArgumentException("injected");
           });
       assertRefused(Refused.Kind.INTERNAL, edit(node, createZone("example.", 1)));

@@ -54,7 +54,7 @@ class NotifyInteropTest {
       throws Exception {
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
             .setFeatureLevel(FeatureLevel.TRANSFERS)
             .build());
     node.set(

@@ -122,7 +122,7 @@ class PlacedZonesTest {
   void aNewZoneIsPlacedByTheClusterPolicy() throws Exception {
     n1.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+            .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
             .setSwarm(SwarmPolicy.newBuilder().setPlacedGroups(2))
             .build());
     for (int i = 0; i < 20; i++) {

@@ -57,7 +57,7 @@ class SecondaryServersTest {
   private void raiseFeatureLevel() throws Exception {
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
             .setFeatureLevel(FeatureLevel.TRANSFERS)
             .build());
   }

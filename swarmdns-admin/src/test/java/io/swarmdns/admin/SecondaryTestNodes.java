@@ -29,7 +29,7 @@ final class SecondaryTestNodes {
     var node = new TestNode(directory);
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
             .setFeatureLevel(FeatureLevel.TRANSFERS)
             .build());
     node.set(

@@ -12,7 +12,7 @@ import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
@@ -43,7 +43,7 @@ final class TestGroup implements AutoCloseable {
 
   TestGroup(int number, NameHash hasher, InstantSource clock) {
     store = new ZoneStore(hasher, new ZoneChecks(hasher));
-    var own = new OwnEntries(store);
+    var own = new ProposedVersions(store);
     state = new GroupState(store, own);
     log = new OneNodeLog(state);
     var parser =
@@ -51,7 +51,7 @@ final class TestGroup implements AutoCloseable {
             new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
     var random = new SecureRandom();
     var editor =
-        new Editor(state, own, log, serial, clock, random::nextLong, () -> FeatureLevel.OURS);
+        new Editor(state, own, log, serial, clock, random::nextLong, () -> FeatureLevel.CURRENT);
     var uploader = new Uploader(editor, parser, state, hasher, workers);
     progress = new ProgressExchange("n1", log, state, board, _ -> Optional.empty());
     var peer =

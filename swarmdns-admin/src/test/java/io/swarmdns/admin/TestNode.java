@@ -323,7 +323,7 @@ public final class TestNode implements AutoCloseable {
   /// Lets this node hold a placement group, alone.
   public TestGroup hold(int number) throws Exception {
     var group = new TestGroup(number, hasher, clock);
-    group.state.belongTo(state::settings);
+    group.state.setClusterSettings(state::settings);
     groups.put(number, group);
     set(
         Setting.newBuilder()

@@ -45,7 +45,7 @@ class TsigKeysAndGrantsTest {
     node = new TestNode(directory);
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
             .setFeatureLevel(FeatureLevel.UPDATES)
             .build());
   }
@@ -238,7 +238,7 @@ class TsigKeysAndGrantsTest {
 
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
             .setFeatureLevel(FeatureLevel.ISSUER_REPLACED)
             .build());
     assertFails(Status.Code.FAILED_PRECONDITION, "upgrade those", () -> grant(transfer()));

@@ -42,7 +42,7 @@ class UpdateGrantsTest {
   private void setLevel(int level) throws Exception {
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY))
+            .setKey(Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON))
             .setFeatureLevel(level)
             .build());
   }

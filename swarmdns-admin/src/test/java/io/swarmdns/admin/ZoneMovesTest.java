@@ -123,7 +123,7 @@ class ZoneMovesTest {
     for (int i = 0; i <= ZoneHistory.COUNT_MAX; i++) {
       assertCommitted(edit(n1, setAddress("example.", "10.0." + i / 250 + "." + i % 250)));
     }
-    n1.rootGroup.state.leaveTo(groups.get(1).state::inherit);
+    n1.rootGroup.state.setHistoryReceiver(groups.get(1).state::inheritHistory);
     move(n1, "example", 1);
     assertCommitted(edit(n1, setAddress("example.", "192.0.2.8")));
     int last = zone(n1, "example").getSerial();

@@ -41,8 +41,8 @@ class ZoneRoutingTest {
       holder.hold(2);
       holder.set(
           Setting.newBuilder()
-              .setKey(Settings.key(SettingKey.Kind.FEATURE_LEVEL, Settings.ONLY))
-              .setFeatureLevel(FeatureLevel.OURS)
+              .setKey(Settings.key(SettingKey.Kind.FEATURE_LEVEL, Settings.SINGLETON))
+              .setFeatureLevel(FeatureLevel.CURRENT)
               .build());
       var atHolder = new TreeMap<String, String>();
       var differences = new ArrayList<String>();

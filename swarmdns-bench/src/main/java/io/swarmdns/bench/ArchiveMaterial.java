@@ -3,7 +3,7 @@ package io.swarmdns.bench;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.SnapshotStreams;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.Epoch;
@@ -56,7 +56,7 @@ record ArchiveMaterial(Path directory) {
   static ArchiveMaterial make(Path directory, HostedZones zones) throws IOException {
     var material = new ArchiveMaterial(directory);
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-    var state = new GroupState(store, new OwnEntries(store));
+    var state = new GroupState(store, new ProposedVersions(store));
     var loader = new ZoneTextLoader(store.hasher(), InstantSource.system());
     for (int zone = 0; zone < zones.count(); zone++) {
       var text = TextSource.of(zones.origin(zone), zones.text(zone, 0));
@@ -90,7 +90,7 @@ record ArchiveMaterial(Path directory) {
             .setStream(stream.toByteString());
     var changeset = FinishedChangeset.newBuilder().addZones(result);
     return LogEntry.newBuilder()
-        .setFormat(FeatureLevel.OURS)
+        .setFormat(FeatureLevel.CURRENT)
         .setChangesets(ChangesetBatch.newBuilder().addChangesets(changeset))
         .build()
         .toByteArray();

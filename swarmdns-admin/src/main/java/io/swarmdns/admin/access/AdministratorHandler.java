@@ -119,7 +119,7 @@ public record AdministratorHandler(AdminContext context, SettingsDoor settings, 
       throw CallFailure.of(
           Status.RESOURCE_EXHAUSTED, COUNT_MAX + " administrators are there: revoke some");
     }
-    var policy = setting.getAdmin().toBuilder().setPredecessors(now.revokedOf(name));
+    var policy = setting.getAdmin().toBuilder().setPredecessors(now.revocationCount(name));
     return SettingsChange.newBuilder()
         .addSet(setting.toBuilder().setAdmin(policy))
         .addAbsent(setting.getKey());

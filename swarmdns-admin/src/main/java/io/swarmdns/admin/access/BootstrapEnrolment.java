@@ -138,7 +138,7 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
   private Granted granted(
       Settings now, String node, Role role, Optional<SettingsChange.Builder> change) {
     boolean replaces = change.isPresent() && now.nodes().containsKey(node);
-    int predecessors = now.revokedOf(node) + (replaces ? 1 : 0);
+    int predecessors = now.revocationCount(node) + (replaces ? 1 : 0);
     return new Granted(
         role, nodes().gossipAddresses(now), Math.min(predecessors, Admission.PREDECESSORS_MAX));
   }

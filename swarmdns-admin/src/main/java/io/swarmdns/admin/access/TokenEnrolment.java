@@ -128,6 +128,6 @@ public record TokenEnrolment(
     return new Granted(
         role,
         gossip.apply(state.settings()),
-        Math.min(now.revokedOf(node), Admission.PREDECESSORS_MAX));
+        Math.min(now.revocationCount(node), Admission.PREDECESSORS_MAX));
   }
 }

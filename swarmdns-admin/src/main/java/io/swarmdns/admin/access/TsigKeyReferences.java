@@ -1,6 +1,6 @@
 package io.swarmdns.admin.access;
 
-import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import java.util.HashMap;
@@ -32,8 +32,8 @@ record TsigKeyReferences(Map<String, Set<String>> byKey) {
           "template " + template.getKey().getName() + " of catalogs");
     }
     for (var zone : now.all(Kind.ZONE_METADATA)) {
-      new MetadataOfZone(zone.getZoneMetadata())
-          .values(MetadataOfZone.TRANSFER_KEYS)
+      new ZoneMetadataView(zone.getZoneMetadata())
+          .values(ZoneMetadataView.TRANSFER_KEYS)
           .forEach(key -> uses.add(key, "zone " + zone.getKey().getName()));
     }
     return uses;

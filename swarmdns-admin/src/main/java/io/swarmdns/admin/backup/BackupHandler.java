@@ -34,7 +34,7 @@ public record BackupHandler(AdminContext context, SettingsDoor settings) {
 
   public BackupsReply get() {
     var now = context.state().settings();
-    var reply = BackupsReply.newBuilder().setAsked(now.backupsAsked());
+    var reply = BackupsReply.newBuilder().setAsked(now.backupsRequested());
     context.nodeInfo().backupSigner().get().ifPresent(reply::setSigner);
     for (var setting : now.all(Kind.BACKUP_RECIPIENT)) {
       reply.addRecipients(
@@ -43,7 +43,7 @@ public record BackupHandler(AdminContext context, SettingsDoor settings) {
               .setRecipient(setting.getBackupRecipient().getRecipient())
               .setAddedMillis(setting.getBackupRecipient().getAddedMillis()));
     }
-    now.get(Kind.BACKUP_DRILL, Settings.ONLY)
+    now.get(Kind.BACKUP_DRILL, Settings.SINGLETON)
         .map(Setting::getBackupDrill)
         .ifPresent(reply::setDrill);
     var withZones = new HashSet<Integer>();
@@ -143,7 +143,7 @@ public record BackupHandler(AdminContext context, SettingsDoor settings) {
                     + " recipients add");
           }
           return PlacementHandler.policyChange(
-              now, policy -> policy.toBuilder().setBackupsAsked(now.backupsAsked() + 1));
+              now, policy -> policy.toBuilder().setBackupsAsked(now.backupsRequested() + 1));
         });
     return Done.getDefaultInstance();
   }

@@ -122,7 +122,7 @@ public final class BackupRestoreHandler {
           good
               ? outcome.getTimeMillis()
               : cluster
-                  .get(Kind.BACKUP_DRILL, Settings.ONLY)
+                  .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
                   .map(last -> last.getBackupDrill().getGoodMillis())
                   .orElse(0L));
       settings.change(actor.author(), now -> Optional.of(recordDrillChange(now, outcome.build())));
@@ -135,7 +135,7 @@ public final class BackupRestoreHandler {
   /// As the last one, and among all.
   private static SettingsChange.Builder recordDrillChange(Settings now, BackupDrill drill) {
     var change = SettingsChange.newBuilder();
-    for (String name : List.of(Settings.ONLY, String.format("%015d", drill.getTimeMillis()))) {
+    for (String name : List.of(Settings.SINGLETON, String.format("%015d", drill.getTimeMillis()))) {
       change.addSet(
           Setting.newBuilder().setKey(Settings.key(Kind.BACKUP_DRILL, name)).setBackupDrill(drill));
     }

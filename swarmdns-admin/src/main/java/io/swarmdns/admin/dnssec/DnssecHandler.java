@@ -66,7 +66,7 @@ public record DnssecHandler(
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     SettingsDoor.requireLevel(
-        clusterSettings(), request.getOfflineKsk() ? FeatureLevel.SIGNING_TOGETHER : FeatureLevel.SIGNING);
+        clusterSettings(), request.getOfflineKsk() ? FeatureLevel.EXTERNAL_KEYS : FeatureLevel.SIGNING);
     awaitZone(origin);
     requirePolicy(request.getPolicy());
     requireSignable(origin);
@@ -111,7 +111,7 @@ public record DnssecHandler(
     try (var zone = requireLease(origin)) {
       if (request.getKeysCount() > 0) {
         if (request.getKeysList().stream().anyMatch(key -> !key.getDeviceKey().isEmpty())) {
-          SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
+          SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
         }
         return Optional.of(
             ImportedKeys.of(
@@ -151,9 +151,9 @@ public record DnssecHandler(
 
   private void requireSignable(DomainName origin) {
     if (clusterSettings().primarySource(origin).isPresent()) {
-      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
+      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
     }
-    boolean isOfFile = groups.apply(0).filter(group -> group.state().isOfFile(origin)).isPresent();
+    boolean isOfFile = groups.apply(0).filter(group -> group.state().isFromFile(origin)).isPresent();
     if (isOfFile) {
       throw Arguments.failedPrecondition(
           "the zone is nowhere but in a file, which has no signatures: first swarmctl zone release "
@@ -171,7 +171,7 @@ public record DnssecHandler(
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     if (request.getKeep()) {
-      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.SIGNING_TOGETHER);
+      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
       return showIfSigned(origin, zones.keepExposedKeys(actor.author(), origin));
     }
     requireOnlineKsk(origin, request);
@@ -296,7 +296,7 @@ public record DnssecHandler(
     SettingsDoor.requireLevel(
         clusterSettings(),
         wanted.getDevice() || wanted.getZonemd() || wanted.getSignal()
-            ? FeatureLevel.SIGNING_TOGETHER
+            ? FeatureLevel.EXTERNAL_KEYS
             : FeatureLevel.SIGNING);
     var name = request.getName();
     if (name.isEmpty() || name.length() > POLICY_NAME_MAX) {

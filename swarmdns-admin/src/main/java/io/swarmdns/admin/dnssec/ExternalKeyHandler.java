@@ -28,7 +28,7 @@ public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, E
   private DomainName requireSigned(Actor actor, String name) {
     var origin = Arguments.origin(name);
     actor.requireZone(origin);
-    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.SIGNING_TOGETHER);
+    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.EXTERNAL_KEYS);
     signing.show(origin);
     return origin;
   }

@@ -118,7 +118,7 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
   }
 
   private SettingsChange.Builder replaceChange(Settings now, X509Certificate certificate, String name) {
-    var key = Settings.key(Kind.ISSUER, Settings.ONLY);
+    var key = Settings.key(Kind.ISSUER, Settings.SINGLETON);
     var change =
         SettingsChange.newBuilder()
             .addSet(
@@ -129,7 +129,7 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
                             .setCertificate(Certificates.encoded(certificate))
                             .setName(name)
                             .setSinceMillis(context.clock().millis())));
-    now.get(Kind.ISSUER, Settings.ONLY)
+    now.get(Kind.ISSUER, Settings.SINGLETON)
         .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
     return change;
   }

@@ -190,7 +190,7 @@ public record NodeHandler(
   private static Setting markZoneKeysExposed(Settings now, Setting node, Setting revocation) {
     boolean had =
         node.getNode().getRole() == Role.PRIMARY
-            && now.featureLevel() >= FeatureLevel.SIGNING_TOGETHER
+            && now.featureLevel() >= FeatureLevel.EXTERNAL_KEYS
             && !now.all(Kind.SIGNED_ZONE).isEmpty();
     return had
         ? revocation.toBuilder()

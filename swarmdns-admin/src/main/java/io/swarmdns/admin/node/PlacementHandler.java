@@ -53,13 +53,13 @@ public record PlacementHandler(
   /// Changes the swarm's policy; empty where it is as it should be.
   public static Optional<SettingsChange.Builder> policyChange(
       Settings now, Function<SwarmPolicy, SwarmPolicy.Builder> wanted) {
-    var seen = now.get(Kind.SWARM, Settings.ONLY);
+    var seen = now.get(Kind.SWARM, Settings.SINGLETON);
     var policy = seen.map(Setting::getSwarm).orElse(SwarmPolicy.getDefaultInstance());
     var next = wanted.apply(policy).build();
     if (next.equals(policy)) {
       return Optional.empty();
     }
-    var key = Settings.key(Kind.SWARM, Settings.ONLY);
+    var key = Settings.key(Kind.SWARM, Settings.SINGLETON);
     var change =
         SettingsChange.newBuilder().addSet(Setting.newBuilder().setKey(key).setSwarm(next));
     seen.ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));

@@ -164,7 +164,7 @@ final class StatusWarnings {
   private void checkAdministrators() {
     inputs
         .settings()
-        .administratorEnds()
+        .administratorExpiries()
         .forEach((name, end) -> {
           if (!inputs.isStandalone() && end.isBefore(inputs.now().plus(ADMINISTRATOR_EXPIRY_NOTICE))) {
             warnings.add(
@@ -286,7 +286,7 @@ final class StatusWarnings {
     }
     inputs
         .settings()
-        .backupLate(inputs.now())
+        .backupOverdue(inputs.now())
         .filter(late -> late.compareTo(BACKUP_OVERDUE_MIN) > 0)
         .ifPresent(late ->
             warnings.add(

@@ -94,7 +94,7 @@ public record FollowFileHandler(
       throw CallFailure.of(
           Status.NOT_FOUND, "no node " + Arguments.printable(node) + "; see swarmctl node list");
     }
-    if (now.followedAt(origin.toString()).equals(Optional.of(node))) {
+    if (now.zoneFileNode(origin.toString()).equals(Optional.of(node))) {
       return Optional.empty();
     }
     checkFollowsFiles(node);

@@ -76,7 +76,7 @@ public record EditPlanHandler(GroupParts group) {
         .setToSerial(successor == null ? 0 : successor.serial());
     return switch (result) {
       case ZoneResult.Edited(var origin, var _, var _, var all) -> {
-        var changes = group.state().dataOf(origin, all);
+        var changes = group.state().withoutDnssec(origin, all);
         var after = Objects.requireNonNull(proposal.version(origin));
         summary.addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes));
         yield new ZonePlan(

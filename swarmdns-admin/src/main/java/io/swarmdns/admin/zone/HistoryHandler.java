@@ -106,7 +106,7 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZonePlaces place
       case HistoryPath.None(var refused) ->
           responses.end(PlanPiece.newBuilder().setRefused(refused).build());
       case HistoryPath.Found(int from, int to, var steps) -> {
-        var changes = state.dataOf(origin, HistoryPath.netChanges(ZoneMessages.changes(steps)));
+        var changes = state.withoutDnssec(origin, HistoryPath.netChanges(ZoneMessages.changes(steps)));
         var plan = PlanBuilder.of(changes, signed -> currentRRsets(origin, signed));
         plan.send(
             PlanSummary.newBuilder()

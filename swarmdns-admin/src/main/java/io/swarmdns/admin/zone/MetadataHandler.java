@@ -7,7 +7,7 @@ import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.FeatureLevel;
-import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Changeset;
@@ -37,12 +37,12 @@ public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
         actor.author(),
         now -> {
           SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
-          var before = MetadataOfZone.of(now, origin.toString()).all();
+          var before = ZoneMetadataView.of(now, origin.toString()).all();
           var after = applyChange(now, request.getWhole() ? Map.of() : before, request);
           if (after.equals(before)) {
             return Optional.empty();
           }
-          for (var kind : List.of(MetadataOfZone.TRANSFER_KEYS, MetadataOfZone.TRANSFER_NETWORKS)) {
+          for (var kind : List.of(ZoneMetadataView.TRANSFER_KEYS, ZoneMetadataView.TRANSFER_NETWORKS)) {
             if (!before
                 .getOrDefault(kind, List.of())
                 .containsAll(after.getOrDefault(kind, List.of()))) {
@@ -56,7 +56,7 @@ public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
 
   private SettingsChange.Builder writeChange(
       Settings now, DomainName origin, Map<String, List<String>> all) {
-    var setting = MetadataOfZone.setting(origin, all);
+    var setting = ZoneMetadataView.setting(origin, all);
     if (setting.getSerializedSize() > BYTES_MAX) {
       throw Arguments.invalid("the metadata of a zone take 16 KiB at most");
     }
@@ -86,10 +86,10 @@ public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
   }
 
   private static String validateValue(Settings now, String kind, String value) {
-    if (kind.equals(MetadataOfZone.TRANSFER_NETWORKS)) {
+    if (kind.equals(ZoneMetadataView.TRANSFER_NETWORKS)) {
       var _ = GrantValidator.network(value);
     }
-    return kind.equals(MetadataOfZone.TRANSFER_KEYS)
+    return kind.equals(ZoneMetadataView.TRANSFER_KEYS)
         ? Arguments.tsigKey(now, value).getKey().getName()
         : value;
   }

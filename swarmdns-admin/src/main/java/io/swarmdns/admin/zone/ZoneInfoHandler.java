@@ -112,7 +112,7 @@ public final class ZoneInfoHandler {
             info.setChangedMillis(change.getTimeMillis()).setChangedBy(change.getAuthor()));
     cluster
         .get()
-        .followedAt(origin.toString())
+        .zoneFileNode(origin.toString())
         .or(() -> state.followedAt(origin))
         .ifPresent(info::setFollowsNode);
     cluster

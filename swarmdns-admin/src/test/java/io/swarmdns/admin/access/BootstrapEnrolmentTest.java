@@ -90,7 +90,7 @@ class BootstrapEnrolmentTest {
   void aNewClusterOnlyEnrolsNodesUntilItsFoundersVote() throws Exception {
     var awaiting =
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+            .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
             .setSwarm(SwarmPolicy.newBuilder().setAwaitedFounders(3));
     node.context
         .settings()

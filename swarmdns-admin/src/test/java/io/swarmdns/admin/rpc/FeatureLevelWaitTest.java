@@ -33,7 +33,7 @@ class FeatureLevelWaitTest {
   @BeforeEach
   void start() throws Exception {
     node = new TestNode(directory);
-    var current = NodeMetadata.newBuilder().setName("n1").setFeatureLevel(FeatureLevel.OURS);
+    var current = NodeMetadata.newBuilder().setName("n1").setFeatureLevel(FeatureLevel.CURRENT);
     node.gossip.put("n1", new GossipNodeState(current.build(), true, 0));
   }
 
@@ -51,8 +51,8 @@ class FeatureLevelWaitTest {
     var _ = node.admin().getStatus(StatusRequest.getDefaultInstance());
     node.set(
         Setting.newBuilder()
-            .setKey(Settings.key(SettingKey.Kind.FEATURE_LEVEL, Settings.ONLY))
-            .setFeatureLevel(FeatureLevel.OURS)
+            .setKey(Settings.key(SettingKey.Kind.FEATURE_LEVEL, Settings.SINGLETON))
+            .setFeatureLevel(FeatureLevel.CURRENT)
             .build());
     for (var call : waiting) {
       assertEquals(1, call.get(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS).getNumber());

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.RequestLedger;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.LogEntry;
@@ -25,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ImportAgeTest {
   private static final ByteString REQUEST = ByteString.copyFromUtf8("an import's id..");
   private static final long MADE = 1_000_000_000_000L;
-  private static final long STEP = RequestLedger.KEPT_MILLIS / 3;
+  private static final long STEP = RequestLedger.RETENTION_MILLIS / 3;
 
   private final ZoneStore store = new ZoneStore(new NameHash(5), ZoneValidator.NONE);
-  private final GroupState state = new GroupState(store, new OwnEntries(store));
+  private final GroupState state = new GroupState(store, new ProposedVersions(store));
   private final ImportAge age = new ImportAge(state);
   private int entries;
 

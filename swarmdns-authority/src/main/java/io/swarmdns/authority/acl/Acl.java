@@ -1,6 +1,6 @@
 package io.swarmdns.authority.acl;
 
-import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SettingsView;
 import io.swarmdns.proto.Grant.Verb;
@@ -53,13 +53,13 @@ public record Acl(Settings settings) {
   }
 
   private boolean isAllowedByMetadata(DomainName zone, Requester requester) {
-    var metadata = MetadataOfZone.of(settings, zone.toString());
+    var metadata = ZoneMetadataView.of(settings, zone.toString());
     return requester
             .key()
             .map(DomainName::toString)
-            .filter(metadata.values(MetadataOfZone.TRANSFER_KEYS)::contains)
+            .filter(metadata.values(ZoneMetadataView.TRANSFER_KEYS)::contains)
             .isPresent()
-        || metadata.values(MetadataOfZone.TRANSFER_NETWORKS).stream()
+        || metadata.values(ZoneMetadataView.TRANSFER_NETWORKS).stream()
             .anyMatch(network -> Prefix.parse(network).contains(requester.address()));
   }
 

@@ -186,7 +186,7 @@ public final class ClusterSigner implements ZoneSigner {
   }
 
   private OpenedKeys opened(Settings now, DomainName zone, SignedZone setting) {
-    var seal = now.get(Kind.KEY_SEAL, Settings.ONLY);
+    var seal = now.get(Kind.KEY_SEAL, Settings.SINGLETON);
     synchronized (opened) {
       var known = opened.get(zone);
       if (known != null && known.setting.equals(setting) && known.seal.equals(seal)) {

@@ -53,7 +53,7 @@ public record DnssecOperations(SettingsDoor settings, ZoneKeyGenerator keys) {
                 : Optional.of(changed(now, zone, next.build()));
           }
           var change = SettingsChange.newBuilder().addAbsent(key);
-          var seal = now.get(Kind.KEY_SEAL, Settings.ONLY);
+          var seal = now.get(Kind.KEY_SEAL, Settings.SINGLETON);
           if (seal.isEmpty()) {
             seal = keys.sealer().newSeal(now.featureLevel());
             seal.ifPresent(made -> change.addAbsent(made.getKey()).addSet(made));

@@ -225,7 +225,7 @@ record SigningJob(
   private Duration signZone(ZoneVersion zone, SigningPlan plan, SigningDoor submitter)
       throws InterruptedException {
     if (zone.recordCount() <= RECORDS_SMALL) {
-      return delayAfter(submitter.sign(zone.origin(), Resigning.WHOLE, List.of(), /* isAnew= */ true), zone);
+      return delayAfter(submitter.sign(zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* isAnew= */ true), zone);
     }
     try {
       return delayAfter(submitter.signWhole(zone, plan, workers), zone);

@@ -29,7 +29,7 @@ public record ZoneKeyGenerator(
     Supplier<Settings> cluster, ZoneKeySealer sealer, InstantSource clock, SecureRandom random) {
 
   Optional<Setting> seal() {
-    return cluster.get().get(Kind.KEY_SEAL, Settings.ONLY);
+    return cluster.get().get(Kind.KEY_SEAL, Settings.SINGLETON);
   }
 
   /// The keys that a zone begins with: they sign at once, because nobody trusts the zone yet.

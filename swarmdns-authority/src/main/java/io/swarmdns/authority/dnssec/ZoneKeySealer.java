@@ -59,14 +59,14 @@ public final class ZoneKeySealer {
   /// A new secret, as a setting, where all nodes know as much as this one; empty where it is no
   /// primary.
   public Optional<Setting> newSeal() {
-    return newSeal(FeatureLevel.OURS);
+    return newSeal(FeatureLevel.CURRENT);
   }
 
   /// The same in any swarm.
   ///
   /// @param featureLevel the swarm's: nodes of lower ones know the first issuing key's secret alone
   public Optional<Setting> newSeal(int featureLevel) {
-    boolean isForAll = featureLevel < FeatureLevel.SIGNING_TOGETHER;
+    boolean isForAll = featureLevel < FeatureLevel.EXTERNAL_KEYS;
     return sealSecret(newSecret(), own -> isForAll ? split(own).getLast() : own);
   }
 
@@ -120,7 +120,7 @@ public final class ZoneKeySealer {
         .map(choice)
         .map(own ->
             Setting.newBuilder()
-                .setKey(Settings.key(Kind.KEY_SEAL, Settings.ONLY))
+                .setKey(Settings.key(Kind.KEY_SEAL, Settings.SINGLETON))
                 .setKeySeal(
                     KeySeal.newBuilder()
                         .setForPrimaries(ByteString.copyFrom(seal(own, SEAL, secret))))

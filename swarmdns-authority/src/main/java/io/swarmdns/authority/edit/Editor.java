@@ -2,9 +2,9 @@ package io.swarmdns.authority.edit;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.swarmdns.authority.state.Applied;
+import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.gossip.log.LogException;
 import io.swarmdns.gossip.log.LogListener;
@@ -70,7 +70,7 @@ public final class Editor {
   private static final int PERSISTENT_FAILURES = 3;
 
   private final GroupState state;
-  private final OwnEntries proposedVersions;
+  private final ProposedVersions proposedVersions;
   private final ReplicatedLog log;
   private final Executor serial;
   private final InstantSource clock;
@@ -133,7 +133,7 @@ public final class Editor {
   /// @param level the swarm's [FeatureLevel]
   public Editor(
       GroupState state,
-      OwnEntries proposedVersions,
+      ProposedVersions proposedVersions,
       ReplicatedLog log,
       Executor serial,
       InstantSource clock,
@@ -363,10 +363,10 @@ public final class Editor {
     return new EditOutcome.Rejected(ZoneMessages.refused(kind, Optional.empty(), problem));
   }
 
-  private static EditOutcome outcome(Applied applied, boolean repeated) {
+  private static EditOutcome outcome(ApplyResult applied, boolean repeated) {
     return switch (applied) {
-      case Applied.Done(long index, var zones) -> new EditOutcome.Committed(index, zones, repeated);
-      case Applied.Denied(long _, var refused) ->
+      case ApplyResult.Done(long index, var zones) -> new EditOutcome.Committed(index, zones, repeated);
+      case ApplyResult.Denied(long _, var refused) ->
           refused.getKind() == Refused.Kind.STALE
               ? new EditOutcome.Unknown("the leader changed meanwhile")
               : new EditOutcome.Rejected(refused);
@@ -679,7 +679,7 @@ public final class Editor {
     };
   }
 
-  private void onApplied(Map<ByteString, Applied> results) {
+  private void onApplied(Map<ByteString, ApplyResult> results) {
     results.forEach((request, result) -> {
       CompletableFuture<EditOutcome> outcome;
       synchronized (lock) {

@@ -134,7 +134,7 @@ record RequestTranslator(GroupState state) {
         .map(each ->
             each instanceof Precondition.SerialIs(var origin, int serial)
                     && survivesResigning(request, each)
-                ? new Precondition.SerialIs(origin, Resigning.serialNow(state, origin, serial))
+                ? new Precondition.SerialIs(origin, Resigning.equivalentSerial(state, origin, serial))
                 : each)
         .toList();
   }
@@ -160,7 +160,7 @@ record RequestTranslator(GroupState state) {
     if (isReadOnly(zone.origin())) {
       return new ZoneChange.Restore(version);
     }
-    if (state.isOfFile(zone.origin())) {
+    if (state.isFromFile(zone.origin())) {
       return new ZoneChange.Replace(version);
     }
     return zone.mustBeNew() ? new ZoneChange.Create(version) : new ZoneChange.Succeed(version);
@@ -210,7 +210,7 @@ record RequestTranslator(GroupState state) {
   private Optional<Denied> checkFileSource(EditSource source, ZoneEditRequest zone) {
     var origin = zone.origin();
     if (zone instanceof ZoneEditRequest.DnsUpdate) { // what updates write lives beside the text, too
-      return state.isOfFile(origin)
+      return state.isFromFile(origin)
           ? Optional.of(
               denied(
                   Refused.Kind.FOLLOWS_FILE,
@@ -371,7 +371,7 @@ record RequestTranslator(GroupState state) {
             .setComment(request.comment());
     for (var result : proposal.results()) {
       var message = ZoneMessages.message(result);
-      if (state.isOfFile(result.origin())) {
+      if (state.isFromFile(result.origin())) {
         message.clearBefore(); // the log has no such zone yet
       }
       if (result instanceof ZoneResult.Replaced replaced) {

@@ -76,7 +76,7 @@ public final class NodePermissions {
             && request.getFileAt().equals(node)
             && !zones.isEmpty()
             && zones.stream()
-                .allMatch(zone -> cluster.followedAt(zone.getOrigin()).equals(Optional.of(node)));
+                .allMatch(zone -> cluster.zoneFileNode(zone.getOrigin()).equals(Optional.of(node)));
     return isOwn || !isRestricted(cluster, node) ? Optional.empty() : Optional.of(refused(cluster, node));
   }
 

@@ -122,7 +122,7 @@ final class NotifyTrigger {
       isFirst = changed.isEmpty();
       changed.put(origin, new ChangedZone(origin, group.number(), after.serial(), before != null));
     }
-    if (group.state().isOfFile(origin)) {
+    if (group.state().isFromFile(origin)) {
       scheduleBatch(); // there is no entry of the log that would bring it on
     } else if (isFirst) {
       schedule(this::scheduleBatch, LIVE_TIMEOUT.toMillis()); // nor for a file that is read the first time
@@ -208,7 +208,7 @@ final class NotifyTrigger {
 
   /// Whether a zone has changed lately; of one from a file that is not known.
   private boolean isRecent(DomainName zone) {
-    return group.state().isOfFile(zone)
+    return group.state().isFromFile(zone)
         || group
             .state()
             .lastChange(zone)

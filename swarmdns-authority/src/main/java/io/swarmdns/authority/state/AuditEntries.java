@@ -153,7 +153,7 @@ final class AuditEntries {
               "zone "
                   + name
                   + " has the metadata "
-                  + new MetadataOfZone(now.getZoneMetadata()).all());
+                  + new ZoneMetadataView(now.getZoneMetadata()).all());
       case AUTO_PRIMARY -> Optional.of("autoprimary " + name + " added");
       case KIND_UNSPECIFIED,
           KEY_SEAL,
@@ -172,8 +172,8 @@ final class AuditEntries {
   private static String apiKey(ApiKey key) {
     return switch (key.getPurpose()) {
       case LINK -> "a link to the page made";
-      case SESSION -> "signed in to the page as " + word(key.getLevel());
-      case PROGRAM, UNRECOGNIZED -> "API key " + key.getName() + " made: " + word(key.getLevel());
+      case SESSION -> "signed in to the page as " + lowerCase(key.getLevel());
+      case PROGRAM, UNRECOGNIZED -> "API key " + key.getName() + " made: " + lowerCase(key.getLevel());
     };
   }
 
@@ -247,7 +247,7 @@ final class AuditEntries {
 
   private static Optional<String> node(Optional<EnrolledNode> before, EnrolledNode now) {
     if (before.isEmpty()) {
-      return Optional.of("enrolled as " + word(now.getRole()));
+      return Optional.of("enrolled as " + lowerCase(now.getRole()));
     }
     return before.get().getDraining() == now.getDraining()
         ? Optional.empty() // only its key was noted down
@@ -256,12 +256,12 @@ final class AuditEntries {
 
   private static String token(JoinToken token) {
     return token.getUsedByNode().isEmpty()
-        ? "made, for a " + word(token.getRole())
+        ? "made, for a " + lowerCase(token.getRole())
         : "used by " + token.getUsedByNode();
   }
 
   private static String administrator(AdminPolicy policy) {
-    return word(policy.getLevel())
+    return lowerCase(policy.getLevel())
         + (policy.getZonesCount() == 0 ? "" : " of " + String.join(", ", policy.getZonesList()));
   }
 
@@ -273,7 +273,7 @@ final class AuditEntries {
         : Optional.of("zone " + name + " is in placement group " + zone.getGroup());
   }
 
-  private static String word(Enum<?> value) {
+  private static String lowerCase(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.state.DeletedZones.Remains;
+import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.zone.name.DomainName;
 import java.util.OptionalInt;
@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 /// @param deletion who did it, when and why; its serial is the zone's last
 /// @param records of the content; empty: only the history and the serial are kept
 public record DeletedZone(DomainName origin, HistoryRecord deletion, OptionalInt records) {
-  static DeletedZone of(DomainName origin, Remains left) {
+  static DeletedZone of(DomainName origin, Tombstone left) {
     var content = left.content();
     return new DeletedZone(
         origin,

@@ -27,7 +27,7 @@ public final class FeatureLevel {
 
   /// From here on the swarm signs zones that come from primaries, too, and a zone's keys may be
   /// others', in a device, or kept offline.
-  public static final int SIGNING_TOGETHER = 7;
+  public static final int EXTERNAL_KEYS = 7;
 
   /// From here on there are keys for HTTP, zones have notes and metadata, and leaders tell how far
   /// the log is committed.
@@ -37,7 +37,7 @@ public final class FeatureLevel {
   public static final int RECOVERY = 9;
 
   /// The highest that this build knows.
-  public static final int OURS = 9;
+  public static final int CURRENT = 9;
 
   private FeatureLevel() {}
 

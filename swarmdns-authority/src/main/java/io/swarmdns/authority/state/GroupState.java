@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 /// The log calls the methods of [LogStateMachine], one at a time; all others are thread-safe.
 public final class GroupState implements LogStateMachine {
   /// Deleted zones that can be had back at most.
-  public static final int UNDELETABLE_ZONES_MAX = DeletedZones.ZONES_MAX;
+  public static final int UNDELETABLE_ZONES_MAX = DeletedZoneStore.ZONES_MAX;
 
   /// Bytes of one zone as a stream at most.
   static final long ZONE_BYTES_MAX = 8L << 30;
@@ -59,7 +59,7 @@ public final class GroupState implements LogStateMachine {
 
   private final ZoneStore store;
   private final Set<DomainName> beingSigned = ConcurrentHashMap.newKeySet();
-  private final OwnEntries own;
+  private final ProposedVersions proposedVersions;
   private final List<AppliedListener> listeners = new CopyOnWriteArrayList<>();
 
   /// Guards itself, and the order in which its listeners are told.
@@ -74,21 +74,21 @@ public final class GroupState implements LogStateMachine {
   private volatile Settings settings = Settings.EMPTY;
   private volatile Position position = Position.NONE;
   private volatile long applyingIndex = -1;
-  private volatile Held held = Held.NOTHING;
+  private volatile LogPosition held = LogPosition.NOTHING;
   private volatile boolean upgradeNeeded;
 
   /// The highest [FeatureLevel] of the entries that are in the state; of the applying thread alone.
   private int level = FeatureLevel.FIRST;
 
-  private volatile Optional<EarlyZones> early = Optional.empty();
+  private volatile Optional<EarlyZonePublisher> early = Optional.empty();
 
-  private volatile Optional<EarlierStepsFile> earlierSteps = Optional.empty();
+  private volatile Optional<IxfrJournalFile> ixfrJournal = Optional.empty();
 
   private volatile Optional<ZoneFiles> files = Optional.empty();
 
-  private volatile Supplier<Settings> swarm = this::settings;
+  private volatile Supplier<Settings> cluster = this::settings;
 
-  private volatile Heir heir = (_, _) -> {};
+  private volatile HistoryReceiver historyReceiver = (_, _) -> {};
 
   private volatile TextSigner textSigner = _ -> Optional.empty();
 
@@ -103,7 +103,7 @@ public final class GroupState implements LogStateMachine {
   /// the results already. Must return quickly.
   @FunctionalInterface
   public interface AppliedListener {
-    void applied(Position position, Map<ByteString, Applied> results);
+    void applied(Position position, Map<ByteString, ApplyResult> results);
   }
 
   /// Is told which settings have changed, by the thread that applies, before others hear of the
@@ -119,14 +119,14 @@ public final class GroupState implements LogStateMachine {
   @FunctionalInterface
   public interface AuditListener {
     /// @param changes for the listener to complete
-    void made(List<AuditEntry.Builder> changes);
+    void onChanges(List<AuditEntry.Builder> changes);
   }
 
   /// Is given the steps of a zone that has moved to another placement group, the oldest first, when
   /// this group forgets them. By the thread that applies.
   @FunctionalInterface
-  public interface Heir {
-    void take(DomainName origin, List<byte[]> steps);
+  public interface HistoryReceiver {
+    void accept(DomainName origin, List<byte[]> steps);
   }
 
   /// Signs zones that come as texts.
@@ -150,15 +150,15 @@ public final class GroupState implements LogStateMachine {
 
   /// What a log that is opened beside this state need not bring: more than the position where a
   /// snapshot covers entries of the log's own.
-  private record Held(long term, long index) {
-    static final Held NOTHING = new Held(-1, -1);
+  private record LogPosition(long term, long index) {
+    static final LogPosition NOTHING = new LogPosition(-1, -1);
   }
 
   /// @param store nothing but this state changes its zones
-  /// @param own what this node proposed when it led
-  public GroupState(ZoneStore store, OwnEntries own) {
+  /// @param proposedVersions what this node proposed when it led
+  public GroupState(ZoneStore store, ProposedVersions proposedVersions) {
     this.store = store;
-    this.own = own;
+    this.proposedVersions = proposedVersions;
     removed = RemovedVersions.of(store);
   }
 
@@ -186,32 +186,32 @@ public final class GroupState implements LogStateMachine {
   }
 
   /// Says that the store has others' zones beside this state's. Comes before the log is opened.
-  public void shareWith(ZoneFiles others) {
+  public void setZoneFiles(ZoneFiles others) {
     files = Optional.of(others);
   }
 
   /// Says where the swarm's settings are, which group 0 has. Without it: here.
-  public void belongTo(Supplier<Settings> settingsOfSwarm) {
-    swarm = settingsOfSwarm;
+  public void setClusterSettings(Supplier<Settings> settingsOfSwarm) {
+    cluster = settingsOfSwarm;
   }
 
   /// Says who goes on with the steps of zones that leave this group.
-  public void leaveTo(Heir next) {
-    heir = next;
+  public void setHistoryReceiver(HistoryReceiver next) {
+    historyReceiver = next;
   }
 
   /// Takes a zone's steps from the group that it was in, as far as they lead to the history here.
-  public void inherit(DomainName origin, List<byte[]> steps) {
-    zones.goOnFrom(Map.of(origin, steps));
+  public void inheritHistory(DomainName origin, List<byte[]> steps) {
+    zones.restoreJournal(Map.of(origin, steps));
   }
 
   /// The servers that a zone comes from; empty when it comes from none.
   public Optional<PrimarySource> primarySource(DomainName origin) {
-    return swarm.get().primarySource(origin);
+    return cluster.get().primarySource(origin);
   }
 
   /// Says who signs zones that come as texts.
-  public void signTextsBy(TextSigner next) {
+  public void setTextSigner(TextSigner next) {
     textSigner = next;
   }
 
@@ -233,11 +233,11 @@ public final class GroupState implements LogStateMachine {
 
   /// Whether the swarm signs the zone itself.
   public boolean isSignedHere(DomainName origin) {
-    return swarm.get().signedZone(origin).filter(zone -> !zone.getStripping()).isPresent();
+    return cluster.get().signedZone(origin).filter(zone -> !zone.getStripping()).isPresent();
   }
 
   /// What people have changed: without the records that sign a zone, where the swarm makes them.
-  public List<io.swarmdns.zone.store.RRsetChange> dataOf(
+  public List<io.swarmdns.zone.store.RRsetChange> withoutDnssec(
       DomainName origin, List<io.swarmdns.zone.store.RRsetChange> changes) {
     return isSignedHere(origin)
         ? changes.stream().filter(change -> !SigningPlan.isOurs(change, origin)).toList()
@@ -246,22 +246,22 @@ public final class GroupState implements LogStateMachine {
 
   /// The swarm's [FeatureLevel].
   public int featureLevel() {
-    return swarm.get().featureLevel();
+    return cluster.get().featureLevel();
   }
 
   /// Whether the zone is a catalog that the swarm makes and edits itself.
   public boolean isOfferedCatalog(DomainName origin) {
-    return swarm.get().get(SettingKey.Kind.OFFERED_CATALOG, origin.toString()).isPresent();
+    return cluster.get().get(SettingKey.Kind.OFFERED_CATALOG, origin.toString()).isPresent();
   }
 
   /// Whether a zone comes from a file, and not from the log.
-  public boolean isOfFile(DomainName origin) {
+  public boolean isFromFile(DomainName origin) {
     return files.filter(others -> others.read.test(origin) && !zones.has(origin)).isPresent();
   }
 
   /// The node whose file a zone follows, if it follows one.
   public Optional<String> followedAt(DomainName origin) {
-    return isOfFile(origin) ? files.map(ZoneFiles::node) : settings.followedAt(origin.toString());
+    return isFromFile(origin) ? files.map(ZoneFiles::node) : settings.zoneFileNode(origin.toString());
   }
 
   /// Whether the log has a zone.
@@ -269,17 +269,17 @@ public final class GroupState implements LogStateMachine {
     return zones.has(origin);
   }
 
-  private void turnTo(Settings next, Set<SettingKey> changed) {
+  private void setSettings(Settings next, Set<SettingKey> changed) {
     synchronized (settingsListeners) {
       settings = next;
       settingsListeners.forEach(listener -> listener.changed(next, changed));
     }
   }
 
-  private void turnTo(Settings next) {
+  private void setSettings(Settings next) {
     var changed = new HashSet<>(settings.keys());
     changed.addAll(next.keys());
-    turnTo(next, changed);
+    setSettings(next, changed);
   }
 
   public Position position() {
@@ -299,7 +299,7 @@ public final class GroupState implements LogStateMachine {
   }
 
   /// What became of a request, if it is remembered.
-  public Optional<Applied> outcome(ByteString request) {
+  public Optional<ApplyResult> outcome(ByteString request) {
     synchronized (ledger) {
       return ledger.find(request);
     }
@@ -325,14 +325,14 @@ public final class GroupState implements LogStateMachine {
 
   /// Says where the parts of large zones lie. Until then they are where the system has temporary
   /// files.
-  public void keepUploadsIn(Path directory) {
-    uploads.keepIn(directory);
+  public void setUploadDirectory(Path directory) {
+    uploads.setDirectory(directory);
   }
 
   /// Says where this node writes down how zones became what they are, as far as snapshots have no
   /// room for it. Until then it is forgotten when the node ends.
-  public void keepEarlierStepsIn(Path file) {
-    earlierSteps = Optional.of(new EarlierStepsFile(file));
+  public void setIxfrJournalFile(Path file) {
+    ixfrJournal = Optional.of(new IxfrJournalFile(file));
   }
 
   /// Where the parts of large zones lie, and what else is too large for the heap.
@@ -406,18 +406,18 @@ public final class GroupState implements LogStateMachine {
     if (upgradeNeeded) {
       return;
     }
-    if (entry.getFormat() > FeatureLevel.OURS) {
+    if (entry.getFormat() > FeatureLevel.CURRENT) {
       upgradeNeeded = true;
       LOG.error(
           "log entry {} has format {}, this version of the program knows {}: upgrade this node;"
               + " until then it keeps what it has",
           index,
           entry.getFormat(),
-          FeatureLevel.OURS);
+          FeatureLevel.CURRENT);
       return;
     }
     level = Math.max(level, entry.getFormat());
-    var results = new HashMap<ByteString, Applied>();
+    var results = new HashMap<ByteString, ApplyResult>();
     var made = new ArrayList<AuditEntry.Builder>();
     uploads.expire(entry.getTimeMillis());
     zones.expire(entry.getTimeMillis());
@@ -436,14 +436,14 @@ public final class GroupState implements LogStateMachine {
       case SETTINGS ->
           results.put(
               entry.getSettings().getRequestId(), apply(index, entry, entry.getSettings(), made));
-      case UPLOAD -> uploads.take(entry.getUpload(), entry.getTimeMillis());
+      case UPLOAD -> uploads.append(entry.getUpload(), entry.getTimeMillis());
       case BODY_NOT_SET -> {}
     }
     removed.end();
-    moveTo(term, index, entry.getTimeMillis());
-    held = new Held(term, index);
+    setPosition(term, index, entry.getTimeMillis());
+    held = new LogPosition(term, index);
     if (!made.isEmpty()) {
-      audit.ifPresent(listener -> listener.made(made));
+      audit.ifPresent(listener -> listener.onChanges(made));
     }
     listeners.forEach(listener -> listener.applied(position, results));
   }
@@ -454,19 +454,19 @@ public final class GroupState implements LogStateMachine {
     for (var changeset : entry.getChangesets().getChangesetsList()) {
       for (var zone : changeset.getZonesList()) {
         if (!zone.getUploadId().isEmpty() && uploads.open(zone.getUploadId()).isEmpty()) {
-          own.discard();
+          proposedVersions.discard();
           return false;
         }
       }
     }
-    return own.publish(entry.getLeadership(), entry.getSequence());
+    return proposedVersions.publish(entry.getLeadership(), entry.getSequence());
   }
 
-  private void moveTo(long term, long index, long timeMillis) {
+  private void setPosition(long term, long index, long timeMillis) {
     position = new Position(term, index, timeMillis, ByteString.copyFrom(zones.digest()));
   }
 
-  private Applied apply(
+  private ApplyResult apply(
       long index,
       LogEntry entry,
       FinishedChangeset changeset,
@@ -476,26 +476,26 @@ public final class GroupState implements LogStateMachine {
     if (before.isPresent()) {
       return before.get();
     }
-    var refused = ours ? Optional.<Refused>empty() : make(changeset);
-    Applied result;
+    var refused = ours ? Optional.<Refused>empty() : applyResults(changeset);
+    ApplyResult result;
     if (refused.isPresent()) {
-      result = new Applied.Denied(index, refused.get());
+      result = new ApplyResult.Denied(index, refused.get());
     } else {
       var serials = new ArrayList<ZoneSerial>();
       changeset.getZonesList().forEach(zone -> serials.add(record(entry, changeset, zone)));
-      result = new Applied.Done(index, serials);
+      result = new ApplyResult.Done(index, serials);
       if (audit.isPresent() && !serials.isEmpty()) {
         made.add(AuditEntries.of(index, entry, changeset));
       }
     }
     changeset.getZonesList().forEach(zone -> uploads.forget(zone.getUploadId()));
-    if (refused.filter(why -> why.getKind() == Refused.Kind.STALE).isEmpty()) {
+    if (refused.filter(reason -> reason.getKind() == Refused.Kind.STALE).isEmpty()) {
       remember(changeset.getRequestId(), entry.getTimeMillis(), result);
     } // else it was not the client's fault: the same request may be tried again
     return result;
   }
 
-  private void remember(ByteString request, long timeMillis, Applied result) {
+  private void remember(ByteString request, long timeMillis, ApplyResult result) {
     if (!request.isEmpty()) {
       synchronized (ledger) {
         ledger.put(request, new RequestLedger.Outcome(timeMillis, result));
@@ -504,7 +504,7 @@ public final class GroupState implements LogStateMachine {
   }
 
   /// Makes the changes of another node's changeset, or says why they do not fit.
-  private Optional<Refused> make(FinishedChangeset changeset) {
+  private Optional<Refused> applyResults(FinishedChangeset changeset) {
     var results = new ArrayList<io.swarmdns.zone.store.ZoneResult>();
     try {
       for (var zone : changeset.getZonesList()) {
@@ -562,21 +562,21 @@ public final class GroupState implements LogStateMachine {
     var origin = ZoneMessages.name(result.getOrigin());
     var serial = ZoneSerial.newBuilder().setOrigin(origin.toString());
     boolean kept =
-        entry.getFormat() >= FeatureLevel.DELETED_ZONES_KEPT && !settings.isMovesAlone(origin);
+        entry.getFormat() >= FeatureLevel.DELETED_ZONES_KEPT && !settings.isMoveCopy(origin);
     var step = historyRecord(changeset, result, entry.getTimeMillis());
     if (result.hasAfter()) {
       if (!kept) {
         zones.forgetDeleted(origin);
       }
       boolean told = entry.getFormat() >= FeatureLevel.DELETED_ZONES_KEPT;
-      zones.changed(origin, told ? result.getHistoryList() : List.of(), step);
+      zones.recordChange(origin, told ? result.getHistoryList() : List.of(), step);
       return serial.setSerial(result.getAfter().getSerial()).build();
     }
     serial.setRemoved(true);
     if (kept) {
       serial.setRecoverable(zones.deleted(origin, step, removed.take(origin)));
     } else {
-      heir.take(origin, zones.packedSteps(origin));
+      historyReceiver.accept(origin, zones.packedSteps(origin));
       zones.forget(origin);
     }
     return serial.build();
@@ -606,25 +606,25 @@ public final class GroupState implements LogStateMachine {
     return record.setAfter(result.getAfter()).build();
   }
 
-  private Applied apply(
+  private ApplyResult apply(
       long index, LogEntry entry, SettingsChange change, List<AuditEntry.Builder> made) {
     var before = outcome(change.getRequestId());
     if (before.isPresent()) {
       return before.get();
     }
-    var obstacle = settings.obstacle(change);
-    Applied result;
-    if (obstacle.isPresent()) {
+    var rejection = settings.rejection(change);
+    ApplyResult result;
+    if (rejection.isPresent()) {
       result =
-          new Applied.Denied(
+          new ApplyResult.Denied(
               index,
-              ZoneMessages.refused(Refused.Kind.PRECONDITION, Optional.empty(), obstacle.get()));
+              ZoneMessages.refused(Refused.Kind.PRECONDITION, Optional.empty(), rejection.get()));
     } else {
       if (audit.isPresent()) {
         AuditEntries.of(index, entry, change, settings).ifPresent(made::add);
       }
-      turnTo(settings.with(change), Settings.keys(change).collect(Collectors.toSet()));
-      result = new Applied.Done(index, List.of());
+      setSettings(settings.with(change), Settings.keys(change).collect(Collectors.toSet()));
+      result = new ApplyResult.Done(index, List.of());
     }
     remember(change.getRequestId(), entry.getTimeMillis(), result);
     return result;
@@ -639,9 +639,9 @@ public final class GroupState implements LogStateMachine {
     }
     var frozen = freeze();
     return Optional.of(
-        earlierSteps
+        ixfrJournal
             .<LogSnapshot>map(
-                file -> new EarlierStepsFile.Beside(frozen, file, zones.earlierSteps()))
+                file -> new IxfrJournalFile.SnapshotWithJournal(frozen, file, zones.journalSteps()))
             .orElse(frozen));
   }
 
@@ -657,22 +657,22 @@ public final class GroupState implements LogStateMachine {
 
   /// Has the next snapshot's zones answered for one by one, as they are read. For a state that is
   /// still empty, and a snapshot with nothing behind it: else old content would be answered with.
-  public void answerEarly(ServedZones served) {
-    early = Optional.of(new EarlyZones(store, served));
+  public void serveDuringRestore(ServedZones served) {
+    early = Optional.of(new EarlyZonePublisher(store, served));
   }
 
   @Override
   public void restore(InputStream in, long index, long term) throws IOException {
     var parts = new SnapshotFrames.Reader(in);
     if (early.isPresent()) {
-      restoreInView(parts, index, term, early.get());
+      restoreWhileServing(parts, index, term, early.get());
     } else {
       restore(parts, index, term);
     }
     LOG.info("the state is that of a snapshot at index {}", index);
   }
 
-  private void restoreInView(PartSource parts, long index, long term, EarlyZones zones)
+  private void restoreWhileServing(SnapshotPartSource parts, long index, long term, EarlyZonePublisher zones)
       throws IOException {
     early = Optional.empty();
     try {
@@ -685,13 +685,13 @@ public final class GroupState implements LogStateMachine {
     }
   }
 
-  void restore(PartSource parts, long index, long term) throws IOException {
-    restore(parts, index, term, SnapshotReader.NOBODY);
+  void restore(SnapshotPartSource parts, long index, long term) throws IOException {
+    restore(parts, index, term, SnapshotReader.NO_LISTENER);
   }
 
-  private void restore(PartSource parts, long index, long term, SnapshotReader.Arrivals arrivals)
+  private void restore(SnapshotPartSource parts, long index, long term, SnapshotReader.RestoreListener arrivals)
       throws IOException {
-    own.discard();
+    proposedVersions.discard();
     try (var restored = SnapshotReader.read(parts, store.hasher(), arrivals)) {
       if (restored.position().index() > index) {
         throw new IOException(
@@ -699,7 +699,7 @@ public final class GroupState implements LogStateMachine {
       }
       var changes = new ArrayList<ZoneChange>();
       for (var zone : store.current().zones()) {
-        if (!restored.zones().containsKey(zone.origin()) && !isOfFile(zone.origin())) {
+        if (!restored.zones().containsKey(zone.origin()) && !isFromFile(zone.origin())) {
           changes.add(new ZoneChange.Remove(zone.origin()));
         }
       }
@@ -708,18 +708,18 @@ public final class GroupState implements LogStateMachine {
       if (store.commit(changes) instanceof Commit.Refused refused) {
         throw new IOException("zone " + refused.origin() + ": " + refused.errors());
       }
-      zones.replaceBy(restored.takeZones(), restored.takeRemains());
-      earlierSteps.ifPresent(file -> zones.goOnFrom(file.read()));
+      zones.replaceBy(restored.takeZones(), restored.takeTombstones());
+      ixfrJournal.ifPresent(file -> zones.restoreJournal(file.read()));
       synchronized (ledger) {
         ledger.replaceBy(restored.requests());
       }
       uploads.clear();
       level = restored.level();
-      turnTo(restored.settings());
+      setSettings(restored.settings());
       var last = restored.position();
       // As at the nodes that applied it all: they compare where they are.
-      moveTo(last.term(), last.index(), last.timeMillis());
-      held = new Held(term, index);
+      setPosition(last.term(), last.index(), last.timeMillis());
+      held = new LogPosition(term, index);
     }
     listeners.forEach(listener -> listener.applied(position, Map.of()));
   }
@@ -738,10 +738,10 @@ public final class GroupState implements LogStateMachine {
 
   @Override
   public void clear() {
-    own.discard();
+    proposedVersions.discard();
     var gone = new ArrayList<ZoneChange>();
     for (var zone : store.current().zones()) {
-      if (!isOfFile(zone.origin())) {
+      if (!isFromFile(zone.origin())) {
         gone.add(new ZoneChange.Remove(zone.origin()));
       }
     }
@@ -752,9 +752,9 @@ public final class GroupState implements LogStateMachine {
     }
     uploads.clear();
     level = FeatureLevel.FIRST;
-    turnTo(Settings.EMPTY);
+    setSettings(Settings.EMPTY);
     applyingIndex = -1;
     position = Position.NONE;
-    held = Held.NOTHING;
+    held = LogPosition.NOTHING;
   }
 }

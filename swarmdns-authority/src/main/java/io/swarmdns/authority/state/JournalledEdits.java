@@ -28,7 +28,7 @@ public final class JournalledEdits {
     var shortened = entry.toBuilder();
     for (var changeset : shortened.getChangesetsBuilder().getChangesetsBuilderList()) {
       for (var zone : changeset.getZonesBuilderList()) {
-        if (isWhole(zone.getBefore()) && zone.hasChanges() && isWhole(zone.getAfter())) {
+        if (hasFullDigest(zone.getBefore()) && zone.hasChanges() && hasFullDigest(zone.getAfter())) {
           zone.getBeforeBuilder().clearDigest();
           var after = zone.getAfterBuilder();
           after.setDigest(after.getDigest().substring(0, DIGEST_BYTES));
@@ -38,7 +38,7 @@ public final class JournalledEdits {
     return shortened.build();
   }
 
-  private static boolean isWhole(ZoneState state) {
+  private static boolean hasFullDigest(ZoneState state) {
     return state.getDigest().size() == ZoneDigest.BYTES;
   }
 

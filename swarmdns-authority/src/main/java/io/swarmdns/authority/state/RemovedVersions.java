@@ -34,7 +34,7 @@ final class RemovedVersions implements ZoneListener {
     if (holding
         && after == null
         && before != null
-        && before.recordCount() <= DeletedZones.RECORDS_MAX) {
+        && before.recordCount() <= DeletedZoneStore.RECORDS_MAX) {
       before.retain();
       held.computeIfAbsent(origin, _ -> new ArrayDeque<>()).addLast(before);
     }

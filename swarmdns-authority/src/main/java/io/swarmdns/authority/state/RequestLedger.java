@@ -17,7 +17,7 @@ public final class RequestLedger {
   public static final int COUNT_MAX = 100_000;
 
   /// How long a request is remembered.
-  public static final long KEPT_MILLIS = 10 * 60_000L;
+  public static final long RETENTION_MILLIS = 10 * 60_000L;
 
   private final SequencedMap<ByteString, Outcome> byRequest = new LinkedHashMap<>();
   private long forgottenUntilMillis;
@@ -27,15 +27,15 @@ public final class RequestLedger {
   /// @param timeMillis of the entry, by the leader's clock
   /// @param packed a [RequestOutcome]: as objects it would take twice the memory
   public record Outcome(long timeMillis, ByteString packed) {
-    public Outcome(long timeMillis, Applied result) {
+    public Outcome(long timeMillis, ApplyResult result) {
       this(timeMillis, pack(result));
     }
 
-    private static ByteString pack(Applied result) {
+    private static ByteString pack(ApplyResult result) {
       var message = RequestOutcome.newBuilder().setIndex(result.index());
       switch (result) {
-        case Applied.Done(long _, var serials) -> message.addAllZones(serials);
-        case Applied.Denied(long _, var refused) -> message.setRefused(refused);
+        case ApplyResult.Done(long _, var serials) -> message.addAllZones(serials);
+        case ApplyResult.Denied(long _, var refused) -> message.setRefused(refused);
       }
       return message.build().toByteString();
     }
@@ -48,15 +48,15 @@ public final class RequestLedger {
       }
     }
 
-    Applied result() {
+    ApplyResult result() {
       var message = message();
       return message.hasRefused()
-          ? new Applied.Denied(message.getIndex(), message.getRefused())
-          : new Applied.Done(message.getIndex(), message.getZonesList());
+          ? new ApplyResult.Denied(message.getIndex(), message.getRefused())
+          : new ApplyResult.Done(message.getIndex(), message.getZonesList());
     }
   }
 
-  Optional<Applied> find(ByteString request) {
+  Optional<ApplyResult> find(ByteString request) {
     return Optional.ofNullable(byRequest.get(request)).map(Outcome::result);
   }
 
@@ -76,7 +76,7 @@ public final class RequestLedger {
     var oldestFirst = byRequest.values().iterator();
     while (oldestFirst.hasNext()) {
       var outcome = oldestFirst.next();
-      if (byRequest.size() < COUNT_MAX && outcome.timeMillis() >= nowMillis - KEPT_MILLIS) {
+      if (byRequest.size() < COUNT_MAX && outcome.timeMillis() >= nowMillis - RETENTION_MILLIS) {
         return;
       }
       oldestFirst.remove();
@@ -96,7 +96,7 @@ public final class RequestLedger {
     byRequest.putAll(others);
     forgottenUntilMillis = 0;
     if (!byRequest.isEmpty()) {
-      forgottenUntilMillis = byRequest.lastEntry().getValue().timeMillis() - KEPT_MILLIS;
+      forgottenUntilMillis = byRequest.lastEntry().getValue().timeMillis() - RETENTION_MILLIS;
     }
     if (byRequest.size() >= COUNT_MAX) {
       forgottenUntilMillis =

@@ -13,12 +13,12 @@ public final class Resigning {
   public static final String AUTHOR = "signer";
 
   /// The comment of a step that signs a zone as a whole.
-  public static final String WHOLE = "signed";
+  public static final String FULL_SIGNING_COMMENT = "signed";
 
   private Resigning() {}
 
   /// The zone's newest serial, if it was only signed since it had this one; else this one.
-  public static int serialNow(GroupState state, DomainName origin, int serial) {
+  public static int equivalentSerial(GroupState state, DomainName origin, int serial) {
     if (!state.isSignedHere(origin)) {
       return serial;
     }
@@ -41,6 +41,6 @@ public final class Resigning {
     return step.hasChanges()
         ? ZoneMessages.changes(step.getChanges().getChangesList()).stream()
             .allMatch(change -> SigningPlan.isOurs(change, origin) || Soa.isOfSerialAlone(change))
-        : step.getComment().equals(WHOLE);
+        : step.getComment().equals(FULL_SIGNING_COMMENT);
   }
 }

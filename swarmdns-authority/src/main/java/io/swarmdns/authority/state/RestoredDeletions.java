@@ -1,6 +1,6 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.state.DeletedZones.Remains;
+import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Set;
 
 /// The deleted zones of all restored placement groups, merged into one group. The limits of
-/// [DeletedZones] apply to the result. Close it before the groups. Not thread-safe.
+/// [DeletedZoneStore] apply to the result. Close it before the groups. Not thread-safe.
 public final class RestoredDeletions implements AutoCloseable {
-  private final DeletedZones merged = new DeletedZones();
+  private final DeletedZoneStore merged = new DeletedZoneStore();
   private final Set<DomainName> recoverable = new HashSet<>();
 
   /// @param existing the restored zones: an existing zone replaces a deleted zone of its name
   /// @param nowMillis the time of the restore
   public RestoredDeletions(List<RestoredGroup> groups, Set<DomainName> existing, long nowMillis) {
-    var all = new ArrayList<Map.Entry<DomainName, Remains>>();
+    var all = new ArrayList<Map.Entry<DomainName, Tombstone>>();
     groups.forEach(group -> all.addAll(group.copyDeleted().entrySet()));
     all.sort(Comparator.comparingLong(zone -> zone.getValue().deletion().getTimeMillis()));
     for (var zone : all) {
@@ -50,7 +50,7 @@ public final class RestoredDeletions implements AutoCloseable {
         .toList();
   }
 
-  void writeTo(PartSink out) throws IOException {
+  void writeTo(SnapshotPartSink out) throws IOException {
     SnapshotWriter.writeDeleted(merged.all(), out);
   }
 

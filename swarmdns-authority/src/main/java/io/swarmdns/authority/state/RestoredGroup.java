@@ -34,22 +34,22 @@ public final class RestoredGroup implements AutoCloseable {
   /// The audit files of a group hold about this many entries, and drop older ones as well.
   private static final int AUDIT_ENTRIES_MAX = 500_000;
 
-  private final Saved saved;
+  private final SavedStreams saved;
   private final Deque<ByteString> audited = new ArrayDeque<>();
   private long auditedIndex = -1;
   private int auditedNumber;
   private final Set<DomainName> untouched;
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-  private final GroupState state = new GroupState(store, new OwnEntries(store));
+  private final GroupState state = new GroupState(store, new ProposedVersions(store));
 
   /// A snapshot.
   ///
   /// @param index that it covers, as `term`
   /// @param all opens the streams, one after the other
-  public record Saved(
+  public record SavedStreams(
       long index, long term, List<ArchivedStream> streams, Supplier<InputStream> all) {
-    private SelectedParts select(Predicate<String> wanted) throws IOException {
-      return new SelectedParts(streams, all.get(), wanted);
+    private SnapshotPartFilter select(Predicate<String> wanted) throws IOException {
+      return new SnapshotPartFilter(streams, all.get(), wanted);
     }
 
     /// The zones in it.
@@ -81,7 +81,7 @@ public final class RestoredGroup implements AutoCloseable {
 
   /// @param touched the zones that [#apply] will be about
   /// @throws IOException when the snapshot is damaged
-  public RestoredGroup(Saved saved, Set<DomainName> touched, Extent extent) throws IOException {
+  public RestoredGroup(SavedStreams saved, Set<DomainName> touched, Extent extent) throws IOException {
     this.saved = saved;
     if (extent == Extent.EVERYTHING) {
       state.audit(this::keepAudit);
@@ -120,7 +120,7 @@ public final class RestoredGroup implements AutoCloseable {
   }
 
   /// Copies of the deleted zones, the first deleted first. The caller releases each copy.
-  Map<DomainName, DeletedZones.Remains> copyDeleted() {
+  Map<DomainName, DeletedZoneStore.Tombstone> copyDeleted() {
     try (var frozen = state.freeze()) {
       return frozen.copyDeleted();
     }
@@ -197,7 +197,7 @@ public final class RestoredGroup implements AutoCloseable {
   /// The digest of all zones, as [GroupState.Position] has it where they live: reads every record.
   public ByteString digest() throws IOException {
     var digest = new GroupDigest();
-    SnapshotReader.each(
+    SnapshotReader.forEachZone(
         saved.select(name -> SnapshotStreams.zone(name).filter(untouched::contains).isPresent()),
         store.hasher(),
         digest::toggle);
@@ -208,7 +208,7 @@ public final class RestoredGroup implements AutoCloseable {
   }
 
   /// Hands over zones with their histories.
-  void write(Set<DomainName> wanted, PartSink to) throws IOException {
+  void write(Set<DomainName> wanted, SnapshotPartSink to) throws IOException {
     var parts =
         saved.select(name ->
             SnapshotStreams.zone(name)

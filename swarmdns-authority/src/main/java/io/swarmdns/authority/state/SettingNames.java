@@ -7,7 +7,7 @@ import io.swarmdns.zone.name.DomainName;
 final class SettingNames {
   private SettingNames() {}
 
-  static boolean isSound(SettingKey key) {
+  static boolean isValid(SettingKey key) {
     return switch (key.getKind()) {
       case PLACED_GROUP -> key.getName().matches("[1-9][0-9]{0,2}");
       case GRANT -> key.getName().matches("[1-9][0-9]{0,8}");

@@ -48,19 +48,19 @@ public final class Settings {
   public static final int COUNT_MAX = 1_000_000;
 
   /// The name of the policy that counts where none is named.
-  public static final String USUAL = "default";
+  public static final String DEFAULT_POLICY = "default";
 
   /// Characters of a name at most.
   static final int NAME_LENGTH_MAX = 255;
 
   public static final Settings EMPTY =
-      new Settings(TreePMap.empty(keyOrder()), HashTreePMap.empty(), new SettingsView.Made());
+      new Settings(TreePMap.empty(keyOrder()), HashTreePMap.empty(), new SettingsView.Cache());
 
   private static final SettingsView<Map<String, EnrolledNode>> NODES =
       new SettingsView<>(Kind.NODE, Settings::nodesByName);
 
   /// The name of a setting of which there is one.
-  public static final String ONLY = "";
+  public static final String SINGLETON = "";
 
   /// The name of what leads to a swarm's backups from those that it was restored from.
   private static final String FORMER = "former";
@@ -74,12 +74,12 @@ public final class Settings {
   /// Found by the name of each zone that is edited.
   private final PMap<DomainName, PlacedZone> placedZones;
 
-  private final SettingsView.Made views;
+  private final SettingsView.Cache views;
 
   private Settings(
       TreePMap<SettingKey, Setting> byKey,
       PMap<DomainName, PlacedZone> placedZones,
-      SettingsView.Made views) {
+      SettingsView.Cache views) {
     this.byKey = byKey;
     this.placedZones = placedZones;
     this.views = views;
@@ -150,11 +150,11 @@ public final class Settings {
 
   /// The issuing certificate that has replaced the swarm's first one; empty while that one issues.
   public Optional<Issuer> issuer() {
-    return get(Kind.ISSUER, ONLY).map(Setting::getIssuer);
+    return get(Kind.ISSUER, SINGLETON).map(Setting::getIssuer);
   }
 
   /// How many enrolments under this name were revoked. Revocations are kept for ever.
-  public int revokedOf(String subject) {
+  public int revocationCount(String subject) {
     return (int)
         all(Kind.REVOCATION).stream()
             .filter(setting -> setting.getRevocation().getSubject().equals(subject))
@@ -162,11 +162,11 @@ public final class Settings {
   }
 
   public Optional<CookieSecretList> cookieSecrets() {
-    return get(Kind.COOKIE_SECRETS, ONLY).map(Setting::getCookieSecrets);
+    return get(Kind.COOKIE_SECRETS, SINGLETON).map(Setting::getCookieSecrets);
   }
 
   /// The node whose file the zone follows.
-  public Optional<String> followedAt(String origin) {
+  public Optional<String> zoneFileNode(String origin) {
     return get(Kind.FOLLOWED_ZONE, origin).map(setting -> setting.getFollowedZone().getNode());
   }
 
@@ -190,7 +190,7 @@ public final class Settings {
 
   /// @param name empty: what counts where nothing else is said
   public SigningPolicy signingPolicy(String name) {
-    return get(Kind.SIGNING_POLICY, name.isEmpty() ? USUAL : name)
+    return get(Kind.SIGNING_POLICY, name.isEmpty() ? DEFAULT_POLICY : name)
         .map(Setting::getSigningPolicy)
         .orElse(SigningPolicy.getDefaultInstance());
   }
@@ -202,12 +202,12 @@ public final class Settings {
 
   /// What nodes may write: see [FeatureLevel].
   public int featureLevel() {
-    return get(Kind.FEATURE_LEVEL, ONLY).map(Setting::getFeatureLevel).orElse(FeatureLevel.FIRST);
+    return get(Kind.FEATURE_LEVEL, SINGLETON).map(Setting::getFeatureLevel).orElse(FeatureLevel.FIRST);
   }
 
   /// How many voters there should be: 1, 3, 5 or 7.
   public int wantedVoters() {
-    return get(Kind.SWARM, ONLY)
+    return get(Kind.SWARM, SINGLETON)
         .map(setting -> setting.getSwarm().getWantedVoters())
         .filter(wanted -> wanted > 0)
         .orElse(WANTED_VOTERS);
@@ -215,17 +215,17 @@ public final class Settings {
 
   /// The number of founders that a new cluster waits for before it accepts changes; 0 afterwards.
   public int awaitedFounders() {
-    return get(Kind.SWARM, ONLY).map(setting -> setting.getSwarm().getAwaitedFounders()).orElse(0);
+    return get(Kind.SWARM, SINGLETON).map(setting -> setting.getSwarm().getAwaitedFounders()).orElse(0);
   }
 
   /// How many groups new zones are spread over; 0: none, they are in group 0, on every node.
   public int placedGroups() {
-    return get(Kind.SWARM, ONLY).map(setting -> setting.getSwarm().getPlacedGroups()).orElse(0);
+    return get(Kind.SWARM, SINGLETON).map(setting -> setting.getSwarm().getPlacedGroups()).orElse(0);
   }
 
   /// How many primaries hold each placement group but group 0.
   public int copies() {
-    return get(Kind.SWARM, ONLY)
+    return get(Kind.SWARM, SINGLETON)
         .map(setting -> setting.getSwarm().getCopies())
         .filter(copies -> copies > 0)
         .orElse(COPIES);
@@ -233,19 +233,19 @@ public final class Settings {
 
   /// Whether witnesses and backup nodes change nothing beyond themselves.
   public boolean isGuarded() {
-    return get(Kind.SWARM, ONLY).map(setting -> setting.getSwarm().getGuarded()).orElse(false);
+    return get(Kind.SWARM, SINGLETON).map(setting -> setting.getSwarm().getGuarded()).orElse(false);
   }
 
   /// What zones get that nobody says otherwise for.
   public ZoneDefaults zoneDefaults() {
-    return get(Kind.SWARM, ONLY)
+    return get(Kind.SWARM, SINGLETON)
         .map(setting -> setting.getSwarm().getZoneDefaults())
         .orElse(ZoneDefaults.getDefaultInstance());
   }
 
   /// How often administrators asked for a backup without waiting for its time.
-  public int backupsAsked() {
-    return get(Kind.SWARM, ONLY).map(setting -> setting.getSwarm().getBackupsAsked()).orElse(0);
+  public int backupsRequested() {
+    return get(Kind.SWARM, SINGLETON).map(setting -> setting.getSwarm().getBackupsAsked()).orElse(0);
   }
 
   /// The newest backup of a placement group; empty when there is none.
@@ -278,7 +278,7 @@ public final class Settings {
 
   /// Whose backups nodes keep; empty before the first one.
   public Optional<SignerKeys> backupSigner() {
-    return get(Kind.BACKUP_SIGNER, ONLY).map(Setting::getBackupSigner);
+    return get(Kind.BACKUP_SIGNER, SINGLETON).map(Setting::getBackupSigner);
   }
 
   /// Leads here from the swarms that this one was restored from.
@@ -289,7 +289,7 @@ public final class Settings {
   }
 
   /// The setting for these.
-  static Setting former(List<Succession> successions) {
+  static Setting successionsSetting(List<Succession> successions) {
     return Setting.newBuilder()
         .setKey(key(Kind.BACKUP_SIGNER, FORMER))
         .setBackupSuccessions(Successions.newBuilder().addAllSuccessions(successions))
@@ -302,7 +302,7 @@ public final class Settings {
   }
 
   /// For how long a backup of some group has been due; empty when none is, or nobody could open it.
-  public Optional<Duration> backupLate(Instant now) {
+  public Optional<Duration> backupOverdue(Instant now) {
     if (all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       return Optional.empty();
     }
@@ -315,7 +315,7 @@ public final class Settings {
   }
 
   /// When each administrator's certificate ends, by name.
-  public Map<String, Instant> administratorEnds() {
+  public Map<String, Instant> administratorExpiries() {
     var ends = new TreeMap<String, Instant>();
     for (var admin : all(Kind.ADMIN)) {
       ends.put(
@@ -394,14 +394,14 @@ public final class Settings {
 
   /// Whether the zone in the placement group whose settings these are is a move's alone: a copy
   /// that is being made, or cleared. To people nothing is made or deleted then.
-  public boolean isMovesAlone(DomainName origin) {
+  public boolean isMoveCopy(DomainName origin) {
     var placed = placedZone(origin);
     boolean hasArrived = placed.hasMovesFrom() && placed.getGroup() == 0;
     return !placed.getMove().isEmpty() && !hasArrived;
   }
 
   /// What the change would have to see and does not, or why it cannot be made; empty when it can.
-  Optional<String> obstacle(SettingsChange change) {
+  Optional<String> rejection(SettingsChange change) {
     for (var expected : change.getExpectedList()) {
       if (!expected.equals(byKey.get(expected.getKey()))) {
         return Optional.of(text(expected.getKey()) + " has changed meanwhile");
@@ -416,7 +416,7 @@ public final class Settings {
       if (key.getName().length() > NAME_LENGTH_MAX) {
         return Optional.of("a name of " + key.getName().length() + " characters");
       }
-      if (!SettingNames.isSound(key)) {
+      if (!SettingNames.isValid(key)) {
         return Optional.of(text(key) + " cannot be");
       }
     }

@@ -11,27 +11,27 @@ import java.util.function.Function;
 /// What somebody makes of all settings of a kind, for questions that come with every request. It is
 /// made once, and again after one of them has changed: see [Settings#view]. Keep it in a constant.
 ///
-/// @param make from the settings of the kind, by name
-public record SettingsView<T>(Kind kind, Function<List<Setting>, T> make) {
+/// @param compute from the settings of the kind, by name
+public record SettingsView<T>(Kind kind, Function<List<Setting>, T> compute) {
   /// The views of one [Settings].
-  static final class Made {
-    private final Map<SettingsView<?>, Object> made = new ConcurrentHashMap<>();
+  static final class Cache {
+    private final Map<SettingsView<?>, Object> values = new ConcurrentHashMap<>();
 
     @SuppressWarnings("unchecked") // whatever stands under a view was made by it
     <T> T get(SettingsView<T> view, Settings settings) {
-      var known = made.get(view);
+      var known = values.get(view);
       return (T)
           (known != null
               ? known
-              : made.computeIfAbsent(view, _ -> view.make().apply(settings.all(view.kind()))));
+              : values.computeIfAbsent(view, _ -> view.compute().apply(settings.all(view.kind()))));
     }
 
     /// Those that count still after settings of these kinds have changed.
-    Made without(Set<Kind> changed) {
-      var left = new Made();
-      made.forEach((view, value) -> {
+    Cache without(Set<Kind> changed) {
+      var left = new Cache();
+      values.forEach((view, value) -> {
         if (!changed.contains(view.kind())) {
-          left.made.put(view, value);
+          left.values.put(view, value);
         }
       });
       return left;

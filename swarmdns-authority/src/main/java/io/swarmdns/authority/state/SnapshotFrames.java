@@ -26,7 +26,7 @@ final class SnapshotFrames {
   private SnapshotFrames() {}
 
   /// Writes parts one after the other. Not thread-safe.
-  static final class Writer implements PartSink {
+  static final class Writer implements SnapshotPartSink {
     private final DataOutputStream out;
     private final CRC32C checksum = new CRC32C();
     private long parts;
@@ -61,7 +61,7 @@ final class SnapshotFrames {
   }
 
   /// Reads parts one after the other. Not thread-safe.
-  static final class Reader implements PartSource {
+  static final class Reader implements SnapshotPartSource {
     private final DataInputStream in;
     private final CRC32C checksum = new CRC32C();
     private long parts;

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.DeletedZones.Remains;
+import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.authority.state.ZoneLedger.ReplicatedZone;
 import io.swarmdns.proto.RequestOutcome;
@@ -27,16 +27,16 @@ import java.util.stream.Collectors;
 
 /// Reads a snapshot of a group's state, whoever wrote it: all of it is good, or none is taken.
 final class SnapshotReader {
-  private final PartSource source;
+  private final SnapshotPartSource source;
   private final NameHash hasher;
-  private final Arrivals arrivals;
+  private final RestoreListener listener;
   private SnapshotPart next;
   private long parts;
   private final List<Setting> settings = new ArrayList<>();
   private final Map<ByteString, RequestLedger.Outcome> requests = new LinkedHashMap<>();
   private final Map<DomainName, ReplicatedZone> zones = new HashMap<>();
   private final List<ZoneVersion> versions = new ArrayList<>();
-  private final Map<DomainName, Remains> remains = new LinkedHashMap<>();
+  private final Map<DomainName, Tombstone> tombstones = new LinkedHashMap<>();
 
   /// What a snapshot held. Closing it frees what was not taken.
   record Restored(
@@ -46,7 +46,7 @@ final class SnapshotReader {
       Map<ByteString, RequestLedger.Outcome> requests,
       Map<DomainName, ReplicatedZone> zones,
       List<ZoneVersion> versions,
-      Map<DomainName, Remains> remains)
+      Map<DomainName, Tombstone> tombstones)
       implements AutoCloseable {
     /// The zones' versions, each to be released by the caller, or handed on.
     List<ZoneVersion> takeVersions() {
@@ -64,9 +64,9 @@ final class SnapshotReader {
 
     /// What is left of deleted zones, the first deleted first; the counts on their contents pass to
     /// the caller.
-    Map<DomainName, Remains> takeRemains() {
-      var taken = new LinkedHashMap<>(remains);
-      remains.clear();
+    Map<DomainName, Tombstone> takeTombstones() {
+      var taken = new LinkedHashMap<>(tombstones);
+      tombstones.clear();
       return taken;
     }
 
@@ -74,12 +74,12 @@ final class SnapshotReader {
     public void close() {
       zones.values().forEach(ReplicatedZone::release);
       versions.forEach(ZoneVersion::release);
-      remains.values().forEach(Remains::release);
+      tombstones.values().forEach(Tombstone::release);
     }
   }
 
   /// Hears of zones while the rest of the snapshot is still to come.
-  interface Arrivals {
+  interface RestoreListener {
     /// All of them, before the first; not called where the snapshot does not tell.
     void expected(Set<DomainName> zones);
 
@@ -90,8 +90,8 @@ final class SnapshotReader {
   }
 
   /// For whoever waits for the whole.
-  static final Arrivals NOBODY =
-      new Arrivals() {
+  static final RestoreListener NO_LISTENER =
+      new RestoreListener() {
         @Override
         public void expected(Set<DomainName> zones) {}
 
@@ -99,10 +99,10 @@ final class SnapshotReader {
         public void arrived(List<ZoneVersion> versions) {}
       };
 
-  private SnapshotReader(PartSource source, NameHash hasher, Arrivals arrivals) throws IOException {
+  private SnapshotReader(SnapshotPartSource source, NameHash hasher, RestoreListener listener) throws IOException {
     this.source = source;
     this.hasher = hasher;
-    this.arrivals = arrivals;
+    this.listener = listener;
     next = source.read();
   }
 
@@ -112,38 +112,38 @@ final class SnapshotReader {
   }
 
   /// @throws IOException naming what is wrong with it
-  static Restored read(PartSource source, NameHash hasher, Arrivals arrivals) throws IOException {
+  static Restored read(SnapshotPartSource source, NameHash hasher, RestoreListener arrivals) throws IOException {
     var reader = new SnapshotReader(source, hasher, arrivals);
     try {
       return reader.read();
     } catch (IOException | RuntimeException e) {
-      reader.forget();
+      reader.release();
       throw e instanceof IOException io ? io : new IOException("the snapshot is damaged", e);
     }
   }
 
   /// Reads zones alone, one after the other, and forgets each once it has told what it is.
-  static void each(PartSource zones, NameHash hasher, BiConsumer<DomainName, VersionStamp> visitor)
+  static void forEachZone(SnapshotPartSource zones, NameHash hasher, BiConsumer<DomainName, VersionStamp> visitor)
       throws IOException {
-    var reader = new SnapshotReader(zones, hasher, NOBODY);
+    var reader = new SnapshotReader(zones, hasher, NO_LISTENER);
     while (reader.next.hasZone()) {
       try {
         reader.readZone(reader.next.getZone());
         reader.zones.forEach((origin, zone) -> visitor.accept(origin, zone.stamp));
       } finally {
-        reader.forget();
+        reader.release();
       }
     }
   }
 
   /// Frees what was read so far.
-  private void forget() {
+  private void release() {
     versions.forEach(ZoneVersion::release);
     versions.clear();
     zones.values().forEach(ReplicatedZone::release);
     zones.clear();
-    remains.values().forEach(Remains::release);
-    remains.clear();
+    tombstones.values().forEach(Tombstone::release);
+    tombstones.clear();
   }
 
   private Restored read() throws IOException {
@@ -151,16 +151,16 @@ final class SnapshotReader {
       throw new IOException("the snapshot does not begin with its header");
     }
     var header = next.getHeader();
-    if (header.getFormat() > FeatureLevel.OURS) {
+    if (header.getFormat() > FeatureLevel.CURRENT) {
       throw new IOException(
           "the snapshot has format "
               + header.getFormat()
               + ", this version of the program knows "
-              + FeatureLevel.OURS
+              + FeatureLevel.CURRENT
               + ": upgrade this node");
     }
     if (header.getZonesCount() > 0) {
-      arrivals.expected(
+      listener.expected(
           header.getZonesList().stream().map(ZoneMessages::name).collect(Collectors.toSet()));
     }
     advance();
@@ -175,7 +175,7 @@ final class SnapshotReader {
           advance();
         }
         case ZONE -> readZone(next.getZone());
-        case DELETED_ZONE -> readRemains(next.getDeletedZone());
+        case DELETED_ZONE -> readTombstone(next.getDeletedZone());
         default -> throw new IOException("part " + next.getPartCase() + " stands where it may not");
       }
     }
@@ -192,7 +192,7 @@ final class SnapshotReader {
         requests,
         zones,
         versions,
-        remains);
+        tombstones);
   }
 
   private static RequestLedger.Outcome outcome(RequestOutcome message) {
@@ -211,16 +211,16 @@ final class SnapshotReader {
       throw new IOException("zone " + origin + " comes twice");
     }
     readHistory(history);
-    arrivals.arrived(versions);
+    listener.arrived(versions);
   }
 
-  private void readRemains(SnapshotDeletedZone message) throws IOException {
+  private void readTombstone(SnapshotDeletedZone message) throws IOException {
     advance();
     var stamp = ZoneMessages.stamp(message.getState());
     var origin = ZoneMessages.name(message.getOrigin());
     var content = next.hasZoneStream() ? readVersion(origin, stamp) : null;
     var history = new ZoneHistory();
-    var before = remains.put(origin, new Remains(history, stamp, content));
+    var before = tombstones.put(origin, new Tombstone(history, stamp, content));
     if (before != null) {
       before.release();
       throw new IOException("deleted zone " + origin + " comes twice");
@@ -232,7 +232,7 @@ final class SnapshotReader {
   }
 
   private ZoneVersion readVersion(DomainName origin, VersionStamp stamp) throws IOException {
-    var version = CanonicalZoneReader.read(new Pieces(), hasher, GroupState.ZONE_BYTES_MAX);
+    var version = CanonicalZoneReader.read(new ChunkInput(), hasher, GroupState.ZONE_BYTES_MAX);
     if (!version.origin().equals(origin) || !stamp.equals(VersionStamp.of(version))) {
       version.release();
       throw new IOException("zone " + origin + " is not what the snapshot says");
@@ -248,7 +248,7 @@ final class SnapshotReader {
   }
 
   /// The zone's stream out of the parts that follow.
-  private final class Pieces extends InputStream {
+  private final class ChunkInput extends InputStream {
     private int at;
 
     @Override

@@ -35,7 +35,7 @@ public final class SnapshotStreams {
 
   /// What a swarm keeps that begins anew: nothing that is about machines or certificates that are
   /// no more.
-  private static final Set<Kind> OUTLIVE_THE_SWARM =
+  private static final Set<Kind> RESTORED_KINDS =
       EnumSet.of(
           Kind.COOKIE_SECRETS,
           Kind.TSIG_KEY,
@@ -51,7 +51,7 @@ public final class SnapshotStreams {
 
   /// These outlive it as they were last, whichever moment is restored: parents lead to the newest
   /// keys.
-  private static final Set<Kind> OF_SIGNING =
+  private static final Set<Kind> DNSSEC_KINDS =
       EnumSet.of(Kind.SIGNED_ZONE, Kind.SIGNING_POLICY, Kind.KEY_SEAL);
 
   /// Bytes of names in a header at most: those of half a million zones or so.
@@ -130,7 +130,7 @@ public final class SnapshotStreams {
       List<Source> groups,
       RestoredDeletions deleted,
       Settings newest,
-      Renewal renewal,
+      RestoreOptions options,
       long index,
       OutputStream to)
       throws IOException {
@@ -140,28 +140,28 @@ public final class SnapshotStreams {
             .setFormat(deleted.count() == 0 ? FeatureLevel.FIRST : FeatureLevel.DELETED_ZONES_KEPT)
             .setIndex(index)
             .setTerm(1)
-            .setTimeMillis(renewal.timeMillis());
+            .setTimeMillis(options.timeMillis());
     var zones = groups.stream().flatMap(source -> source.wanted().stream()).toList();
     if (zones.stream().mapToLong(DomainName::wireLength).sum() <= NAMES_BYTES_MAX) {
       zones.forEach(zone -> header.addZones(ZoneMessages.name(zone)));
     }
     out.write(SnapshotPart.newBuilder().setHeader(header).build());
     var settings = groups.getFirst().group().settings();
-    for (var setting : outliving(settings, newest)) {
-      out.write(SnapshotPart.newBuilder().setSetting(renewal.settings().apply(setting)).build());
+    for (var setting : restoredSettings(settings, newest)) {
+      out.write(SnapshotPart.newBuilder().setSetting(options.settings().apply(setting)).build());
     }
     var policy = policy(settings);
     if (policy.getSwarm().getSerializedSize() > 0) {
       out.write(SnapshotPart.newBuilder().setSetting(policy).build());
     }
-    if (!renewal.successions().isEmpty()) {
-      var former = Settings.former(renewal.successions());
+    if (!options.successions().isEmpty()) {
+      var former = Settings.successionsSetting(options.successions());
       out.write(SnapshotPart.newBuilder().setSetting(former).build());
     }
     var raised =
-        new RaisedZones(
+        new SerialRaiser(
             out,
-            renewal,
+            options,
             zone -> settings.signedZone(zone).or(() -> newest.signedZone(zone)).isPresent());
     long wanted = 0;
     for (var source : groups) {
@@ -169,8 +169,8 @@ public final class SnapshotStreams {
       wanted += source.wanted().size();
     }
     raised.end();
-    if (raised.zones() != wanted) {
-      throw new IOException("the backup has " + raised.zones() + " of " + wanted + " zones");
+    if (raised.zoneCount() != wanted) {
+      throw new IOException("the backup has " + raised.zoneCount() + " of " + wanted + " zones");
     }
     deleted.writeTo(out);
     out.write(
@@ -178,7 +178,7 @@ public final class SnapshotStreams {
             .setTrailer(SnapshotTrailer.newBuilder().setZones(wanted).setParts(out.parts()))
             .build());
     out.flush();
-    return raised.signed();
+    return raised.skippedSigned();
   }
 
   /// All that is left of the swarm's policy: the rest is about how many nodes there were.
@@ -188,15 +188,15 @@ public final class SnapshotStreams {
       policy.setZoneDefaults(restored.zoneDefaults());
     }
     return Setting.newBuilder()
-        .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+        .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
         .setSwarm(policy)
         .build();
   }
 
-  private static List<Setting> outliving(Settings restored, Settings newest) {
+  private static List<Setting> restoredSettings(Settings restored, Settings newest) {
     var all = new ArrayList<Setting>();
-    OUTLIVE_THE_SWARM.forEach(kind -> all.addAll(restored.all(kind)));
-    OF_SIGNING.forEach(kind -> all.addAll(newest.all(kind)));
+    RESTORED_KINDS.forEach(kind -> all.addAll(restored.all(kind)));
+    DNSSEC_KINDS.forEach(kind -> all.addAll(newest.all(kind)));
     // A key that was revoked may be the reason for going back.
     newest.all(Kind.API_KEY).stream()
         .filter(key -> key.getApiKey().getPurpose() == ApiKey.Purpose.PROGRAM)

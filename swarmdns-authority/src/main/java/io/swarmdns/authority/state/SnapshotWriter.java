@@ -1,7 +1,7 @@
 package io.swarmdns.authority.state;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.state.DeletedZones.Remains;
+import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.proto.SnapshotDeletedZone;
@@ -31,15 +31,15 @@ record SnapshotWriter(
     Settings settings,
     Map<ByteString, RequestLedger.Outcome> requests,
     List<FrozenZone> zones,
-    List<FrozenRemains> deleted)
+    List<FrozenTombstone> deleted)
     implements LogSnapshot {
   /// Bytes of a zone's stream in one part.
-  private static final int PIECE_BYTES = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
   private record FrozenZone(Lease<ZoneVersion> version, VersionStamp stamp, ZoneHistory history) {}
 
   /// What is left of a deleted zone.
-  private record FrozenRemains(
+  private record FrozenTombstone(
       DomainName origin,
       Optional<Lease<ZoneVersion>> content,
       VersionStamp stamp,
@@ -54,23 +54,23 @@ record SnapshotWriter(
       ZoneLedger zones,
       ZoneStore store) {
     var frozen = new ArrayList<FrozenZone>();
-    var deleted = new ArrayList<FrozenRemains>();
+    var deleted = new ArrayList<FrozenTombstone>();
     synchronized (zones) {
       zones
           .zones()
           .forEach((origin, zone) ->
               frozen.add(
                   new FrozenZone(
-                      store.lease(origin).orElseThrow(), zone.stamp, zone.history.frozen())));
+                      store.lease(origin).orElseThrow(), zone.stamp, zone.history.snapshot())));
       zones
-          .remains()
+          .tombstones()
           .forEach((origin, left) ->
               deleted.add(
-                  new FrozenRemains(
+                  new FrozenTombstone(
                       origin,
                       store.epochs().lease(left::content),
                       left.stamp(),
-                      left.history().frozen())));
+                      left.history().snapshot())));
     }
     return new SnapshotWriter(
         level, position, settings, new LinkedHashMap<>(ledger.all()), frozen, deleted);
@@ -97,7 +97,7 @@ record SnapshotWriter(
               .setRequest(request.getValue().message().setRequestId(request.getKey()))
               .build());
     }
-    var pieces = new Pieces(frames);
+    var pieces = new ChunkOutput(frames);
     for (var zone : zones) {
       write(zone, frames, pieces);
     }
@@ -119,19 +119,19 @@ record SnapshotWriter(
   }
 
   /// Copies of the deleted zones, the first deleted first. The caller releases each copy.
-  Map<DomainName, Remains> copyDeleted() {
-    var copies = new LinkedHashMap<DomainName, Remains>();
+  Map<DomainName, Tombstone> copyDeleted() {
+    var copies = new LinkedHashMap<DomainName, Tombstone>();
     for (var zone : deleted) {
       var content = zone.content.map(Lease::get);
       content.ifPresent(ZoneVersion::retain);
-      copies.put(zone.origin, new Remains(zone.history.frozen(), zone.stamp, content.orElse(null)));
+      copies.put(zone.origin, new Tombstone(zone.history.snapshot(), zone.stamp, content.orElse(null)));
     }
     return copies;
   }
 
   /// Writes some of the zones, and nothing else.
-  void writeZones(Set<DomainName> wanted, PartSink to) throws IOException {
-    var pieces = new Pieces(to);
+  void writeZones(Set<DomainName> wanted, SnapshotPartSink to) throws IOException {
+    var pieces = new ChunkOutput(to);
     for (var zone : zones) {
       if (wanted.contains(zone.version.get().origin())) {
         write(zone, to, pieces);
@@ -139,7 +139,7 @@ record SnapshotWriter(
     }
   }
 
-  private static void write(FrozenZone zone, PartSink frames, Pieces pieces) throws IOException {
+  private static void write(FrozenZone zone, SnapshotPartSink frames, ChunkOutput pieces) throws IOException {
     var version = zone.version.get();
     frames.write(
         SnapshotPart.newBuilder()
@@ -154,8 +154,8 @@ record SnapshotWriter(
   }
 
   /// Writes deleted zones whose contents the caller holds.
-  static void writeDeleted(Map<DomainName, Remains> zones, PartSink to) throws IOException {
-    var pieces = new Pieces(to);
+  static void writeDeleted(Map<DomainName, Tombstone> zones, SnapshotPartSink to) throws IOException {
+    var pieces = new ChunkOutput(to);
     for (var zone : zones.entrySet()) {
       var left = zone.getValue();
       write(
@@ -173,8 +173,8 @@ record SnapshotWriter(
       VersionStamp stamp,
       Optional<ZoneVersion> content,
       ZoneHistory history,
-      PartSink frames,
-      Pieces pieces)
+      SnapshotPartSink frames,
+      ChunkOutput pieces)
       throws IOException {
     frames.write(
         SnapshotPart.newBuilder()
@@ -190,7 +190,7 @@ record SnapshotWriter(
     write(history, frames);
   }
 
-  private static void write(ZoneHistory history, PartSink frames) throws IOException {
+  private static void write(ZoneHistory history, SnapshotPartSink frames) throws IOException {
     for (var record : history.forwards()) {
       frames.write(SnapshotPart.newBuilder().setHistory(record).build());
     }
@@ -210,21 +210,21 @@ record SnapshotWriter(
 
   /// Cuts streams into parts, one stream after the other: a buffer for each of many small zones
   /// would be garbage fifty times as large as they are.
-  private static final class Pieces extends OutputStream {
-    private final PartSink frames;
-    private final byte[] piece = new byte[PIECE_BYTES];
+  private static final class ChunkOutput extends OutputStream {
+    private final SnapshotPartSink frames;
+    private final byte[] chunk = new byte[CHUNK_BYTES];
     private int used;
 
-    Pieces(PartSink frames) {
+    ChunkOutput(SnapshotPartSink frames) {
       this.frames = frames;
     }
 
     @Override
     public void write(int b) throws IOException {
-      if (used == piece.length) {
-        writePiece();
+      if (used == chunk.length) {
+        writeChunk();
       }
-      piece[used++] = (byte) b;
+      chunk[used++] = (byte) b;
     }
 
     @Override
@@ -232,26 +232,26 @@ record SnapshotWriter(
       int at = offset;
       int end = offset + length;
       while (at < end) {
-        if (used == piece.length) {
-          writePiece();
+        if (used == chunk.length) {
+          writeChunk();
         }
-        int count = Math.min(end - at, piece.length - used);
-        System.arraycopy(bytes, at, piece, used, count);
+        int count = Math.min(end - at, chunk.length - used);
+        System.arraycopy(bytes, at, chunk, used, count);
         used += count;
         at += count;
       }
     }
 
-    private void writePiece() throws IOException {
+    private void writeChunk() throws IOException {
       frames.write(
-          SnapshotPart.newBuilder().setZoneStream(ByteString.copyFrom(piece, 0, used)).build());
+          SnapshotPart.newBuilder().setZoneStream(ByteString.copyFrom(chunk, 0, used)).build());
       used = 0;
     }
 
     /// The stream ends here.
     void end() throws IOException {
       if (used > 0) {
-        writePiece();
+        writeChunk();
       }
     }
   }

@@ -29,7 +29,7 @@ final class Uploads {
   /// How long after its newest part an upload is kept for the changeset that names it, by the times
   /// of the log's entries. Whoever sent the parts may have died, and as long as any are kept no
   /// snapshot is taken, so that the log would grow for ever.
-  static final long KEPT_MILLIS = 600_000;
+  static final long RETENTION_MILLIS = 600_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
 
@@ -50,7 +50,7 @@ final class Uploads {
   }
 
   /// Says where parts lie from now on; until then where the system has temporary files.
-  synchronized void keepIn(Path place) {
+  synchronized void setDirectory(Path place) {
     directory = place;
   }
 
@@ -66,7 +66,7 @@ final class Uploads {
       return;
     }
     for (var upload : List.copyOf(uploads.entrySet())) {
-      if (upload.getValue().newestMillis < nowMillis - KEPT_MILLIS) {
+      if (upload.getValue().newestMillis < nowMillis - RETENTION_MILLIS) {
         forget(upload.getKey());
       }
     }
@@ -77,7 +77,7 @@ final class Uploads {
   ///
   /// @param timeMillis of the part's entry
   /// @throws UncheckedIOException when the part cannot be written; it can be taken again
-  synchronized void take(UploadPart part, long timeMillis) {
+  synchronized void append(UploadPart part, long timeMillis) {
     var id = part.getUploadId();
     if (part.getAbandoned()) {
       forget(id);

@@ -13,7 +13,7 @@ import java.util.stream.StreamSupport;
 
 /// How a zone became what it is: who, when and what, the newest steps of it. Bounded in number and
 /// bytes, alike on every node. A deletion is a step that changes nothing: the zone may come back.
-/// Belongs to the thread that applies; others read it, or take it [#frozen], under the
+/// Belongs to the thread that applies; others read it, or take it [#snapshot], under the
 /// [ZoneLedger]'s lock.
 public final class ZoneHistory implements AutoCloseable {
   /// Steps kept at most.
@@ -22,13 +22,13 @@ public final class ZoneHistory implements AutoCloseable {
   /// Bytes of all steps kept at most; the newest is kept whatever its size.
   public static final long BYTES_MAX = 4L << 20;
 
-  private final PackedSteps steps;
+  private final PackedHistory steps;
 
   ZoneHistory() {
-    this(new PackedSteps());
+    this(new PackedHistory());
   }
 
-  private ZoneHistory(PackedSteps steps) {
+  private ZoneHistory(PackedHistory steps) {
     this.steps = steps;
   }
 
@@ -71,8 +71,8 @@ public final class ZoneHistory implements AutoCloseable {
   }
 
   /// The history as it is now, for another thread to read and to close.
-  ZoneHistory frozen() {
-    return new ZoneHistory(steps.frozen());
+  ZoneHistory snapshot() {
+    return new ZoneHistory(steps.snapshot());
   }
 
   /// The steps as bytes, the oldest first.
@@ -110,7 +110,7 @@ public final class ZoneHistory implements AutoCloseable {
   /// Of these steps those that lead to the oldest that is kept here.
   ///
   /// @param before the oldest first
-  List<byte[]> leadingHere(List<byte[]> before) {
+  List<byte[]> contiguousPrefix(List<byte[]> before) {
     var oldest = stream(steps.oldestFirst()).findFirst().map(ZoneHistory::read);
     var wanted = oldest.filter(HistoryRecord::hasBefore).map(HistoryRecord::getBefore);
     int end = wanted.isPresent() ? before.size() : 0;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.authority.state.DeletedZones.Remains;
+import io.swarmdns.authority.state.DeletedZoneStore.Tombstone;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.RRsetChange;
 import io.swarmdns.proto.RRsetChanges;
@@ -29,9 +29,9 @@ final class ZoneLedger {
   private static final long BEHIND_MILLIS_MAX = 1_000;
 
   private final Map<DomainName, ReplicatedZone> zones = new HashMap<>();
-  private final DeletedZones deleted = new DeletedZones();
+  private final DeletedZoneStore deleted = new DeletedZoneStore();
   private final GroupDigest digest = new GroupDigest();
-  private final EarlierSteps earlier;
+  private final IxfrJournal ixfrJournal;
 
   /// A zone as the group has it.
   static final class ReplicatedZone {
@@ -50,7 +50,7 @@ final class ZoneLedger {
 
   /// @param recordCount of a zone as it is now
   ZoneLedger(ToIntFunction<DomainName> recordCount) {
-    earlier = new EarlierSteps(recordCount);
+    ixfrJournal = new IxfrJournal(recordCount);
   }
 
   /// Writes down what has made a zone what it is. One that is new goes on with the history of the
@@ -58,12 +58,12 @@ final class ZoneLedger {
   ///
   /// @param before the history of a new zone in the placement group that it comes from, the oldest
   ///   step first
-  synchronized void changed(DomainName origin, List<HistoryRecord> before, HistoryRecord step) {
+  synchronized void recordChange(DomainName origin, List<HistoryRecord> before, HistoryRecord step) {
     var stamp = ZoneMessages.stamp(step.getAfter());
     var zone = zones.get(origin);
     if (zone == null) {
       var remains = deleted.take(origin);
-      zone = new ReplicatedZone(remains.map(Remains::history).orElseGet(ZoneHistory::new), stamp);
+      zone = new ReplicatedZone(remains.map(Tombstone::history).orElseGet(ZoneHistory::new), stamp);
       for (var former : before) {
         add(origin, zone, former);
       }
@@ -71,10 +71,10 @@ final class ZoneLedger {
           origin,
           zone,
           remains
-              .map(left -> continuing(left, step))
-              .orElseGet(() -> before.isEmpty() ? step : arriving(before.getLast(), step)));
+              .map(left -> stepAfterUndelete(left, step))
+              .orElseGet(() -> before.isEmpty() ? step : stepAfterMove(before.getLast(), step)));
       zones.put(origin, zone);
-      remains.ifPresent(Remains::releaseContent);
+      remains.ifPresent(Tombstone::releaseContent);
     } else {
       digest.toggle(origin, zone.stamp);
       zone.stamp = stamp;
@@ -85,12 +85,12 @@ final class ZoneLedger {
   }
 
   private void add(DomainName origin, ReplicatedZone zone, HistoryRecord step) {
-    zone.history.add(step, dropped -> earlier.add(origin, dropped));
+    zone.history.add(step, dropped -> ixfrJournal.add(origin, dropped));
   }
 
   /// Where the zone has come back as it was, under another serial, that alone has changed: so
   /// everybody can go back beyond the deletion.
-  private static HistoryRecord continuing(Remains left, HistoryRecord step) {
+  private static HistoryRecord stepAfterUndelete(Tombstone left, HistoryRecord step) {
     var after = ZoneMessages.stamp(step.getAfter());
     return Optional.ofNullable(left.content())
         .flatMap(version ->
@@ -106,7 +106,7 @@ final class ZoneLedger {
   }
 
   /// A zone that comes from another placement group is what it was there.
-  private static HistoryRecord arriving(HistoryRecord last, HistoryRecord step) {
+  private static HistoryRecord stepAfterMove(HistoryRecord last, HistoryRecord step) {
     return last.getAfter().equals(step.getAfter())
         ? step.toBuilder()
             .setBefore(last.getAfter())
@@ -130,7 +130,7 @@ final class ZoneLedger {
     }
     digest.toggle(origin, zone.stamp);
     zone.history.add(deletion);
-    deleted.add(origin, new Remains(zone.history, zone.stamp, content));
+    deleted.add(origin, new Tombstone(zone.history, zone.stamp, content));
     return content != null;
   }
 
@@ -139,7 +139,7 @@ final class ZoneLedger {
     var zone = zones.get(origin);
     return zone == null
         ? List.of()
-        : Stream.concat(earlier.of(origin).stream(), zone.history.packed().stream()).toList();
+        : Stream.concat(ixfrJournal.of(origin).stream(), zone.history.packed().stream()).toList();
   }
 
   /// Forgets all that was ever under a name.
@@ -150,12 +150,12 @@ final class ZoneLedger {
       zone.release();
     }
     forgetDeleted(origin);
-    earlier.forget(origin);
+    ixfrJournal.forget(origin);
   }
 
   /// Has the next zone of a name begin anew.
   synchronized void forgetDeleted(DomainName origin) {
-    deleted.take(origin).ifPresent(Remains::release);
+    deleted.take(origin).ifPresent(Tombstone::release);
   }
 
   /// @param nowMillis the time of the log's newest entry
@@ -167,7 +167,7 @@ final class ZoneLedger {
   synchronized Optional<List<HistoryRecord>> history(DomainName origin) {
     return Optional.ofNullable(zones.get(origin))
         .map(zone -> zone.history)
-        .or(() -> deleted.get(origin).map(Remains::history))
+        .or(() -> deleted.get(origin).map(Tombstone::history))
         .map(ZoneHistory::newestFirst);
   }
 
@@ -195,11 +195,11 @@ final class ZoneLedger {
       if (zone == null) {
         return Optional.empty();
       }
-      before = earlier.of(origin);
-      frozen = zone.history.frozen();
+      before = ixfrJournal.of(origin);
+      frozen = zone.history.snapshot();
     }
     try (frozen) {
-      return MergedSteps.between(frozen.backwards(before), fromSerial, toSerial, changesMax);
+      return HistoryMerger.between(frozen.backwards(before), fromSerial, toSerial, changesMax);
     }
   }
 
@@ -245,7 +245,7 @@ final class ZoneLedger {
   }
 
   /// What is left of deleted zones, to be looked at under this object's lock.
-  Map<DomainName, Remains> remains() {
+  Map<DomainName, Tombstone> tombstones() {
     return deleted.all();
   }
 
@@ -253,7 +253,7 @@ final class ZoneLedger {
   ///
   /// @param remains the first deleted first; they pass to this, as the zones do
   synchronized void replaceBy(
-      Map<DomainName, ReplicatedZone> restored, Map<DomainName, Remains> remains) {
+      Map<DomainName, ReplicatedZone> restored, Map<DomainName, Tombstone> remains) {
     clear();
     zones.putAll(restored);
     zones.forEach((origin, zone) -> digest.toggle(origin, zone.stamp));
@@ -261,16 +261,16 @@ final class ZoneLedger {
   }
 
   /// What there is no room for in histories, of each zone the oldest first.
-  synchronized Map<DomainName, List<byte[]>> earlierSteps() {
-    return earlier.all();
+  synchronized Map<DomainName, List<byte[]>> journalSteps() {
+    return ixfrJournal.all();
   }
 
   /// Takes such steps from an earlier time, as far as they lead to the histories here.
-  synchronized void goOnFrom(Map<DomainName, List<byte[]>> steps) {
+  synchronized void restoreJournal(Map<DomainName, List<byte[]>> steps) {
     steps.forEach((origin, before) -> {
       var zone = zones.get(origin);
-      if (zone != null && earlier.of(origin).isEmpty()) {
-        zone.history.leadingHere(before).forEach(step -> earlier.add(origin, step));
+      if (zone != null && ixfrJournal.of(origin).isEmpty()) {
+        zone.history.contiguousPrefix(before).forEach(step -> ixfrJournal.add(origin, step));
       }
     });
   }
@@ -279,7 +279,7 @@ final class ZoneLedger {
     zones.values().forEach(ReplicatedZone::release);
     zones.clear();
     deleted.clear();
-    earlier.clear();
+    ixfrJournal.clear();
     digest.clear();
   }
 }

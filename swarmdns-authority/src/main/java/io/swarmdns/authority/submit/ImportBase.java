@@ -118,8 +118,8 @@ public final class ImportBase implements AutoCloseable {
   private boolean serialIs(int serial) {
     return !isNew()
         && (serial() == serial
-            || Resigning.serialNow(state, origin, serial)
-                == Resigning.serialNow(state, origin, serial()));
+            || Resigning.equivalentSerial(state, origin, serial)
+                == Resigning.equivalentSerial(state, origin, serial()));
   }
 
   private Optional<Refused> refused(Refused.Kind kind, String problem) {

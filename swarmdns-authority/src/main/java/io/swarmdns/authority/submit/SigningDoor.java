@@ -79,7 +79,7 @@ public record SigningDoor(GroupParts group, RandomGenerator random) {
     var zone = ZoneEdit.newBuilder().setOrigin(origin).setReplace(ZoneText.getDefaultInstance());
     var unmoved = Precondition.newBuilder().setOrigin(origin).setSerialIs(base.serial());
     var edit =
-        edit(changeset(Resigning.WHOLE, zone).addPreconditions(unmoved))
+        edit(changeset(Resigning.FULL_SIGNING_COMMENT, zone).addPreconditions(unmoved))
             .setSigning(SubmitRequest.Signing.newBuilder().setAnew(true));
     try (var stream = ZoneStream.of(signed, group.state().uploadDirectory())) {
       return stream.submit(edit, group.leader());

@@ -26,7 +26,7 @@ public final class ZoneAdoption {
 
   /// Whether a zone is of a file, and not in the log.
   public boolean concerns(DomainName origin) {
-    return group.state().isOfFile(origin);
+    return group.state().isFromFile(origin);
   }
 
   /// Takes a zone out of its file.

@@ -3,7 +3,7 @@ package io.swarmdns.authority.submit;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.state.Applied;
+import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.Changeset;
@@ -103,9 +103,9 @@ public final class ZoneImport {
         .outcome(order.header().getRequestId())
         .map(applied ->
             switch (applied) {
-              case Applied.Done(long index, var zones) ->
+              case ApplyResult.Done(long index, var zones) ->
                   new EditOutcome.Committed(index, zones, true);
-              case Applied.Denied(long _, var refused) -> new EditOutcome.Rejected(refused);
+              case ApplyResult.Denied(long _, var refused) -> new EditOutcome.Rejected(refused);
             });
   }
 

@@ -166,7 +166,7 @@ public final class ZoneMove {
     } else if (!swarm.group(target).getFounded()) {
       kind = Refused.Kind.OTHER_GROUP;
       why = "no placement group " + Integer.toUnsignedString(target) + "; see swarmctl group list";
-    } else if (swarm.followedAt(origin.toString()).isPresent()) {
+    } else if (swarm.zoneFileNode(origin.toString()).isPresent()) {
       kind = Refused.Kind.FOLLOWS_FILE;
       why =
           "the zone follows a file, as only zones of group 0 can: first swarmctl zone release "

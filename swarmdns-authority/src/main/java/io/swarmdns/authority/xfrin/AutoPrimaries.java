@@ -6,7 +6,7 @@ import io.swarmdns.authority.submit.SettingsDoor;
 import io.swarmdns.authority.submit.ZonePlaces;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.AutoPrimary;
 import io.swarmdns.proto.PrimarySource;
@@ -79,7 +79,7 @@ public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, RRsetClien
         .addAbsent(key)
         .addSet(Setting.newBuilder().setKey(key).setPrimarySource(source))
         .addSet(
-            MetadataOfZone.setting(
-                zone, Map.of(MetadataOfZone.ACCOUNT, List.of(primary.getAccount()))));
+            ZoneMetadataView.setting(
+                zone, Map.of(ZoneMetadataView.ACCOUNT, List.of(primary.getAccount()))));
   }
 }

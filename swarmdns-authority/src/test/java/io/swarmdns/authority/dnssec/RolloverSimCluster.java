@@ -111,13 +111,13 @@ final class RolloverSimCluster {
   }
 
   SigningPolicy policy() {
-    return group.state().settings().signingPolicy(Settings.USUAL);
+    return group.state().settings().signingPolicy(Settings.DEFAULT_POLICY);
   }
 
   void policy(SigningPolicy next) throws InterruptedException {
     var setting =
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.SIGNING_POLICY, Settings.USUAL))
+            .setKey(Settings.key(Kind.SIGNING_POLICY, Settings.DEFAULT_POLICY))
             .setSigningPolicy(next);
     settings.change(OPERATOR, _ -> Optional.of(SettingsChange.newBuilder().addSet(setting)));
   }

@@ -12,7 +12,7 @@ import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.NameHash;
@@ -51,14 +51,14 @@ final class SingleNodeGroup {
 
   static GroupParts create(NameHash hasher, InstantSource clock, long number) {
     var store = new ZoneStore(hasher, new ZoneChecks(hasher));
-    var own = new OwnEntries(store);
+    var own = new ProposedVersions(store);
     var state = new GroupState(store, own);
     var log = new SingleNodeLog(state);
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
     var editor =
-        new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> FeatureLevel.OURS);
+        new Editor(state, own, log, new SerialExecutor(), clock, () -> number, () -> FeatureLevel.CURRENT);
     var uploader = new Uploader(editor, parser, state, hasher, Runnable::run);
     var board = new ProgressTracker();
     // Nobody else is there to be told, or to be waited for.

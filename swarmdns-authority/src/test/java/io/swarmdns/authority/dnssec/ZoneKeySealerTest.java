@@ -62,7 +62,7 @@ class ZoneKeySealerTest {
   void olderNodesCanOpenASealCreatedAtTheirLevel() {
     var forAll = after.newSeal(FeatureLevel.SIGNING);
     assertTrue(before.secret(forAll).isPresent());
-    var now = after.newSeal(FeatureLevel.SIGNING_TOGETHER);
+    var now = after.newSeal(FeatureLevel.EXTERNAL_KEYS);
     assertTrue(before.secret(now).isEmpty());
     assertTrue(after.secret(now).isPresent());
   }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.RequestLedger;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.log.LogListener;
@@ -49,7 +49,7 @@ final class EditorTest {
 
   private final NameHash hasher = new NameHash(5);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
-  private final OwnEntries proposedVersions = new OwnEntries(store);
+  private final ProposedVersions proposedVersions = new ProposedVersions(store);
   private final GroupState state = new GroupState(store, proposedVersions);
   private final ManualLog log = new ManualLog();
   private final ChangesetParser parser =
@@ -59,7 +59,7 @@ final class EditorTest {
           store::serialAfter);
   private Instant now = Instant.parse("2026-03-01T12:00:00Z");
   private final Editor editor =
-      new Editor(state, proposedVersions, log, Runnable::run, () -> now, () -> 7, () -> FeatureLevel.OURS);
+      new Editor(state, proposedVersions, log, Runnable::run, () -> now, () -> 7, () -> FeatureLevel.CURRENT);
   private long requests;
   private long nanos;
   private final StallDetector detector = new StallDetector(editor, () -> nanos);
@@ -233,7 +233,7 @@ final class EditorTest {
     var request = requestId();
     var made = now.plusMillis(RequestAge.CLOCK_SKEW_MAX_MILLIS);
     assertCommitted(setAddress(request, "192.0.2.1", made));
-    now = now.plusMillis(RequestLedger.KEPT_MILLIS + 1);
+    now = now.plusMillis(RequestLedger.RETENTION_MILLIS + 1);
     assertCommitted(setAddress(requestId(), "192.0.2.2", now));
     assertExpired(setAddress(request, "192.0.2.1", made));
   }
@@ -299,7 +299,7 @@ final class EditorTest {
 
   /// The editor consults the zone files both before and after the store has made the proposal.
   private void failZoneFilesWithProposals(int proposals) {
-    state.shareWith(
+    state.setZoneFiles(
         new GroupState.ZoneFiles(
             "",
             origin -> {

@@ -15,7 +15,7 @@ import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
@@ -120,13 +120,13 @@ final class LeaderClientTest {
     var log = new FollowerLog("b.1");
     var hasher = new NameHash(5);
     var store = new ZoneStore(hasher, ZoneValidator.NONE);
-    var own = new OwnEntries(store);
+    var own = new ProposedVersions(store);
     var state = new GroupState(store, own);
     var clock = InstantSource.system();
     var parser =
         new ChangesetParser(
             new ZoneTextLoader(hasher, clock), state::deletedZone, store::serialAfter);
-    var editor = new Editor(state, own, log, workers, clock, () -> 1, () -> FeatureLevel.OURS);
+    var editor = new Editor(state, own, log, workers, clock, () -> 1, () -> FeatureLevel.CURRENT);
     var uploader = new Uploader(editor, parser, state, hasher, workers);
     var progress =
         new ProgressExchange("a", log, state, new ProgressTracker(), _ -> Optional.empty());

@@ -40,7 +40,7 @@ class NodePermissionsTest {
 
   private static Setting policy() {
     return Setting.newBuilder()
-        .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+        .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
         .setSwarm(SwarmPolicy.newBuilder().setGuarded(true))
         .build();
   }

@@ -17,7 +17,7 @@ import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.UnaskedLog;
@@ -70,7 +70,7 @@ final class UploadStreamTest {
   @TempDir Path directory;
   private final NameHash hasher = new NameHash(5);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
-  private final OwnEntries proposedVersions = new OwnEntries(store);
+  private final ProposedVersions proposedVersions = new ProposedVersions(store);
   private final GroupState state = new GroupState(store, proposedVersions);
   private final ImmediateLog log = new ImmediateLog();
   private final ExecutorService serial = Executors.newSingleThreadExecutor();
@@ -109,7 +109,7 @@ final class UploadStreamTest {
 
   @BeforeEach
   void start() throws Exception {
-    state.keepUploadsIn(directory.resolve("uploads"));
+    state.setUploadDirectory(directory.resolve("uploads"));
     var clock = InstantSource.system();
     var parser =
         new ChangesetParser(

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.log.LogFollower;
 import io.swarmdns.gossip.log.LogHealth;
@@ -42,7 +42,7 @@ class GroupPlacementTest {
   private static final int GROUPS = 8;
 
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-  private final GroupState state = new GroupState(store, new OwnEntries(store));
+  private final GroupState state = new GroupState(store, new ProposedVersions(store));
   private final Map<String, NodePlacement> places = new TreeMap<>();
   private long index = 1;
 
@@ -52,7 +52,7 @@ class GroupPlacementTest {
         1,
         index++,
         LogEntry.newBuilder()
-            .setFormat(FeatureLevel.OURS)
+            .setFormat(FeatureLevel.CURRENT)
             .setSettings(change.setRequestId(request))
             .build()
             .toByteArray());
@@ -67,7 +67,7 @@ class GroupPlacementTest {
         SettingsChange.newBuilder()
             .addSet(
                 Setting.newBuilder()
-                    .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+                    .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
                     .setSwarm(SwarmPolicy.newBuilder().setPlacedGroups(groups).setCopies(copies))));
   }
 

@@ -423,7 +423,7 @@ final class ClusterSimulation {
         SettingsChange.newBuilder()
             .addSet(
                 Setting.newBuilder()
-                    .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+                    .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
                     .setSwarm(SwarmPolicy.newBuilder().setWantedVoters(wantedVoters)))
             .addSet(enrolment(first, false));
     change(change);

@@ -25,9 +25,9 @@ final class EditorFaults {
     AGE_CHECK("Editor.checkAge", 40),
     TRANSLATION("RequestTranslator.translate", 100),
     PRECONDITIONS("RequestTranslator.preconditions", 3),
-    SIGNING("OwnEntries.propose", 30),
-    SERIAL("OwnEntries.propose", 30),
-    VALIDATION("OwnEntries.propose", 20),
+    SIGNING("ProposedVersions.propose", 30),
+    SERIAL("ProposedVersions.propose", 30),
+    VALIDATION("ProposedVersions.propose", 20),
     ENCODING("RequestTranslator.toLogMessage", 15),
     ENTRY_TIME("Editor.nextTimeMillis", 40),
     ENTRY_FORMAT("Editor.format", 40),
@@ -113,11 +113,11 @@ final class EditorFaults {
       at(Stage.SERIAL);
       return SerialArithmetic.next(last);
     });
-    state.belongTo(() -> {
+    state.setClusterSettings(() -> {
       at(Stage.ORDERING, Stage.TRANSLATION, Stage.PRECONDITIONS);
       return state.settings();
     });
-    state.shareWith(
+    state.setZoneFiles(
         new GroupState.ZoneFiles(
             "",
             _ -> {

@@ -6,10 +6,10 @@ import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.edit.ZoneEditRequest;
-import io.swarmdns.authority.state.Applied;
+import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogRole;
@@ -67,12 +67,12 @@ final class GroupStateModelCheck {
   /// A node's zones and state.
   private static final class Replica implements AutoCloseable {
     final ZoneStore store;
-    final OwnEntries proposedVersions;
+    final ProposedVersions proposedVersions;
     final GroupState state;
 
     Replica(int seed) {
       store = new ZoneStore(new NameHash(seed), ZoneValidator.NONE);
-      proposedVersions = new OwnEntries(store);
+      proposedVersions = new ProposedVersions(store);
       state = new GroupState(store, proposedVersions);
       state.clear();
     }
@@ -107,7 +107,7 @@ final class GroupStateModelCheck {
             tasks::add,
             () -> Instant.ofEpochMilli(now),
             random::nextLong,
-            () -> FeatureLevel.OURS);
+            () -> FeatureLevel.CURRENT);
     runTasks();
     edit(
         editor,
@@ -283,7 +283,7 @@ final class GroupStateModelCheck {
         var entry = LogEntry.parseFrom(bytes);
         for (var changeset : entry.getChangesets().getChangesetsList()) {
           requests.add(changeset.getRequestId());
-          if (leader.state.outcome(changeset.getRequestId()).orElse(null) instanceof Applied.Done) {
+          if (leader.state.outcome(changeset.getRequestId()).orElse(null) instanceof ApplyResult.Done) {
             model.onCommitted(entry, changeset);
           }
         }

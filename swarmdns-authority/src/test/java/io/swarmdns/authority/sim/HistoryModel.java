@@ -1,6 +1,6 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.state.Applied;
+import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -89,12 +89,12 @@ final class HistoryModel {
   }
 
   /// A change of settings, with what the log says became of it.
-  void onSettingsChange(SettingsChange change, Applied result) {
+  void onSettingsChange(SettingsChange change, ApplyResult result) {
     boolean holds =
         change.getExpectedList().stream()
                 .allMatch(expected -> expected.equals(settings.get(expected.getKey())))
             && change.getAbsentList().stream().noneMatch(settings::containsKey);
-    if (holds != result instanceof Applied.Done) {
+    if (holds != result instanceof ApplyResult.Done) {
       throw new InvariantViolation("a change of settings came to " + result + ": " + change);
     }
     if (holds) {
@@ -114,7 +114,7 @@ final class HistoryModel {
       case REVOCATION -> all.isRevoked(name) && !all.isRevoked(name + "0");
       case COOKIE_SECRETS -> all.cookieSecrets().equals(Optional.of(setting.getCookieSecrets()));
       case FOLLOWED_ZONE ->
-          all.followedAt(name).equals(Optional.of(setting.getFollowedZone().getNode()));
+          all.zoneFileNode(name).equals(Optional.of(setting.getFollowedZone().getNode()));
       case FEATURE_LEVEL -> all.featureLevel() == setting.getFeatureLevel();
       case PLACED_GROUP -> all.group(Integer.parseInt(name)).equals(setting.getPlacedGroup());
       case PLACED_ZONE ->

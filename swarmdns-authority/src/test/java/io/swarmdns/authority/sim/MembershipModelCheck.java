@@ -122,7 +122,7 @@ final class MembershipModelCheck {
         SettingsChange.newBuilder()
             .addSet(
                 Setting.newBuilder()
-                    .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+                    .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
                     .setSwarm(
                         SwarmPolicy.newBuilder().setWantedVoters(1 + 2 * random.nextInt(3)))));
     progress();

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.authority.state.Applied;
+import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.GroupState.Position;
 import io.swarmdns.gossip.log.LogMember;
@@ -37,7 +37,7 @@ final class Oracle {
   private final TreeMap<Long, Entry> entries = new TreeMap<>();
 
   private final Map<ByteString, SimEdit> edits = new HashMap<>();
-  private final Map<ByteString, Applied.Done> done = new HashMap<>();
+  private final Map<ByteString, ApplyResult.Done> done = new HashMap<>();
   private final Set<ByteString> refused = new HashSet<>();
   private final TreeMap<Long, Set<LogMember>> configs = new TreeMap<>();
 
@@ -52,7 +52,7 @@ final class Oracle {
   private int wantedVoters;
 
   private record Entry(
-      long term, byte[] bytes, ByteString digest, Map<ByteString, Applied> results) {}
+      long term, byte[] bytes, ByteString digest, Map<ByteString, ApplyResult> results) {}
 
   Oracle(Trace trace) {
     this.trace = trace;
@@ -123,7 +123,7 @@ final class Oracle {
       state.subscribe(this::onApplied);
     }
 
-    private void onApplied(Position position, Map<ByteString, Applied> results) {
+    private void onApplied(Position position, Map<ByteString, ApplyResult> results) {
       byte[] entry = applying;
       if (entry != null) {
         applying = null;
@@ -176,7 +176,7 @@ final class Oracle {
       long index,
       byte[] bytes,
       Position position,
-      Map<ByteString, Applied> results) {
+      Map<ByteString, ApplyResult> results) {
     applications++;
     if (position.index() != index) {
       throw new InvariantViolation(node.name() + " is at " + position.index() + " after " + index);
@@ -190,7 +190,7 @@ final class Oracle {
     var last = entries.lastEntry();
     boolean changes =
         results.values().stream()
-            .anyMatch(it -> it instanceof Applied.Done now && !isOld(now, index));
+            .anyMatch(it -> it instanceof ApplyResult.Done now && !isOld(now, index));
     if (changes && last != null && last.getValue().digest().equals(position.digest())) {
       throw new InvariantViolation("entry " + index + " changes zones and not their digest");
     }
@@ -214,14 +214,14 @@ final class Oracle {
     }
   }
 
-  private static boolean isRepeated(long index, Applied result) {
+  private static boolean isRepeated(long index, ApplyResult result) {
     return switch (result) {
-      case Applied.Done(long at, var _) -> at != index;
-      case Applied.Denied(long at, var _) -> at != index;
+      case ApplyResult.Done(long at, var _) -> at != index;
+      case ApplyResult.Denied(long at, var _) -> at != index;
     };
   }
 
-  private static boolean isOld(Applied.Done result, long index) {
+  private static boolean isOld(ApplyResult.Done result, long index) {
     return result.index() != index || result.zones().isEmpty();
   }
 
@@ -248,12 +248,12 @@ final class Oracle {
     }
   }
 
-  private void checkResult(long index, ByteString request, Map<ByteString, Applied> results) {
+  private void checkResult(long index, ByteString request, Map<ByteString, ApplyResult> results) {
     switch (results.get(request)) {
       case null -> throw new InvariantViolation("entry " + index + " has no result for its request");
-      case Applied.Denied denied ->
+      case ApplyResult.Denied denied ->
           trace.add("", "denied", ClusterModel.idText(request), denied.refused().getKind());
-      case Applied.Done now -> {
+      case ApplyResult.Done now -> {
         var before = done.putIfAbsent(request, now);
         if (before != null && before.index() != now.index()) {
           throw new InvariantViolation(
@@ -271,8 +271,8 @@ final class Oracle {
   }
 
   private void updateModels(
-      long index, LogEntry entry, FinishedChangeset changeset, Map<ByteString, Applied> results) {
-    if (!(results.get(changeset.getRequestId()) instanceof Applied.Done now)
+      long index, LogEntry entry, FinishedChangeset changeset, Map<ByteString, ApplyResult> results) {
+    if (!(results.get(changeset.getRequestId()) instanceof ApplyResult.Done now)
         || now.index() != index) {
       return;
     }
@@ -385,7 +385,7 @@ final class Oracle {
   void checkAcknowledged(GroupState state) {
     for (var request : acknowledged.keySet()) {
       if (!done.containsKey(request)
-          || !state.outcome(request).filter(Applied.Done.class::isInstance).isPresent()) {
+          || !state.outcome(request).filter(ApplyResult.Done.class::isInstance).isPresent()) {
         throw new InvariantViolation(ClusterModel.idText(request) + " was acknowledged and is lost");
       }
     }

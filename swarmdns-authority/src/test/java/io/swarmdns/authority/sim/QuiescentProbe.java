@@ -117,7 +117,7 @@ final class QuiescentProbe {
             .setRevocation(Revocation.newBuilder())
             .build(),
         Setting.newBuilder()
-            .setKey(Settings.key(Kind.COOKIE_SECRETS, Settings.ONLY))
+            .setKey(Settings.key(Kind.COOKIE_SECRETS, Settings.SINGLETON))
             .setCookieSecrets(CookieSecretList.newBuilder())
             .build(),
         Setting.newBuilder()

@@ -2,7 +2,7 @@ package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.SettingsChange;
@@ -18,11 +18,11 @@ final class SettingsSource {
   SettingsSource() {
     var hasher = new NameHash(1);
     var store = new ZoneStore(hasher, new ZoneChecks(hasher));
-    state = new GroupState(store, new OwnEntries(store));
+    state = new GroupState(store, new ProposedVersions(store));
   }
 
   void set(SettingsChange.Builder change) {
-    var entry = LogEntry.newBuilder().setFormat(FeatureLevel.OURS).setSettings(change).build();
+    var entry = LogEntry.newBuilder().setFormat(FeatureLevel.CURRENT).setSettings(change).build();
     state.apply(1, index++, entry.toByteArray());
   }
 

@@ -13,7 +13,7 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
@@ -108,7 +108,7 @@ final class SimNode {
     this.peerId = PeerIds.of(machine.name(), machine.incarnation());
     hasher = new NameHash(process.random().nextLong());
     store = new ZoneStore(hasher, faults.validator(new ZoneChecks(hasher)));
-    var own = new OwnEntries(store);
+    var own = new ProposedVersions(store);
     state = new GroupState(store, own);
     faults.injectInto(store, state);
     gossip = new GossipView(process.random());
@@ -140,7 +140,7 @@ final class SimNode {
             },
             () -> {
               faults.at(EditorFaults.Stage.ENTRY_FORMAT);
-              return FeatureLevel.OURS;
+              return FeatureLevel.CURRENT;
             });
     waits = new LiveWaits(tracker, this::liveNodes);
     var judged =

@@ -25,11 +25,11 @@ final class FeatureLevelTest {
 
   private static GroupState state() {
     var store = new ZoneStore(new NameHash(5), ZoneValidator.NONE);
-    return new GroupState(store, new OwnEntries(store));
+    return new GroupState(store, new ProposedVersions(store));
   }
 
   private void apply(int format, int level) {
-    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY);
+    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON);
     state.apply(
         1,
         ++index,
@@ -57,31 +57,31 @@ final class FeatureLevelTest {
   }
 
   @Test
-  void aSnapshotIsReadableForTheOldVersionUntilTheSwarmHasLeftItBehind() throws IOException {
+  void aSnapshotKeepsTheOldFormatUntilTheLevelRises() throws IOException {
     assertEquals(FeatureLevel.FIRST, state.settings().featureLevel());
     assertEquals(FeatureLevel.FIRST, format(snapshot(state)));
 
-    apply(FeatureLevel.OURS, FeatureLevel.OURS);
+    apply(FeatureLevel.CURRENT, FeatureLevel.CURRENT);
 
-    assertEquals(FeatureLevel.OURS, state.settings().featureLevel());
+    assertEquals(FeatureLevel.CURRENT, state.settings().featureLevel());
     var written = snapshot(state);
-    assertEquals(FeatureLevel.OURS, format(written));
+    assertEquals(FeatureLevel.CURRENT, format(written));
 
     var another = state();
     another.restore(new ByteArrayInputStream(written), index, 1);
-    assertEquals(FeatureLevel.OURS, format(snapshot(another)));
+    assertEquals(FeatureLevel.CURRENT, format(snapshot(another)));
   }
 
   @Test
-  void whoMeetsAHigherLevelThanItKnowsStopsThere() {
-    apply(FeatureLevel.OURS, FeatureLevel.OURS);
+  void aNodeStopsApplyingAtAnUnknownLevel() {
+    apply(FeatureLevel.CURRENT, FeatureLevel.CURRENT);
     assertFalse(state.upgradeNeeded());
 
-    apply(FeatureLevel.OURS + 1, FeatureLevel.OURS + 1);
+    apply(FeatureLevel.CURRENT + 1, FeatureLevel.CURRENT + 1);
     assertTrue(state.upgradeNeeded());
 
-    apply(FeatureLevel.OURS, FeatureLevel.FIRST);
-    assertEquals(FeatureLevel.OURS, state.settings().featureLevel());
+    apply(FeatureLevel.CURRENT, FeatureLevel.FIRST);
+    assertEquals(FeatureLevel.CURRENT, state.settings().featureLevel());
     assertEquals(1, state.position().index());
   }
 }

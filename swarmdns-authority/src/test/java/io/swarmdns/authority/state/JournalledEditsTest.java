@@ -74,7 +74,7 @@ final class JournalledEditsTest {
   }
 
   @Test
-  void whatIsLeftOutFollowsFromTheZone() throws GeneralSecurityException {
+  void omittedDigestsAreRecomputed() throws GeneralSecurityException {
     var shortened = JournalledEdits.shorten(edit());
     assertEquals(0, zone(shortened).getBefore().getDigest().size());
     assertEquals(8, zone(shortened).getAfter().getDigest().size());
@@ -83,7 +83,7 @@ final class JournalledEditsTest {
 
   /// The store compares it with what it comes to, and refuses the edit.
   @Test
-  void anEditOfAnotherStateDoesNotLeadWhereItDid() throws GeneralSecurityException {
+  void anEditOfAnotherStateFailsTheDigestCheck() throws GeneralSecurityException {
     var other = BEFORE.add(digestOf("0004" + "0a000003"));
     var completed = completed(JournalledEdits.shorten(edit()), other);
     var comesTo = other.subtract(digestOf("0004" + "0a000001")).add(digestOf("0004" + "0a000002"));

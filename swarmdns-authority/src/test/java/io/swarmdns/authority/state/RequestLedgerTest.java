@@ -14,7 +14,7 @@ class RequestLedgerTest {
 
   private void put(int request, long timeMillis) {
     ledger.put(
-        id(request), new RequestLedger.Outcome(timeMillis, new Applied.Done(request, List.of())));
+        id(request), new RequestLedger.Outcome(timeMillis, new ApplyResult.Done(request, List.of())));
   }
 
   private static ByteString id(int request) {
@@ -22,7 +22,7 @@ class RequestLedgerTest {
   }
 
   @Test
-  void whatWasDoneAfterItsBoundIsRemembered() {
+  void requestsAfterTheHorizonAreRemembered() {
     put(1, 1_000_000);
     put(2, 2_000_000);
     assertTrue(ledger.find(id(1)).isEmpty());
@@ -31,7 +31,7 @@ class RequestLedgerTest {
   }
 
   @Test
-  void manyRequestsAreForgottenSooner() {
+  void theCountLimitEvictsTheOldestRequests() {
     for (int i = 0; i <= RequestLedger.COUNT_MAX; i++) {
       put(i, 1_000_000 + i);
     }
@@ -49,7 +49,7 @@ class RequestLedgerTest {
 
   /// A snapshot has what is remembered, and not what was forgotten.
   @Test
-  void aNodeThatReadASnapshotPromisesNoMoreThanTheOthers() {
+  void aRestoredLedgerHasAConservativeHorizon() {
     for (int i = 0; i < 20; i++) {
       put(i, 1_000_000 + i * 60_000L);
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class SettingsListenerTest {
   private final NameHash hasher = new NameHash(5);
   private final ZoneStore store = new ZoneStore(hasher, new ZoneChecks(hasher));
-  private final GroupState state = new GroupState(store, new OwnEntries(store));
+  private final GroupState state = new GroupState(store, new ProposedVersions(store));
 
   private void place(long index, int group) {
     var placed =
@@ -41,7 +41,7 @@ class SettingsListenerTest {
 
   /// A node that starts reads its log while others of its parts ask how the settings are.
   @Test
-  void whatChangesWhileAListenerIsToldComesAfterThat() throws Exception {
+  void aConcurrentChangeFollowsTheInitialCallback() throws Exception {
     place(0, 1);
     var told = new ArrayList<Integer>();
     var first = new CountDownLatch(1);

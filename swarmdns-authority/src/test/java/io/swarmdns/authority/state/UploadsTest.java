@@ -22,8 +22,8 @@ final class UploadsTest {
 
   private final Uploads uploads = new Uploads();
 
-  private void take(ByteString id, int number, String text, long timeMillis) {
-    uploads.take(
+  private void append(ByteString id, int number, String text, long timeMillis) {
+    uploads.append(
         UploadPart.newBuilder()
             .setUploadId(id)
             .setNumber(number)
@@ -34,8 +34,8 @@ final class UploadsTest {
 
   @Test
   void partsComeOutInTheirOrder() throws IOException {
-    take(ID, 0, "ab", NOW);
-    take(ID, 1, "cd", NOW);
+    append(ID, 0, "ab", NOW);
+    append(ID, 1, "cd", NOW);
     try (var in = uploads.open(ID).orElseThrow()) {
       assertArrayEquals(new byte[] {'a', 'b', 'c', 'd'}, in.readAllBytes());
     }
@@ -44,45 +44,45 @@ final class UploadsTest {
 
   @Test
   void aMissingPartEndsTheUpload() {
-    take(ID, 0, "ab", NOW);
-    take(ID, 2, "ef", NOW);
+    append(ID, 0, "ab", NOW);
+    append(ID, 2, "ef", NOW);
     assertTrue(uploads.open(ID).isEmpty());
     assertTrue(uploads.isEmpty());
   }
 
   @Test
-  void partsThatNobodyNamesAreForgotten() {
+  void unreferencedPartsExpire() {
     var other = ByteString.copyFromUtf8("other");
-    take(ID, 0, "ab", NOW);
-    take(other, 0, "ab", NOW);
-    take(other, 1, "cd", NOW + 1);
-    uploads.expire(NOW + Uploads.KEPT_MILLIS);
+    append(ID, 0, "ab", NOW);
+    append(other, 0, "ab", NOW);
+    append(other, 1, "cd", NOW + 1);
+    uploads.expire(NOW + Uploads.RETENTION_MILLIS);
     assertTrue(uploads.open(ID).isPresent());
-    uploads.expire(NOW + Uploads.KEPT_MILLIS + 1);
+    uploads.expire(NOW + Uploads.RETENTION_MILLIS + 1);
     assertTrue(uploads.open(ID).isEmpty());
     assertTrue(uploads.open(other).isPresent());
     assertFalse(uploads.isEmpty());
-    uploads.expire(NOW + Uploads.KEPT_MILLIS + 2);
+    uploads.expire(NOW + Uploads.RETENTION_MILLIS + 2);
     assertTrue(uploads.isEmpty());
   }
 
   @Test
-  void aPartThatCouldNotBeWrittenIsTakenAgain(@TempDir Path directory) throws IOException {
+  void aFailedWriteCanBeRetried(@TempDir Path directory) throws IOException {
     var blocked = Files.writeString(directory.resolve("uploads"), "no directory");
-    uploads.keepIn(blocked);
-    assertThrows(UncheckedIOException.class, () -> take(ID, 0, "ab", NOW));
+    uploads.setDirectory(blocked);
+    assertThrows(UncheckedIOException.class, () -> append(ID, 0, "ab", NOW));
     Files.delete(blocked);
-    take(ID, 0, "ab", NOW);
-    take(ID, 1, "cd", NOW);
+    append(ID, 0, "ab", NOW);
+    append(ID, 1, "cd", NOW);
     try (var in = uploads.open(ID).orElseThrow()) {
       assertArrayEquals(new byte[] {'a', 'b', 'c', 'd'}, in.readAllBytes());
     }
   }
 
   @Test
-  void whatAKilledProcessHadTakesNoSpace(@TempDir Path directory) throws IOException {
-    uploads.keepIn(directory);
-    take(ID, 0, "ab", NOW);
+  void spoolFilesAreUnlinkedAtOnce(@TempDir Path directory) throws IOException {
+    uploads.setDirectory(directory);
+    append(ID, 0, "ab", NOW);
     try (var files = Files.list(directory)) {
       assertEquals(List.of(), files.toList());
     }

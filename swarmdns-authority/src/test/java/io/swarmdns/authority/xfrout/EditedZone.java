@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.FinishedChangeset;
@@ -41,7 +41,7 @@ final class EditedZone {
   final DomainName origin;
   private final ZoneStore leader = new ZoneStore(HASHER, ZoneValidator.NONE);
   private ZoneStore store = new ZoneStore(HASHER, ZoneValidator.NONE);
-  private GroupState state = new GroupState(store, new OwnEntries(store));
+  private GroupState state = new GroupState(store, new ProposedVersions(store));
   private Optional<Path> earlierSteps = Optional.empty();
   private long index;
 
@@ -53,7 +53,7 @@ final class EditedZone {
 
   void keepEarlierStepsIn(Path file) {
     earlierSteps = Optional.of(file);
-    state.keepEarlierStepsIn(file);
+    state.setIxfrJournalFile(file);
   }
 
   /// What happens while the node is down.
@@ -75,8 +75,8 @@ final class EditedZone {
     state.clear();
     meanwhile.run();
     store = new ZoneStore(HASHER, ZoneValidator.NONE);
-    state = new GroupState(store, new OwnEntries(store));
-    earlierSteps.ifPresent(state::keepEarlierStepsIn);
+    state = new GroupState(store, new ProposedVersions(store));
+    earlierSteps.ifPresent(state::setIxfrJournalFile);
     state.restore(new ByteArrayInputStream(snapshot.toByteArray()), index, 1);
   }
 
@@ -136,7 +136,7 @@ final class EditedZone {
       var changeset = FinishedChangeset.newBuilder().setAuthor("alice").addZones(message);
       var entry =
           LogEntry.newBuilder()
-              .setFormat(FeatureLevel.OURS)
+              .setFormat(FeatureLevel.CURRENT)
               .setTimeMillis(1_000)
               .setChangesets(ChangesetBatch.newBuilder().addChangesets(changeset));
       state.apply(1, ++index, entry.build().toByteArray());

@@ -48,7 +48,7 @@ public final class BackupReport {
             ? OptionalLong.empty()
             : age(health.scrubbed(), now),
         settings
-            .get(Kind.BACKUP_DRILL, Settings.ONLY)
+            .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
             .map(last -> last.getBackupDrill().getGoodMillis())
             .filter(millis -> millis > 0)
             .map(millis -> age(Instant.ofEpochMilli(millis), now))

@@ -127,7 +127,7 @@ public final class Backups {
     var saved = now.savedGroup(group);
     return saved.isEmpty()
         || now.unsavedGroup(group).isPresent()
-        || saved.get().getAsked() < now.backupsAsked()
+        || saved.get().getAsked() < now.backupsRequested()
         || saved.get().getTimeMillis() < lastRecipientMillis(now) // who cannot open it
         || journals.of(group).filter(GroupJournal::needsBackup).isPresent()
         || (now.savedJournal(group).isPresent() // else it is as good as new
@@ -189,7 +189,7 @@ public final class Backups {
     var swarm = parts.state().settings();
     long begunMillis = Math.max(parts.clock().millis(), lastRecipientMillis(swarm));
     var last = swarm.savedGroup(group.number());
-    var state = SavedGroup.newBuilder().setTimeMillis(begunMillis).setAsked(swarm.backupsAsked());
+    var state = SavedGroup.newBuilder().setTimeMillis(begunMillis).setAsked(swarm.backupsRequested());
     state.setNextMillis(begunMillis + options.every().toMillis());
     // One that the swarm was not told of must not be in the way of the next.
     state.setSequence(

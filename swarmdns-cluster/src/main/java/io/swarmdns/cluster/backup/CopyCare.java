@@ -115,7 +115,7 @@ public final class CopyCare {
 
   /// Lets all nodes know whose backups to keep: not all can derive it.
   private void tell(SignerKeys signer) throws InterruptedException {
-    var key = Settings.key(Kind.BACKUP_SIGNER, Settings.ONLY);
+    var key = Settings.key(Kind.BACKUP_SIGNER, Settings.SINGLETON);
     var _ =
         settings.attempt(
             author(),

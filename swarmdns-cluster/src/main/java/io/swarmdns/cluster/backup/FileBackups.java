@@ -86,9 +86,9 @@ public final class FileBackups {
     long millis = parts.clock().millis();
     var saved = now.savedFiles(parts.name());
     return !now.all(Kind.BACKUP_RECIPIENT).isEmpty()
-        && (millis >= notBeforeMillis || now.backupsAsked() > failedAsked)
+        && (millis >= notBeforeMillis || now.backupsRequested() > failedAsked)
         && (saved.isEmpty()
-            || saved.get().getAsked() < now.backupsAsked()
+            || saved.get().getAsked() < now.backupsRequested()
             || saved.get().getTimeMillis() < Backups.lastRecipientMillis(now)
             || millis - saved.get().getTimeMillis() >= options.every().toMillis());
   }
@@ -111,7 +111,7 @@ public final class FileBackups {
   /// The last backup stays what it is.
   private void failed(Exception failure) {
     var now = parts.state().settings();
-    failedAsked = now.backupsAsked();
+    failedAsked = now.backupsRequested();
     notBeforeMillis = parts.clock().millis() + PAUSE_AFTER_FAILURE.toMillis();
     var why = String.valueOf(failure.getMessage());
     var last = now.savedFiles(parts.name()).orElse(SavedGroup.getDefaultInstance());
@@ -167,7 +167,7 @@ public final class FileBackups {
             .setSequence(sequence)
             .setTimeMillis(begunMillis)
             .setBytes(written.bytes())
-            .setAsked(now.backupsAsked());
+            .setAsked(now.backupsRequested());
     var copies = holders.copiesOfFiles(options.copies());
     copies.describe(copies.complete(vault, objects, List.of(parts.name())), state);
     var last = now.savedFiles(parts.name()).orElse(SavedGroup.getDefaultInstance());

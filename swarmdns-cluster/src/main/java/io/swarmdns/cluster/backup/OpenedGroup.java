@@ -87,8 +87,8 @@ record OpenedGroup(
     return Points.open(from.vault, point, from.keys);
   }
 
-  private static RestoredGroup.Saved saved(BackupPoint point, ArchiveReader archive) {
-    return new RestoredGroup.Saved(
+  private static RestoredGroup.SavedStreams saved(BackupPoint point, ArchiveReader archive) {
+    return new RestoredGroup.SavedStreams(
         point.getIndex(), point.getTerm(), archive.streams(), archive::openAll);
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.Renewal;
+import io.swarmdns.authority.state.RestoreOptions;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.SerialArithmetic;
 import java.util.HashMap;
@@ -9,7 +9,7 @@ import java.util.Map;
 /// Serials for zones that come out of a backup: above every one that was published, so that
 /// secondaries take them (RFC 1982). What was published after the backup's last word nobody knows;
 /// that it is more than one serial a second, and a thousand, is not to be expected.
-final class RaisedSerials implements Renewal.Serials {
+final class RaisedSerials implements RestoreOptions.Serials {
   private static final int MARGIN = 1_000;
 
   /// A serial further away would be taken for a lower one, and room is left for a few restores.

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.state.Renewal;
+import io.swarmdns.authority.state.RestoreOptions;
 import io.swarmdns.authority.state.RestoredDeletions;
 import io.swarmdns.authority.state.RestoredGroup;
 import io.swarmdns.authority.state.Settings;
@@ -359,7 +359,7 @@ public final class Restoration implements LogSnapshot {
       sources.add(new SnapshotStreams.Source(groups.get(i).state(), zones.get(i)));
     }
     var renewal =
-        new Renewal(serials, nowMillis, AUTHOR, "came out of a backup", successions, settings);
+        new RestoreOptions(serials, nowMillis, AUTHOR, "came out of a backup", successions, settings);
     try (var deleted = deletions()) {
       signed = SnapshotStreams.merge(sources, deleted, newest, renewal, RatisPlanting.INDEX, out);
     }

@@ -85,7 +85,7 @@ public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
   }
 
   private Optional<SettingsChange.Builder> change(Settings now) {
-    var seal = now.get(Kind.KEY_SEAL, Settings.ONLY);
+    var seal = now.get(Kind.KEY_SEAL, Settings.SINGLETON);
     var wanted = SealingKeys.recipients(now);
     if (seal.isEmpty()) {
       return Optional.empty();
@@ -111,7 +111,7 @@ public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
   /// The seal, or one that whoever had the former issuing key cannot read.
   private Optional<Setting> newest(Settings now, Setting seal) {
     var vault = parts.zoneKeys().sealer();
-    if (now.issuer().isEmpty() || now.featureLevel() < FeatureLevel.SIGNING_TOGETHER) {
+    if (now.issuer().isEmpty() || now.featureLevel() < FeatureLevel.EXTERNAL_KEYS) {
       return Optional.of(seal);
     }
     if (!allIssue(now, now.issuer().get().getName())) {

@@ -110,7 +110,7 @@ final class HeldGroup implements AutoCloseable {
             : last);
     group.state().audit(new AuditTrail(kept, place.group(), this::tells, around.audit()));
     store.signBy(around.signer());
-    group.state().signTextsBy(text -> around.signer().sign(text, around.shared().workers()));
+    group.state().setTextSigner(text -> around.signer().sign(text, around.shared().workers()));
     contact = new LeaderContact(place.contact(), around.shared().clock(), System::nanoTime);
     expiry = new ZoneExpiry(store, contact);
     quorum = new QuorumMonitor(place, group, around);
@@ -128,7 +128,7 @@ final class HeldGroup implements AutoCloseable {
     isEarly = true;
     around.served().incomplete(true); // until it has read which zones there are
     serve();
-    group.state().answerEarly(around.served());
+    group.state().serveDuringRestore(around.served());
     return true;
   }
 

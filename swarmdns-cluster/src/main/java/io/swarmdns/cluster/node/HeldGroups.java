@@ -93,13 +93,13 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
     this.around = around;
     this.stores = stores;
     held.put(everywhere.number(), everywhere);
-    everywhere.group().state().leaveTo(this::handOn);
+    everywhere.group().state().setHistoryReceiver(this::handOn);
   }
 
   /// Gives what this node knows of how a zone became what it is to the group that it has moved to.
   private void handOn(DomainName origin, List<byte[]> steps) {
     get(around.settings().get().placedZone(origin).getGroup())
-        .ifPresent(group -> group.group().state().inherit(origin, steps));
+        .ifPresent(group -> group.group().state().inheritHistory(origin, steps));
   }
 
   /// The groups that this node is to hold beside group 0, by number.
@@ -132,7 +132,7 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
       var place = place(number, placed);
       GroupRecovery.startLog(around, place, placed);
       var group = new HeldGroup(place, stores.get(), around);
-      group.group().state().leaveTo(this::handOn);
+      group.group().state().setHistoryReceiver(this::handOn);
       group.open();
       held.put(number, group);
       if (closed) {

@@ -48,7 +48,7 @@ record Introduction(String name, SwarmOptions options, Admission admission, Path
         .setVersion(options.version())
         .setPhase(Phase.CONFIGURE)
         .setLogPeerId(peerId)
-        .setFeatureLevel(FeatureLevel.OURS)
+        .setFeatureLevel(FeatureLevel.CURRENT)
         .setFollowsFiles(options.followsFiles())
         .build();
   }

@@ -100,12 +100,12 @@ final class LeaderDuties {
     if (settings.all().isEmpty()) { // else they came with a backup, and what they say stays
       change.addSet(
           Setting.newBuilder()
-              .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+              .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
               .setSwarm(SwarmPolicy.newBuilder().setGuarded(true)));
     }
     firstAdmin().ifPresent(change::addSet);
-    if (settings.featureLevel() < FeatureLevel.OURS) {
-      setFeatureLevel(change, settings, FeatureLevel.OURS);
+    if (settings.featureLevel() < FeatureLevel.CURRENT) {
+      setFeatureLevel(change, settings, FeatureLevel.CURRENT);
     }
     return Optional.of(change.build());
   }
@@ -117,7 +117,7 @@ final class LeaderDuties {
       return Optional.empty();
     }
     LOG.info("the founders have joined: the cluster accepts changes");
-    var policy = settings.get(Kind.SWARM, Settings.ONLY).orElseThrow();
+    var policy = settings.get(Kind.SWARM, Settings.SINGLETON).orElseThrow();
     return Optional.of(
         change()
             .addExpected(policy)
@@ -144,10 +144,10 @@ final class LeaderDuties {
   }
 
   private static void setFeatureLevel(SettingsChange.Builder change, Settings settings, int level) {
-    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.ONLY);
+    var key = Settings.key(Kind.FEATURE_LEVEL, Settings.SINGLETON);
     change.addSet(Setting.newBuilder().setKey(key).setFeatureLevel(level));
     settings
-        .get(Kind.FEATURE_LEVEL, Settings.ONLY)
+        .get(Kind.FEATURE_LEVEL, Settings.SINGLETON)
         .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
   }
 
@@ -241,7 +241,7 @@ final class LeaderDuties {
 
   private SettingsChange secrets(
       Optional<CookieSecretList> before, CookieSecretList.Builder after, long now) {
-    var key = Settings.key(Kind.COOKIE_SECRETS, Settings.ONLY);
+    var key = Settings.key(Kind.COOKIE_SECRETS, Settings.SINGLETON);
     var change =
         change()
             .addSet(Setting.newBuilder().setKey(key).setCookieSecrets(after.setRolledMillis(now)));

@@ -139,7 +139,7 @@ final class LostChanges {
       wholeZones.add(origin);
     } else {
       for (var change :
-          state.dataOf(origin, ZoneMessages.changes(result.getChanges().getChangesList()))) {
+          state.withoutDnssec(origin, ZoneMessages.changes(result.getChanges().getChangesList()))) {
         rrset("-", change.owner(), change.type(), change.before());
         rrset("+", change.owner(), change.type(), change.after());
       }

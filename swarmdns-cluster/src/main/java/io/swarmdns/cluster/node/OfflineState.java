@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneStore;
 import io.swarmdns.zone.store.ZoneValidator;
@@ -18,7 +18,7 @@ record OfflineState(ZoneStore store, GroupState state) implements AutoCloseable 
   }
 
   private OfflineState(ZoneStore store) {
-    this(store, new GroupState(store, new OwnEntries(store)));
+    this(store, new GroupState(store, new ProposedVersions(store)));
   }
 
   @Override

@@ -17,7 +17,7 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.identity.SwarmAuthority;
@@ -78,7 +78,7 @@ final class PlacementGroup implements AutoCloseable {
   private final ZoneStore store;
   private final Shared shared;
   private final Supplier<Settings> settings;
-  private final OwnEntries own;
+  private final ProposedVersions own;
   private final GroupState state;
   private final ChangesetParser parser;
   private final ProgressTracker board = new ProgressTracker();
@@ -146,9 +146,9 @@ final class PlacementGroup implements AutoCloseable {
     this.store = store;
     this.settings = settings;
     this.shared = shared;
-    own = new OwnEntries(store);
+    own = new ProposedVersions(store);
     state = new GroupState(store, own);
-    state.belongTo(settings);
+    state.setClusterSettings(settings);
     parser =
         new ChangesetParser(
             new ZoneTextLoader(store.hasher(), shared.clock()),
@@ -182,8 +182,8 @@ final class PlacementGroup implements AutoCloseable {
   ///
   /// @throws IOException when it cannot go on, with what to do
   void open(LogOpening way) throws IOException {
-    state.keepUploadsIn(way.directory().resolveSibling(UPLOADS));
-    state.keepEarlierStepsIn(way.directory().resolveSibling(EARLIER_STEPS));
+    state.setUploadDirectory(way.directory().resolveSibling(UPLOADS));
+    state.setIxfrJournalFile(way.directory().resolveSibling(EARLIER_STEPS));
     var log = way.open();
     var mark = way.directory().resolveSibling(OUTRUN);
     marked = Files.exists(mark);

@@ -43,7 +43,7 @@ record Summary(
         freeBytes(),
         Duration.between(clock.instant(), trust.identity().certificate().getNotAfter().toInstant())
             .toSeconds(),
-        group.state().settings().backupLate(clock.instant()).map(Duration::toSeconds).orElse(0L),
+        group.state().settings().backupOverdue(clock.instant()).map(Duration::toSeconds).orElse(0L),
         running.ports().map(SwarmPorts::drops).orElse(Map.of()),
         running.ports().map(SwarmPorts::refusals).orElse(Map.of()));
   }

@@ -138,11 +138,11 @@ public final class SwarmFounding {
   private static Setting awaiting(Settings settings, int founders) {
     var policy =
         settings
-            .get(Kind.SWARM, Settings.ONLY)
+            .get(Kind.SWARM, Settings.SINGLETON)
             .map(setting -> setting.getSwarm().toBuilder())
             .orElseGet(() -> SwarmPolicy.newBuilder().setGuarded(true));
     return Setting.newBuilder()
-        .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+        .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
         .setSwarm(policy.setAwaitedFounders(Math.min(founders, settings.wantedVoters())))
         .build();
   }

@@ -478,7 +478,7 @@ public final class SwarmNode implements AutoCloseable {
         new CertificateRenewal(trust, files.identity(), new Renewing(parts), timer, clock));
     state()
         .subscribeSettings((_, changed) -> {
-          if (changed.contains(Settings.key(Kind.ISSUER, Settings.ONLY))) {
+          if (changed.contains(Settings.key(Kind.ISSUER, Settings.SINGLETON))) {
             ports.renewSoon();
           }
         });

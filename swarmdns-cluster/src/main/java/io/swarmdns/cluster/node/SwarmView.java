@@ -88,7 +88,7 @@ public record SwarmView(SwarmParts parts, PeerClocks clocks) {
       ends.put("node", identity.certificate().getNotAfter().toInstant());
       ends.put("issuer", identity.chain().get(1).getNotAfter().toInstant());
       ends.put("root", identity.root().getNotAfter().toInstant());
-      parts.state().settings().administratorEnds().values().stream()
+      parts.state().settings().administratorExpiries().values().stream()
           .min(Comparator.naturalOrder())
           .ifPresent(end -> ends.put("administrator", end));
     }

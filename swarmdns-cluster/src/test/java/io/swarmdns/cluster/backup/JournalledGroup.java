@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.SnapshotStreams;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.backup.archive.ArchiveWriter;
@@ -55,7 +55,7 @@ final class JournalledGroup implements AutoCloseable {
   private final NameHash hasher = NameHash.random();
   private final ZoneStore decided = new ZoneStore(hasher, ZoneValidator.NONE);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
-  private final GroupState state = new GroupState(store, new OwnEntries(store));
+  private final GroupState state = new GroupState(store, new ProposedVersions(store));
   private final SecureRandom random = new SecureRandom();
   private final List<CommittedEntries.Entry> entries = new ArrayList<>();
   private long sequence;

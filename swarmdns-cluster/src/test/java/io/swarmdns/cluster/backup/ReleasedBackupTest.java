@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.backup.keys.IdentityFile;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.zone.name.DomainName;
@@ -55,7 +55,7 @@ class ReleasedBackupTest {
     }
     assertEquals(List.of(), refused);
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-    var state = new GroupState(store, new OwnEntries(store));
+    var state = new GroupState(store, new ProposedVersions(store));
     state.restore(new ByteArrayInputStream(snapshot.toByteArray()), 1, 1);
     var records = new TreeMap<String, Integer>();
     for (var zone : store.current().zones()) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.Epoch;
 import io.swarmdns.backup.keys.BackupIdentity;
@@ -117,7 +117,7 @@ class RestorationTest {
 
   private Map<String, Zone> restore(long untilMillis) throws IOException {
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-    var state = new GroupState(store, new OwnEntries(store));
+    var state = new GroupState(store, new ProposedVersions(store));
     state.restore(new ByteArrayInputStream(snapshot(untilMillis)), 1, 1);
     assertEquals(1, state.settings().all(Kind.TSIG_KEY).size());
     assertTrue(state.settings().isGuarded());
@@ -161,7 +161,7 @@ class RestorationTest {
 
   private static Setting policy() {
     return Setting.newBuilder()
-        .setKey(Settings.key(Kind.SWARM, Settings.ONLY))
+        .setKey(Settings.key(Kind.SWARM, Settings.SINGLETON))
         .setSwarm(SwarmPolicy.newBuilder().setGuarded(true).setPlacedGroups(2))
         .build();
   }
@@ -200,7 +200,7 @@ class RestorationTest {
   /// answered for, `?` when it is still to come, `-` when it is not known.
   private static List<String> watched(byte[] snapshot) {
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-    var state = new GroupState(store, new OwnEntries(store));
+    var state = new GroupState(store, new ProposedVersions(store));
     var served = new ServedZones(store);
     var seen = new ArrayList<String>();
     Runnable look =
@@ -212,7 +212,7 @@ class RestorationTest {
           }
           seen.add(shown.toString());
         };
-    state.answerEarly(served);
+    state.serveDuringRestore(served);
     try {
       state.restore(
           new ByteArrayInputStream(snapshot) {
@@ -464,7 +464,7 @@ class RestorationTest {
   /// The deleted zones after a restore, the last deleted first, each with its last serial.
   private List<String> deleted(long untilMillis) throws IOException {
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-    var state = new GroupState(store, new OwnEntries(store));
+    var state = new GroupState(store, new ProposedVersions(store));
     state.restore(new ByteArrayInputStream(snapshot(untilMillis)), 1, 1);
     var deleted = new ArrayList<String>();
     for (var zone : state.deletedZones()) {

@@ -8,7 +8,7 @@ import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.gossip.log.ForwardingLog;
 import io.swarmdns.gossip.log.LogFollower;
 import io.swarmdns.gossip.log.LogHealth;
@@ -84,7 +84,7 @@ final class EditorMonitorTest {
   private void stall(String... voters) {
     var log = new LeadingLog(List.of(voters));
     var store = new ZoneStore(new NameHash(5), ZoneValidator.NONE);
-    var own = new OwnEntries(store);
+    var own = new ProposedVersions(store);
     var editor =
         new Editor(
             new GroupState(store, own),
@@ -93,7 +93,7 @@ final class EditorMonitorTest {
             _ -> {},
             InstantSource.system(),
             () -> 1,
-            () -> FeatureLevel.OURS);
+            () -> FeatureLevel.CURRENT);
     var monitor =
         new EditorMonitor(new StallDetector(editor, () -> nanos), log, () -> "n1.1", Runnable::run);
     monitor.check(_ -> true);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
@@ -101,7 +101,7 @@ class PeersTest {
   private static Settings settings() {
     var hasher = new NameHash(5);
     var store = new ZoneStore(hasher, new ZoneChecks(hasher));
-    var state = new GroupState(store, new OwnEntries(store));
+    var state = new GroupState(store, new ProposedVersions(store));
     var change = SettingsChange.newBuilder();
     for (String node : List.of("n1", "n2", "n3")) {
       change.addSet(

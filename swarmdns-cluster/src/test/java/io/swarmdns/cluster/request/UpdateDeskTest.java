@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.PlacedZone;
@@ -23,7 +23,7 @@ class UpdateDeskTest {
   @Test
   void anUpdateOfAZoneWhoseHoldersAreUnreachableFailsTemporarily() {
     var store = new ZoneStore(new NameHash(5), ZoneValidator.NONE);
-    var state = new GroupState(store, new OwnEntries(store));
+    var state = new GroupState(store, new ProposedVersions(store));
     var placed =
         Setting.newBuilder()
             .setKey(Settings.key(Kind.PLACED_ZONE, "placed.example."))

@@ -121,7 +121,7 @@ final class StandaloneMode implements NodeMode {
               }
             },
             () -> {});
-    member.state().shareWith(new GroupState.ZoneFiles(member.name(), directory::hasRead));
+    member.state().setZoneFiles(new GroupState.ZoneFiles(member.name(), directory::hasRead));
     var todo = parts.tasks(member);
     try {
       member.open();

@@ -241,7 +241,7 @@ public final class FollowedDirectory {
 
   private boolean isNew(Settings settings, DomainName origin) {
     return door.store().current().get(origin) == null
-        && settings.followedAt(origin.toString()).isEmpty()
+        && settings.zoneFileNode(origin.toString()).isEmpty()
         && settings.primarySource(origin).isEmpty()
         && !settings.placedZones().containsKey(origin);
   }

@@ -123,7 +123,7 @@ class FollowedDirectoryTest {
     var report = followed.load().report();
     assertEquals(2, report.loaded(), report.toString());
     assertEquals(Optional.of(7), serial("example."));
-    assertEquals(Optional.of("n1"), node.state.settings().followedAt("example."));
+    assertEquals(Optional.of("n1"), node.state.settings().zoneFileNode("example."));
     var newest =
         node.admin()
             .getHistory(HistoryRequest.newBuilder().setOrigin("example.").build())
@@ -190,7 +190,7 @@ class FollowedDirectoryTest {
     Files.delete(zones.resolve("example.zone"));
     assertEquals(1, followed.load().report().removed());
     assertEquals(Optional.empty(), serial("example."));
-    assertEquals(Optional.empty(), node.state.settings().followedAt("example."));
+    assertEquals(Optional.empty(), node.state.settings().zoneFileNode("example."));
     Files.delete(zones.resolve("example.net.zone"));
     var report = followed.load().report();
     assertEquals(0, report.removed());
@@ -270,7 +270,7 @@ class FollowedDirectoryTest {
     assertTrue(String.valueOf(refused.getMessage()).contains("swarm.follow: true"));
     node.setFollowsFiles("n2", true);
     node.admin().followZone(request);
-    assertEquals(Optional.of("n2"), node.state.settings().followedAt("example."));
+    assertEquals(Optional.of("n2"), node.state.settings().zoneFileNode("example."));
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.http.own;
 
 import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.state.Applied;
+import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.SettingKey;
@@ -128,10 +128,10 @@ public final class ServerSentEvents {
   }
 
   /// The copies that a move makes and clears are no news.
-  private void publish(GroupState state, Applied result) {
-    if (!listeners.isEmpty() && result instanceof Applied.Done done) {
+  private void publish(GroupState state, ApplyResult result) {
+    if (!listeners.isEmpty() && result instanceof ApplyResult.Done done) {
       done.zones().stream()
-          .filter(zone -> !state.settings().isMovesAlone(DomainName.parse(zone.getOrigin())))
+          .filter(zone -> !state.settings().isMoveCopy(DomainName.parse(zone.getOrigin())))
           .forEach(zone -> listeners.removeIf(waiting -> !waiting.offer(zone)));
     }
   }

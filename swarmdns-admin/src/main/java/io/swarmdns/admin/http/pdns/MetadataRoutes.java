@@ -1,6 +1,6 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.MetadataChange;
 import io.swarmdns.admin.http.ApiException;
 import io.swarmdns.admin.http.ApiCall;
@@ -20,8 +20,8 @@ final class MetadataRoutes {
   /// The first two count. What the others ask for is always so.
   private static final Set<String> SUPPORTED_KINDS =
       Set.of(
-          MetadataOfZone.TRANSFER_NETWORKS,
-          MetadataOfZone.TRANSFER_KEYS,
+          ZoneMetadataView.TRANSFER_NETWORKS,
+          ZoneMetadataView.TRANSFER_KEYS,
           ZoneJson.SOA_EDIT,
           ZoneJson.API_RECTIFY,
           "SOA-EDIT-DNSUPDATE",
@@ -70,14 +70,14 @@ final class MetadataRoutes {
             MetadataRoutes::delete));
   }
 
-  private static MetadataOfZone current(ApiCall call) {
+  private static ZoneMetadataView current(ApiCall call) {
     var origin = GetZoneAction.info(call).getOrigin();
-    return MetadataOfZone.of(call.settings(), origin);
+    return ZoneMetadataView.of(call.settings(), origin);
   }
 
   private static void list(ApiCall call) throws IOException {
     var all = current(call).all();
-    all.keySet().removeAll(Set.of(MetadataOfZone.ACCOUNT, ZoneJson.KIND));
+    all.keySet().removeAll(Set.of(ZoneMetadataView.ACCOUNT, ZoneJson.KIND));
     all.putIfAbsent(ZoneJson.SOA_EDIT_API, List.of("DEFAULT"));
     call.reply(all.entrySet().stream().map(each -> json(each.getKey(), each.getValue())).toList());
   }
@@ -113,7 +113,7 @@ final class MetadataRoutes {
   private static MetadataChange.Builder change(ApiCall call, String kind, List<String> values) {
     return MetadataChange.newBuilder()
         .setOrigin(GetZoneAction.info(call).getOrigin())
-        .addEntries(MetadataOfZone.entry(requireSupported(kind), values));
+        .addEntries(ZoneMetadataView.entry(requireSupported(kind), values));
   }
 
   private static String requireSupported(String kind) {

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.PrimarySource;
@@ -32,7 +32,7 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
     long serial = Integer.toUnsignedLong(zone.getSerial());
     return Json.object(
         "account",
-        metadata().value(MetadataOfZone.ACCOUNT, ""),
+        metadata().value(ZoneMetadataView.ACCOUNT, ""),
         "catalog",
         source().getMember().getCatalog(),
         "dnssec",
@@ -65,7 +65,7 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
         Json.object(
             "api_rectify", metadata.value(API_RECTIFY, "").equals("1"),
             "master_tsig_key_ids",
-                metadata.values(MetadataOfZone.TRANSFER_KEYS).stream().map(ApiNames::id).toList(),
+                metadata.values(ZoneMetadataView.TRANSFER_KEYS).stream().map(ApiNames::id).toList(),
             "nsec3narrow", false,
             "nsec3param", nsec3Parameters(),
             "slave_tsig_key_ids",
@@ -113,8 +113,8 @@ record ZoneJson(Settings settings, ZoneInfo zone) {
         .orElse(PrimarySource.getDefaultInstance());
   }
 
-  private MetadataOfZone metadata() {
-    return MetadataOfZone.of(settings, zone.getOrigin());
+  private ZoneMetadataView metadata() {
+    return ZoneMetadataView.of(settings, zone.getOrigin());
   }
 
   private Optional<Setting> setting(Kind kind) {

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.http.pdns;
 
-import io.swarmdns.authority.state.MetadataOfZone;
+import io.swarmdns.authority.state.ZoneMetadataView;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.FollowCatalogRequest;
@@ -144,7 +144,7 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
           entry(ZoneJson.KIND, kind(fields.text("kind")).equals("Master") ? "Master" : "", ""));
     }
     if (fields.has("account")) {
-      change.addEntries(entry(MetadataOfZone.ACCOUNT, fields.text("account"), ""));
+      change.addEntries(entry(ZoneMetadataView.ACCOUNT, fields.text("account"), ""));
     }
     if (fields.has("soa_edit")) {
       change.addEntries(entry(ZoneJson.SOA_EDIT, fields.text("soa_edit"), ""));
@@ -158,14 +158,14 @@ record ZoneProperties(ApiCall call, DomainName origin, JsonFields fields) {
     }
     if (fields.has("master_tsig_key_ids")) {
       change.addEntries(
-          MetadataOfZone.entry(MetadataOfZone.TRANSFER_KEYS, keys("master_tsig_key_ids")));
+          ZoneMetadataView.entry(ZoneMetadataView.TRANSFER_KEYS, keys("master_tsig_key_ids")));
     }
     return change;
   }
 
   /// What is usual is not kept.
   private static ZoneMetadata.Entry entry(String kind, String value, String defaultValue) {
-    return MetadataOfZone.entry(kind, value.equals(defaultValue) ? List.of() : List.of(value));
+    return ZoneMetadataView.entry(kind, value.equals(defaultValue) ? List.of() : List.of(value));
   }
 
   private boolean changesSigning(ZoneJson now) {

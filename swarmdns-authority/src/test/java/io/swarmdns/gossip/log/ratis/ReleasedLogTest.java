@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.authority.state.OwnEntries;
+import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.testkit.peer.FreePort;
@@ -49,7 +49,7 @@ class ReleasedLogTest {
   Path directory;
 
   private final ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-  private final GroupState state = new GroupState(store, new OwnEntries(store));
+  private final GroupState state = new GroupState(store, new ProposedVersions(store));
 
   /// Copies what was released: a node writes to its log.
   private Path released() throws IOException, URISyntaxException {

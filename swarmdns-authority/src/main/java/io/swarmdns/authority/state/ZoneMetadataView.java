@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /// What programs keep about a zone. It is a setting, since zones whose serials are not ours have it
 /// too, and those that have not come yet.
-public record MetadataOfZone(ZoneMetadata kept) {
+public record ZoneMetadataView(ZoneMetadata message) {
 
   /// Whose the zone is. Kinds in small letters are fields of a zone to PowerDNS.
   public static final String ACCOUNT = "account";
@@ -22,8 +22,8 @@ public record MetadataOfZone(ZoneMetadata kept) {
   public static final String TRANSFER_KEYS = "TSIG-ALLOW-AXFR";
 
   /// @param origin absolute, as settings are named
-  public static MetadataOfZone of(Settings settings, String origin) {
-    return new MetadataOfZone(
+  public static ZoneMetadataView of(Settings settings, String origin) {
+    return new ZoneMetadataView(
         settings
             .get(SettingKey.Kind.ZONE_METADATA, origin)
             .map(Setting::getZoneMetadata)
@@ -47,7 +47,7 @@ public record MetadataOfZone(ZoneMetadata kept) {
   /// The values by kind, as a copy.
   public Map<String, List<String>> all() {
     var all = new TreeMap<String, List<String>>();
-    kept.getEntriesList().forEach(entry -> all.put(entry.getKind(), entry.getValuesList()));
+    message.getEntriesList().forEach(entry -> all.put(entry.getKind(), entry.getValuesList()));
     return all;
   }
 

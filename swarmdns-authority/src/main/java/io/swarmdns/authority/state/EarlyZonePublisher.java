@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Has the zones of a snapshot answered for while the rest of it is still read. Belongs to the
 /// thread that reads.
-final class EarlyZones implements SnapshotReader.Arrivals {
+final class EarlyZonePublisher implements SnapshotReader.RestoreListener {
   /// Each time the table of all zones is copied.
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -23,7 +23,7 @@ final class EarlyZones implements SnapshotReader.Arrivals {
   private long nextNanos = System.nanoTime();
 
   /// @param store empty
-  EarlyZones(ZoneStore store, ServedZones served) {
+  EarlyZonePublisher(ZoneStore store, ServedZones served) {
     this.store = store;
     this.served = served;
   }

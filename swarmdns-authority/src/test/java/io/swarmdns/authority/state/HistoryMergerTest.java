@@ -9,8 +9,8 @@ import io.swarmdns.proto.ZoneState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class MergedStepsTest {
-  private static final HistoryRecord MADE =
+class HistoryMergerTest {
+  private static final HistoryRecord CREATED =
       HistoryRecord.newBuilder().setAfter(state(6, 'a')).build();
 
   private static ZoneState state(int serial, char digest) {
@@ -29,18 +29,18 @@ class MergedStepsTest {
   }
 
   private static boolean isKnown(int from, int to, HistoryRecord... newestFirst) {
-    return MergedSteps.between(List.of(newestFirst), from, to, 10).isPresent();
+    return HistoryMerger.between(List.of(newestFirst), from, to, 10).isPresent();
   }
 
   @Test
-  void aSerialThatStoodForTwoContentsLeadsNowhere() {
+  void anAmbiguousSerialYieldsNoDiff() {
     var renewed =
         HistoryRecord.newBuilder().setBefore(state(6, 'a')).setAfter(state(6, 'b')).build();
     var next = edited(state(6, 'b'), state(7, 'c'));
     var last = edited(state(7, 'c'), state(8, 'd'));
-    assertTrue(isKnown(7, 8, last, next, renewed, MADE));
-    assertTrue(!isKnown(6, 8, last, next, renewed, MADE), "secondaries may have either");
-    assertTrue(!isKnown(6, 7, last, next, renewed, MADE));
-    assertTrue(isKnown(6, 7, edited(state(6, 'a'), state(7, 'c')), MADE));
+    assertTrue(isKnown(7, 8, last, next, renewed, CREATED));
+    assertTrue(!isKnown(6, 8, last, next, renewed, CREATED), "secondaries may have either");
+    assertTrue(!isKnown(6, 7, last, next, renewed, CREATED));
+    assertTrue(isKnown(6, 7, edited(state(6, 'a'), state(7, 'c')), CREATED));
   }
 }

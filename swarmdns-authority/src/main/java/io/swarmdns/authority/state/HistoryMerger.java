@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Several steps of a zone's history as one: what came and went meanwhile is not in it.
-final class MergedSteps {
-  private record Place(ByteString owner, int type) {}
+final class HistoryMerger {
+  private record RRsetId(ByteString owner, int type) {}
 
   /// What the steps have changed: after them as the newest says, before them as the oldest does.
-  private final Map<Place, RRsetChange> changes = new LinkedHashMap<>();
+  private final Map<RRsetId, RRsetChange> changes = new LinkedHashMap<>();
 
   /// Where the next step must have led; null before the first.
   private @Nullable ZoneState expected;
 
-  private MergedSteps() {}
+  private HistoryMerger() {}
 
   /// What makes the version with one serial of that with another; empty when the steps do not go
   /// that far back, one of them replaced the whole zone, or too much has changed.
@@ -28,7 +28,7 @@ final class MergedSteps {
   /// @param changesMax what to keep in memory at most
   static Optional<List<RRsetChange>> between(
       Iterable<HistoryRecord> newestFirst, int fromSerial, int toSerial, int changesMax) {
-    var merged = new MergedSteps();
+    var merged = new HistoryMerger();
     var steps = newestFirst.iterator();
     while (steps.hasNext()) {
       var step = steps.next();
@@ -64,13 +64,13 @@ final class MergedSteps {
     expected = step.getBefore();
     for (var change : step.getChanges().getChangesList()) {
       changes.merge(
-          new Place(change.getOwner(), change.getType()), change, MergedSteps::afterOneBefore);
+          new RRsetId(change.getOwner(), change.getType()), change, HistoryMerger::combine);
     }
     return true;
   }
 
   /// Both changes as one; null when the second has taken the first one back.
-  private static @Nullable RRsetChange afterOneBefore(RRsetChange newer, RRsetChange older) {
+  private static @Nullable RRsetChange combine(RRsetChange newer, RRsetChange older) {
     boolean back =
         newer.hasAfter() == older.hasBefore() && newer.getAfter().equals(older.getBefore());
     if (back) {

@@ -12,17 +12,17 @@ import java.util.Random;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-final class PackedStepsTest {
+final class PackedHistoryTest {
   @Test
-  void frozenStepsStayWhatTheyWereWhileOthersComeAndGo() {
+  void snapshotsAreUnaffectedByLaterChanges() {
     long before = Region.bytesInUse();
     var random = new Random(1);
     var model = new ArrayDeque<byte[]>();
-    var frozen = new LinkedHashMap<PackedSteps, List<byte[]>>();
-    try (var steps = new PackedSteps()) {
+    var frozen = new LinkedHashMap<PackedHistory, List<byte[]>>();
+    try (var steps = new PackedHistory()) {
       for (int i = 0; i < 5_000; i++) {
         if (i % 50 == 0) {
-          frozen.put(steps.frozen(), List.copyOf(model));
+          frozen.put(steps.snapshot(), List.copyOf(model));
         }
         if (model.isEmpty() || random.nextBoolean()) {
           model.addLast(new byte[random.nextInt(300)]);

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /// Some streams of a snapshot that was taken apart ([SnapshotStreams]), as a snapshot of their own.
 /// What is passed over is not read. Not thread-safe.
-final class SelectedParts implements PartSource {
+final class SnapshotPartFilter implements SnapshotPartSource {
   private final SnapshotFrames.Reader frames;
   private final Iterator<ArchivedStream> streams;
   private final Predicate<String> wanted;
@@ -24,7 +24,7 @@ final class SelectedParts implements PartSource {
 
   /// @param all the streams, one after the other
   /// @param wanted tells by name which are to be read
-  SelectedParts(List<ArchivedStream> streams, InputStream all, Predicate<String> wanted)
+  SnapshotPartFilter(List<ArchivedStream> streams, InputStream all, Predicate<String> wanted)
       throws IOException {
     this.streams = streams.iterator();
     this.wanted = wanted;

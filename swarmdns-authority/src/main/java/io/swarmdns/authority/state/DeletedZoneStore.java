@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// All nodes have to keep the same, whatever memory they have: so zones, records and bytes are
 /// counted, and time is that of the log's entries. Not thread-safe.
-final class DeletedZones {
+final class DeletedZoneStore {
   /// Zones of which something is kept at most.
   static final int ZONES_MAX = 1_000;
 
@@ -26,9 +26,9 @@ final class DeletedZones {
   /// Bytes of all histories kept at most: of eight zones with the longest there is.
   static final long HISTORY_BYTES_MAX = 8 * ZoneHistory.BYTES_MAX;
 
-  static final long KEPT_MILLIS = Duration.ofDays(30).toMillis();
+  static final long RETENTION_MILLIS = Duration.ofDays(30).toMillis();
 
-  private final Map<DomainName, Remains> zones = new LinkedHashMap<>();
+  private final Map<DomainName, Tombstone> zones = new LinkedHashMap<>();
   private long records;
   private long historyBytes;
 
@@ -37,7 +37,7 @@ final class DeletedZones {
   /// @param history its newest step is the deletion
   /// @param stamp of the last content
   /// @param content with a count of its own; null: not kept
-  record Remains(ZoneHistory history, VersionStamp stamp, @Nullable ZoneVersion content) {
+  record Tombstone(ZoneHistory history, VersionStamp stamp, @Nullable ZoneVersion content) {
     HistoryRecord deletion() {
       return history.newest().orElseThrow();
     }
@@ -59,8 +59,8 @@ final class DeletedZones {
   }
 
   /// Keeps what is left of a zone, and less of those before it where it is too much together.
-  void add(DomainName origin, Remains remains) {
-    take(origin).ifPresent(Remains::release);
+  void add(DomainName origin, Tombstone remains) {
+    take(origin).ifPresent(Tombstone::release);
     zones.put(origin, remains);
     records += remains.records();
     historyBytes += remains.history().bytes();
@@ -73,17 +73,17 @@ final class DeletedZones {
   }
 
   private void removeFirst() {
-    take(zones.keySet().iterator().next()).ifPresent(Remains::release);
+    take(zones.keySet().iterator().next()).ifPresent(Tombstone::release);
   }
 
   private void dropContents() {
-    Iterator<Map.Entry<DomainName, Remains>> oldestFirst = zones.entrySet().iterator();
+    Iterator<Map.Entry<DomainName, Tombstone>> oldestFirst = zones.entrySet().iterator();
     while (records > RECORDS_MAX && oldestFirst.hasNext()) {
       var zone = oldestFirst.next();
       var whole = zone.getValue();
       if (whole.content() != null) {
         records -= whole.records();
-        zone.setValue(new Remains(whole.history(), whole.stamp(), null));
+        zone.setValue(new Tombstone(whole.history(), whole.stamp(), null));
         whole.releaseContent();
       }
     }
@@ -94,13 +94,13 @@ final class DeletedZones {
   /// @param nowMillis the time of the log's newest entry
   void expire(long nowMillis) {
     while (!zones.isEmpty()
-        && nowMillis - zones.values().iterator().next().deletion().getTimeMillis() > KEPT_MILLIS) {
+        && nowMillis - zones.values().iterator().next().deletion().getTimeMillis() > RETENTION_MILLIS) {
       removeFirst();
     }
   }
 
   /// Takes out what is left of a zone; the caller releases it.
-  Optional<Remains> take(DomainName origin) {
+  Optional<Tombstone> take(DomainName origin) {
     var remains = Optional.ofNullable(zones.remove(origin));
     remains.ifPresent(left -> {
       records -= left.records();
@@ -109,17 +109,17 @@ final class DeletedZones {
     return remains;
   }
 
-  Optional<Remains> get(DomainName origin) {
+  Optional<Tombstone> get(DomainName origin) {
     return Optional.ofNullable(zones.get(origin));
   }
 
   /// All of them, the first deleted first.
-  Map<DomainName, Remains> all() {
+  Map<DomainName, Tombstone> all() {
     return zones;
   }
 
   void clear() {
-    zones.values().forEach(Remains::release);
+    zones.values().forEach(Tombstone::release);
     zones.clear();
     records = 0;
     historyBytes = 0;

@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Steps are kept as long as they are of use, and there is room.
-final class EarlierStepsTest {
+final class IxfrJournalTest {
   private static final DomainName ZONE = DomainName.parse("a.example.");
   private static final int STEP_BYTES = 64 << 10;
 
   private int records;
-  private final EarlierSteps steps = new EarlierSteps(_ -> records);
+  private final IxfrJournal steps = new IxfrJournal(_ -> records);
 
   private byte[] add(DomainName zone) {
     byte[] step = new byte[STEP_BYTES];
@@ -23,17 +23,17 @@ final class EarlierStepsTest {
   }
 
   @Test
-  void aSmallZoneHasItsNewestSteps() {
+  void aSmallZoneKeepsItsNewestSteps() {
     byte[] last = {};
     for (int i = 0; i < 100; i++) {
       last = add(ZONE);
     }
-    assertEquals(EarlierSteps.ZONE_BYTES_MIN / STEP_BYTES, steps.of(ZONE).size());
+    assertEquals(IxfrJournal.ZONE_BYTES_MIN / STEP_BYTES, steps.of(ZONE).size());
     assertSame(last, steps.of(ZONE).getLast());
   }
 
   @Test
-  void aLargeZoneHasMore() {
+  void aLargeZoneKeepsMoreSteps() {
     records = 100_000;
     for (int i = 0; i < 100; i++) {
       add(ZONE);
@@ -43,22 +43,22 @@ final class EarlierStepsTest {
   }
 
   @Test
-  void theZoneThatHasRestedForLongestMakesRoom() {
+  void theLeastRecentlyChangedZoneIsEvicted() {
     add(ZONE);
     var other = DomainName.parse("other.example.");
     add(other);
     add(ZONE);
-    for (int zone = 0; steps.bytes() + STEP_BYTES <= EarlierSteps.BYTES_MAX; zone++) {
+    for (int zone = 0; steps.bytes() + STEP_BYTES <= IxfrJournal.BYTES_MAX; zone++) {
       add(DomainName.parse("z" + zone + ".example."));
     }
     add(ZONE);
     assertEquals(List.of(), steps.of(other));
     assertEquals(3, steps.of(ZONE).size());
-    assertEquals(EarlierSteps.BYTES_MAX, steps.bytes());
+    assertEquals(IxfrJournal.BYTES_MAX, steps.bytes());
   }
 
   @Test
-  void whatIsForgottenTakesNoRoom() {
+  void forgettingAZoneFreesItsBytes() {
     add(ZONE);
     steps.forget(ZONE);
     steps.forget(ZONE);

@@ -5,6 +5,6 @@ import java.io.IOException;
 
 /// Takes the parts of a snapshot, one after the other.
 @FunctionalInterface
-interface PartSink {
+interface SnapshotPartSink {
   void write(SnapshotPart part) throws IOException;
 }

@@ -13,14 +13,14 @@ import java.util.function.UnaryOperator;
 /// @param author who restores them
 /// @param settings makes those of the former swarm what the next one can use
 /// @param successions by which recipients of former backups believe those to come
-public record Renewal(
+public record RestoreOptions(
     Serials serials,
     long timeMillis,
     String author,
     String comment,
     List<Succession> successions,
     UnaryOperator<Setting> settings) {
-  public Renewal {
+  public RestoreOptions {
     successions = List.copyOf(successions);
   }
 

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// Steps of a zone's history as bytes, off the heap: those of all zones together soon outgrow it.
 /// Each stands between two copies of its length, to be found from either end.
 ///
-/// Steps are added behind and dropped in front, and no byte is written twice: so [#frozen] copies
+/// Steps are added behind and dropped in front, and no byte is written twice: so [#snapshot] copies
 /// nothing. Not thread-safe.
-final class PackedSteps implements AutoCloseable {
+final class PackedHistory implements AutoCloseable {
   private static final int FRAME_BYTES = 2 * Integer.BYTES;
 
   private @Nullable Region region;
@@ -34,7 +34,7 @@ final class PackedSteps implements AutoCloseable {
   void addLast(byte[] step) {
     int size = step.length + FRAME_BYTES;
     if (region == null || end + size > region.address() + region.length()) {
-      move(size);
+      grow(size);
     }
     Memory.putInt(end, step.length);
     Memory.copyFromArray(step, 0, end + Integer.BYTES, step.length);
@@ -44,7 +44,7 @@ final class PackedSteps implements AutoCloseable {
   }
 
   /// To a region with room for so much more, and for half of what there is.
-  private void move(int moreBytes) {
+  private void grow(int moreBytes) {
     long used = end - first;
     var next = Region.allocate(used + used / 2 + moreBytes);
     if (region != null) {
@@ -74,8 +74,8 @@ final class PackedSteps implements AutoCloseable {
   }
 
   /// The steps as they are now, for another thread to read and to close.
-  PackedSteps frozen() {
-    var frozen = new PackedSteps();
+  PackedHistory snapshot() {
+    var frozen = new PackedHistory();
     if (region != null) {
       region.retain();
       frozen.region = region;

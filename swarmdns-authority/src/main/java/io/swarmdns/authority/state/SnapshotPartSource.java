@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /// The parts of a snapshot, one after the other.
 @FunctionalInterface
-interface PartSource {
+interface SnapshotPartSource {
   /// The next part; the last is the trailer.
   ///
   /// @throws IOException when it is damaged or not there

@@ -17,11 +17,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// For how long a backup has been due.
-class BackupLateTest {
+class BackupOverdueTest {
   private static final Instant NOW = Instant.ofEpochSecond(100_000);
   private final List<Setting> settings = new ArrayList<>();
 
-  BackupLateTest() {
+  BackupOverdueTest() {
     settings.add(
         setting(Kind.BACKUP_RECIPIENT, "alice")
             .setBackupRecipient(BackupRecipient.newBuilder().setAddedMillis(secondsAgo(900)))
@@ -52,15 +52,15 @@ class BackupLateTest {
 
   private void assertLate(int seconds) {
     assertEquals(
-        Optional.of(Duration.ofSeconds(seconds)), TestSettings.of(settings).backupLate(NOW));
+        Optional.of(Duration.ofSeconds(seconds)), TestSettings.of(settings).backupOverdue(NOW));
   }
 
   private void assertNotLate() {
-    assertEquals(Optional.empty(), TestSettings.of(settings).backupLate(NOW));
+    assertEquals(Optional.empty(), TestSettings.of(settings).backupOverdue(NOW));
   }
 
   @Test
-  void theFirstIsDueWhenSomebodyCanOpenIt() {
+  void theFirstBackupIsDueOnceARecipientExists() {
     assertLate(900);
   }
 
@@ -76,7 +76,7 @@ class BackupLateTest {
   }
 
   @Test
-  void editsThatCannotBeSavedCountThoughNothingTellsOfThem() {
+  void aFailedBackupCountsWithoutAJournal() {
     saved(0, -50);
     unsaved(0, 70);
     assertLate(70);
@@ -93,7 +93,7 @@ class BackupLateTest {
   }
 
   @Test
-  void aGroupThatIsNoMoreIsNotWaitedFor() {
+  void aRemovedGroupIsIgnored() {
     saved(0, -50);
     unsaved(3, 80);
     assertNotLate();

@@ -11,10 +11,10 @@ import java.util.function.ToIntFunction;
 /// What zones' histories have no more room for, so that secondaries which are far behind still get
 /// what has changed, and not the whole zone.
 ///
-/// Each node has its own, in memory and in a file for its next start ([EarlierStepsFile]). Where
+/// Each node has its own, in memory and in a file for its next start ([IxfrJournalFile]). Where
 /// both are lost there is what [ZoneHistory] has, which is in snapshots, and whoever is further
 /// behind gets the whole zone once. Not thread-safe.
-final class EarlierSteps {
+final class IxfrJournal {
   /// Bytes of all zones' steps at most. The zones that have not changed for longest make room.
   static final long BYTES_MAX = 8L << 20;
 
@@ -40,7 +40,7 @@ final class EarlierSteps {
   }
 
   /// @param recordCount of a zone as it is now
-  EarlierSteps(ToIntFunction<DomainName> recordCount) {
+  IxfrJournal(ToIntFunction<DomainName> recordCount) {
     this.recordCount = recordCount;
   }
 
@@ -56,9 +56,9 @@ final class EarlierSteps {
       removeFirst(zone);
     }
     while (bytes > BYTES_MAX) {
-      var idlest = zones.firstEntry();
-      removeFirst(idlest.getValue());
-      if (idlest.getValue().steps.isEmpty()) {
+      var oldest = zones.firstEntry();
+      removeFirst(oldest.getValue());
+      if (oldest.getValue().steps.isEmpty()) {
         zones.pollFirstEntry();
       }
     }

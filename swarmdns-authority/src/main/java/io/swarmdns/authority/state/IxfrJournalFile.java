@@ -22,17 +22,17 @@ import java.util.zip.CheckedOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What [EarlierSteps] has, beside the log: so a restart does not cost secondaries that are far
+/// What [IxfrJournal] has, beside the log: so a restart does not cost secondaries that are far
 /// behind a whole zone. Written with each snapshot, by this node for itself. Without it, or with
 /// one that does not fit the snapshot, nothing is wrong but that.
-record EarlierStepsFile(Path path) {
-  private static final Logger LOG = LoggerFactory.getLogger(EarlierStepsFile.class);
+record IxfrJournalFile(Path path) {
+  private static final Logger LOG = LoggerFactory.getLogger(IxfrJournalFile.class);
   private static final int FORMAT = 0x53574501; // "SWE", 1
 
   /// A snapshot after which this file is written.
   ///
   /// @param steps of each zone, the oldest first
-  record Beside(LogSnapshot snapshot, EarlierStepsFile file, Map<DomainName, List<byte[]>> steps)
+  record SnapshotWithJournal(LogSnapshot snapshot, IxfrJournalFile file, Map<DomainName, List<byte[]>> steps)
       implements LogSnapshot {
     @Override
     public void writeTo(OutputStream out) throws IOException {
@@ -106,7 +106,7 @@ record EarlierStepsFile(Path path) {
 
   private static byte[] readBytes(DataInputStream in) throws IOException {
     int length = in.readInt();
-    if (length < 0 || length > EarlierSteps.BYTES_MAX) {
+    if (length < 0 || length > IxfrJournal.BYTES_MAX) {
       throw new IOException("damaged");
     }
     byte[] bytes = new byte[length];

@@ -18,32 +18,32 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives zones of a snapshot other serials on their way into another one, and writes that down in
 /// their histories. Takes memory for what stands at an apex, not for a zone. Not thread-safe.
-final class RaisedZones implements PartSink {
-  private static final int PIECE_BYTES = 256 << 10;
+final class SerialRaiser implements SnapshotPartSink {
+  private static final int CHUNK_BYTES = 256 << 10;
 
-  private final PartSink out;
-  private final Renewal renewal;
+  private final SnapshotPartSink out;
+  private final RestoreOptions options;
   private final Predicate<DomainName> isSignedHere;
-  private final List<DomainName> signed = new ArrayList<>();
-  private @Nullable Passing zone;
-  private long zones;
+  private final List<DomainName> skippedSigned = new ArrayList<>();
+  private @Nullable CurrentZone zone;
+  private long zoneCount;
 
   /// @param isSignedHere whether the SOA of a zone will be signed anew
-  RaisedZones(PartSink out, Renewal renewal, Predicate<DomainName> isSignedHere) {
+  SerialRaiser(SnapshotPartSink out, RestoreOptions options, Predicate<DomainName> isSignedHere) {
     this.isSignedHere = isSignedHere;
     this.out = out;
-    this.renewal = renewal;
+    this.options = options;
   }
 
   /// The zones that kept their serials: a signature covers the SOA, and only the signer can make
   /// another.
-  List<DomainName> signed() {
-    return signed;
+  List<DomainName> skippedSigned() {
+    return skippedSigned;
   }
 
   /// How many zones have come.
-  long zones() {
-    return zones;
+  long zoneCount() {
+    return zoneCount;
   }
 
   /// Takes parts of zones, and no others.
@@ -51,8 +51,8 @@ final class RaisedZones implements PartSink {
   public void write(SnapshotPart part) throws IOException {
     if (part.hasZone()) {
       end();
-      zone = new Passing(part.getZone());
-      zones++;
+      zone = new CurrentZone(part.getZone());
+      zoneCount++;
     } else if (zone == null) {
       throw new IOException("part " + part.getPartCase() + " stands where it may not");
     } else if (part.hasZoneStream()) {
@@ -81,37 +81,37 @@ final class RaisedZones implements PartSink {
     return HistoryRecord.newBuilder()
         .setBefore(before.getState())
         .setAfter(ZoneMessages.state(change.after()))
-        .setTimeMillis(renewal.timeMillis())
-        .setAuthor(renewal.author())
-        .setComment(renewal.comment())
+        .setTimeMillis(options.timeMillis())
+        .setAuthor(options.author())
+        .setComment(options.comment())
         .setChanges(changes)
         .build();
   }
 
   /// A zone on its way.
-  private final class Passing {
+  private final class CurrentZone {
     final SnapshotZone message;
     Optional<SerialChange> change = Optional.empty();
 
     /// What has come of the stream and is not written yet: its beginning, then always its end.
-    private ByteString held = ByteString.EMPTY;
+    private ByteString buffered = ByteString.EMPTY;
 
     private boolean begun;
     private boolean ended;
 
-    Passing(SnapshotZone message) {
+    CurrentZone(SnapshotZone message) {
       this.message = message;
     }
 
     void write(ByteString piece) throws IOException {
       if (begun && piece.size() >= SerialChange.TRAILER_BYTES) {
-        writeHeld();
-        held = piece;
+        flush();
+        buffered = piece;
         return;
       }
-      held = held.concat(piece);
+      buffered = buffered.concat(piece);
       if (!begun) {
-        var apex = StreamedApex.read(held.asReadOnlyByteBuffer());
+        var apex = StreamedApex.read(buffered.asReadOnlyByteBuffer());
         if (apex.isPresent()) {
           begin(apex.get());
         }
@@ -122,14 +122,14 @@ final class RaisedZones implements PartSink {
       begun = true;
       var before = ZoneMessages.stamp(message.getState());
       if (apex.signed() && !isSignedHere.test(apex.origin())) {
-        signed.add(apex.origin());
+        skippedSigned.add(apex.origin());
       } else if (apex.soa().isPresent()) {
-        int serial = renewal.serials().next(apex.origin(), before.serial());
+        int serial = options.serials().next(apex.origin(), before.serial());
         var raised = new SerialChange(apex, before, serial);
         change = Optional.of(raised);
-        byte[] bytes = held.toByteArray();
+        byte[] bytes = buffered.toByteArray();
         raised.begin(bytes);
-        held = UnsafeByteOperations.unsafeWrap(bytes);
+        buffered = UnsafeByteOperations.unsafeWrap(bytes);
       }
       var state = change.map(raised -> ZoneMessages.state(raised.after()));
       out.write(
@@ -138,14 +138,14 @@ final class RaisedZones implements PartSink {
               .build());
     }
 
-    private void writeHeld() throws IOException {
-      change.ifPresent(raised -> raised.pass(held.asReadOnlyByteBuffer()));
-      writeOut(held);
+    private void flush() throws IOException {
+      change.ifPresent(raised -> raised.pass(buffered.asReadOnlyByteBuffer()));
+      writeOut(buffered);
     }
 
     private void writeOut(ByteString bytes) throws IOException {
-      for (int at = 0; at < bytes.size(); at += PIECE_BYTES) {
-        var piece = bytes.substring(at, Math.min(bytes.size(), at + PIECE_BYTES));
+      for (int at = 0; at < bytes.size(); at += CHUNK_BYTES) {
+        var piece = bytes.substring(at, Math.min(bytes.size(), at + CHUNK_BYTES));
         out.write(SnapshotPart.newBuilder().setZoneStream(piece).build());
       }
     }
@@ -155,16 +155,16 @@ final class RaisedZones implements PartSink {
         return;
       }
       ended = true;
-      if (!begun || held.size() < SerialChange.TRAILER_BYTES) {
+      if (!begun || buffered.size() < SerialChange.TRAILER_BYTES) {
         throw new IOException("a zone's stream ends within its beginning");
       }
       if (change.isPresent()) {
-        byte[] bytes = held.toByteArray();
+        byte[] bytes = buffered.toByteArray();
         change.get().end(bytes);
-        held = UnsafeByteOperations.unsafeWrap(bytes);
+        buffered = UnsafeByteOperations.unsafeWrap(bytes);
       }
-      writeOut(held);
-      held = ByteString.EMPTY;
+      writeOut(buffered);
+      buffered = ByteString.EMPTY;
     }
   }
 }

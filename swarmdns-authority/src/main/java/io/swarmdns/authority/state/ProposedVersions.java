@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 /// The editor adds them in the order in which it proposes entries, and the thread that applies
 /// takes them in that order. Should an entry come that is not the next of them, somebody else
 /// leads: then all are discarded. Thread-safe.
-public final class OwnEntries {
+public final class ProposedVersions {
   private final ZoneStore store;
   private final Deque<Entry> inFlight = new ArrayDeque<>();
   private long leadership;
-  private boolean leads;
+  private boolean isLeader;
 
   private record Entry(long sequence, List<Proposal> proposals) {}
 
-  public OwnEntries(ZoneStore store) {
+  public ProposedVersions(ZoneStore store) {
     this.store = store;
   }
 
@@ -34,14 +34,14 @@ public final class OwnEntries {
   public synchronized void begin(long number) {
     discard();
     leadership = number;
-    leads = true;
+    isLeader = true;
   }
 
   /// Validates changes against the newest proposed versions; null when this node does not lead any
   /// more: the versions in the changes are given back then.
   public synchronized @Nullable Proposed propose(
       List<ZoneChange> changes, List<Precondition> preconditions) {
-    if (leads) {
+    if (isLeader) {
       return store.propose(changes, preconditions);
     }
     for (var change : changes) {
@@ -65,7 +65,7 @@ public final class OwnEntries {
   ///
   /// @return false when this node does not lead any more; the versions are discarded then
   public synchronized boolean add(long sequence, List<Proposal> proposals) {
-    if (!leads) {
+    if (!isLeader) {
       store.discardProposals();
       return false;
     }
@@ -79,7 +79,7 @@ public final class OwnEntries {
   ///   applied
   public synchronized boolean publish(long entryLeadership, long sequence) {
     var next = inFlight.peekFirst();
-    if (leads && next != null && entryLeadership == leadership && next.sequence() == sequence) {
+    if (isLeader && next != null && entryLeadership == leadership && next.sequence() == sequence) {
       inFlight.removeFirst();
       next.proposals().forEach(store::publish);
       return true;
@@ -91,7 +91,7 @@ public final class OwnEntries {
   /// Drops what is in flight: this node does not lead, or not any more. Whatever is committed all
   /// the same is applied from its entry.
   public synchronized void discard() {
-    leads = false;
+    isLeader = false;
     inFlight.clear();
     store.discardProposals();
   }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /// What is left of a deleted zone: by the level of the entry that deleted it, bounded, and the same
 /// after a snapshot.
-final class DeletedZonesTest {
+final class DeletedZoneStoreTest {
   private static final DomainName ZONE = DomainName.parse("a.example.");
   private static final int OLD = FeatureLevel.FIRST;
   private static final int NOW = FeatureLevel.DELETED_ZONES_KEPT;
@@ -49,15 +49,15 @@ final class DeletedZonesTest {
 
   private GroupState state() {
     var store = new ZoneStore(hasher, ZoneValidator.NONE);
-    var made = new GroupState(store, new OwnEntries(store));
+    var made = new GroupState(store, new ProposedVersions(store));
     made.subscribe(
         (_, results) -> results.values().forEach(result -> serials = assertDone(result).zones()));
     return made;
   }
 
-  private static Applied.Done assertDone(Applied result) {
-    assertTrue(result instanceof Applied.Done, result.toString());
-    return (Applied.Done) result;
+  private static ApplyResult.Done assertDone(ApplyResult result) {
+    assertTrue(result instanceof ApplyResult.Done, result.toString());
+    return (ApplyResult.Done) result;
   }
 
   private ByteString request() {
@@ -115,7 +115,7 @@ final class DeletedZonesTest {
   }
 
   /// Makes a zone and deletes it.
-  private void past(int format, DomainName origin, int serial, int addresses) {
+  private void createAndDelete(int format, DomainName origin, int serial, int addresses) {
     var creation = creation(origin, serial, addresses);
     apply(format, List.of(creation));
     apply(format, List.of(removal(creation)));
@@ -135,19 +135,19 @@ final class DeletedZonesTest {
 
   @Test
   void entriesOfTheFirstReleaseForgetTheHistory() {
-    past(OLD, ZONE, 5, 1);
+    createAndDelete(OLD, ZONE, 5, 1);
     assertTrue(state.history(ZONE).isEmpty());
     assertTrue(state.deletedZones().isEmpty());
     assertFalse(serials.getFirst().getRecoverable());
 
-    past(NOW, ZONE, 5, 1);
+    createAndDelete(NOW, ZONE, 5, 1);
     apply(OLD, List.of(creation(ZONE, 9, 1)));
     assertEquals(List.of("step 5"), comments());
   }
 
   @Test
-  void theNextZoneOfTheNameGoesOnWithTheHistory() {
-    past(NOW, ZONE, 5, 1);
+  void aRecreatedZoneContinuesTheHistory() {
+    createAndDelete(NOW, ZONE, 5, 1);
 
     assertTrue(serials.getFirst().getRecoverable());
     assertEquals(List.of("step 2", "step 1"), comments());
@@ -166,8 +166,8 @@ final class DeletedZonesTest {
   }
 
   @Test
-  void aZoneThatComesBackAsItWasCanBeRolledBackBeyondItsDeletion() {
-    past(NOW, ZONE, 5, 1);
+  void anUndeletedZoneCanRollBackPastItsDeletion() {
+    createAndDelete(NOW, ZONE, 5, 1);
     apply(NOW, List.of(creation(ZONE, 6, 1)));
     var back = state.changesBackTo(ZONE, 5).orElseThrow();
     assertEquals(1, back.size());
@@ -192,9 +192,9 @@ final class DeletedZonesTest {
   }
 
   @Test
-  void aSnapshotHasWhatIsLeft() throws IOException {
-    past(NOW, ZONE, 5, 1);
-    past(NOW, DomainName.parse("b.example."), 7, 2);
+  void aSnapshotContainsTombstones() throws IOException {
+    createAndDelete(NOW, ZONE, 5, 1);
+    createAndDelete(NOW, DomainName.parse("b.example."), 7, 2);
     apply(NOW, List.of(creation(DomainName.parse("c.example."), 1, 1)));
 
     var written = snapshot(state);
@@ -214,7 +214,7 @@ final class DeletedZonesTest {
   /// Earlier versions read a backup only up to its tail.
   @Test
   void aBackupHasDeletedZonesAfterItsTail() throws IOException {
-    past(NOW, ZONE, 5, 1);
+    createAndDelete(NOW, ZONE, 5, 1);
     apply(NOW, List.of(creation(DomainName.parse("c.example."), 1, 1)));
     var names = new ArrayList<String>();
     var streams = new ByteArrayOutputStream();
@@ -246,37 +246,37 @@ final class DeletedZonesTest {
   }
 
   @Test
-  void theOldestGoFirst() {
+  void theOldestTombstonesAreEvictedFirst() {
     var zones = new ArrayList<ZoneResult>();
-    for (int i = 0; i < DeletedZones.ZONES_MAX + 2; i++) {
+    for (int i = 0; i < DeletedZoneStore.ZONES_MAX + 2; i++) {
       zones.add(creation(DomainName.parse("z" + i + ".example."), 1, 0));
     }
     apply(NOW, zones);
-    apply(NOW, zones.stream().map(DeletedZonesTest::removal).toList());
+    apply(NOW, zones.stream().map(DeletedZoneStoreTest::removal).toList());
     var left = state.deletedZones();
-    assertEquals(DeletedZones.ZONES_MAX, left.size());
+    assertEquals(DeletedZoneStore.ZONES_MAX, left.size());
     assertEquals("z2.example.", left.getLast().origin().toString());
 
-    millis += DeletedZones.KEPT_MILLIS;
-    past(NOW, ZONE, 1, 1);
-    assertEquals(DeletedZones.ZONES_MAX, state.deletedZones().size());
+    millis += DeletedZoneStore.RETENTION_MILLIS;
+    createAndDelete(NOW, ZONE, 1, 1);
+    assertEquals(DeletedZoneStore.ZONES_MAX, state.deletedZones().size());
     millis++;
     apply(NOW, List.of());
     assertEquals(List.of(ZONE), state.deletedZones().stream().map(DeletedZone::origin).toList());
   }
 
   @Test
-  void whatIsTooLargeLeavesItsHistoryAndItsSerial() {
-    int half = (int) DeletedZones.RECORDS_MAX / 2;
-    past(NOW, ZONE, 5, half);
-    past(NOW, DomainName.parse("b.example."), 6, half);
+  void anOversizedZoneKeepsOnlyHistoryAndSerial() {
+    int half = (int) DeletedZoneStore.RECORDS_MAX / 2;
+    createAndDelete(NOW, ZONE, 5, half);
+    createAndDelete(NOW, DomainName.parse("b.example."), 6, half);
     var left = state.deletedZones();
     assertTrue(left.getFirst().records().isPresent());
     assertTrue(left.getLast().records().isEmpty());
     assertEquals(5, left.getLast().serial());
     assertTrue(state.leaseDeleted(ZONE).isEmpty());
 
-    past(NOW, DomainName.parse("c.example."), 7, 2 * half);
+    createAndDelete(NOW, DomainName.parse("c.example."), 7, 2 * half);
     assertFalse(serials.getFirst().getRecoverable());
     assertEquals(7, state.deletedZones().getFirst().serial());
     assertTrue(state.deletedZones().get(1).records().isPresent());
