@@ -59,7 +59,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.submit.ZoneAdoption;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.dnssec.ExternalKeyOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations;
@@ -197,7 +197,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final AccessControl access;
   private final NodeRoleInterceptor roleInterceptor;
   private final StatusHandler status;
-  private final ZonePlaces places;
+  private final ZoneLocator places;
   private final RemoteGroupClient remoteGroups;
   private final GroupHandlerRegistry groupHandlers;
   private final PendingSecondaryZones pendingZones;
@@ -240,7 +240,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     streamingCalls = new CallExecutor(context.workers(), CallExecutor.CONCURRENT_MAX, 0);
     access = new AccessControl(context.state()::settings);
     roleInterceptor = new NodeRoleInterceptor(context.node(), context.state()::settings, context.log()::status, table);
-    places = new ZonePlaces(context.state()::settings, context.store());
+    places = new ZoneLocator(context.state()::settings, context.store());
     remoteGroups = new RemoteGroupClient(context.holderChannels());
     groupHandlers = new GroupHandlerRegistry(context, table, places, calls);
     pendingZones = new PendingSecondaryZones(context.state()::settings, places);

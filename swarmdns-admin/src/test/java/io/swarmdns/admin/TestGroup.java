@@ -1,6 +1,6 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
@@ -34,7 +34,7 @@ final class TestGroup implements AutoCloseable {
   final LeaderClient leader;
   final ProgressTracker board = new ProgressTracker();
   final Map<String, String> liveNodes = new ConcurrentHashMap<>(Map.of("n1", ""));
-  final GroupParts context;
+  final GroupContext context;
 
   private final ProgressExchange progress;
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -60,7 +60,7 @@ final class TestGroup implements AutoCloseable {
     leader =
         new LeaderClient("n1", log, peer, uploader, _ -> Optional.empty(), timer, Runnable::run);
     context =
-        new GroupParts(
+        new GroupContext(
             number,
             store,
             state,

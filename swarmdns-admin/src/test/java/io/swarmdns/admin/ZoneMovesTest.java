@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.ZoneMove;
-import io.swarmdns.authority.submit.ZoneMove.Reach;
+import io.swarmdns.authority.submit.ZoneMove.Coverage;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneHistory;
@@ -179,7 +179,7 @@ class ZoneMovesTest {
   private ZoneMove crashingAt(int step) {
     var steps = new AtomicInteger(step);
     return new ZoneMove(
-        new ZoneMove.Doors(
+        new ZoneMove.MoveContext(
             n1.context.rootGroup(),
             n1.context.groups(),
             group -> {
@@ -188,7 +188,7 @@ class ZoneMovesTest {
               }
               return n1.context.leaders().apply(group);
             },
-            (_, _, _) -> Reach.ALL,
+            (_, _, _) -> Coverage.ALL,
             new SecureRandom()),
         n1.context.settings());
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Acl.Decision;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Whether somebody might do something by DNS, as requests are decided about.
-record AclTestHandler(Settings settings, ZonePlaces places) {
+record AclTestHandler(Settings settings, ZoneLocator places) {
   RightDecision test(RightRequest request) {
     if (request.getVerb() == Verb.VERB_UNSPECIFIED || request.getVerb() == Verb.UNRECOGNIZED) {
       throw Arguments.invalid("may somebody do what? transfer, notify or update");

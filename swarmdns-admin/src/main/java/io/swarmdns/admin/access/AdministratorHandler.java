@@ -8,7 +8,7 @@ import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -33,7 +33,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /// Administrators: people and programs with a certificate of their own and what it lets them do.
-public record AdministratorHandler(AdminContext context, SettingsDoor settings, NodeTable nodes) {
+public record AdministratorHandler(AdminContext context, SettingsWriter settings, NodeTable nodes) {
   private static final int COUNT_MAX = 1_000;
   private static final int ZONES_MAX = 1_000;
 

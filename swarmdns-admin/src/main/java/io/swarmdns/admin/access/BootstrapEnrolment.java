@@ -5,7 +5,7 @@ import io.swarmdns.admin.node.NodeRemovalCheck;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
@@ -56,7 +56,7 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
       var outcome =
           context
               .settings()
-              .attempt(
+              .tryChange(
                   "node " + node,
                   now -> {
                     var obstacle = checkAdmissible(now, node, enrolment);
@@ -68,7 +68,7 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
                     verdict.set(granted(now, node, role, change));
                     return change;
                   });
-      if (outcome instanceof SettingsDoor.Outcome.NotMade(var _, var reason)) {
+      if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var reason)) {
         return new Deferred("the cluster cannot commit the enrolment: " + reason);
       }
     } catch (InterruptedException e) {

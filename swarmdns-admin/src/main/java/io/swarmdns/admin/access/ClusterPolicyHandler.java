@@ -3,7 +3,7 @@ package io.swarmdns.admin.access;
 import io.swarmdns.admin.node.PlacementHandler;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Sockets;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// What the swarm does where nobody says otherwise.
 ///
 /// @param state the settings as they are
-public record ClusterPolicyHandler(Supplier<Settings> state, SettingsDoor settings) {
+public record ClusterPolicyHandler(Supplier<Settings> state, SettingsWriter settings) {
   private static final int NAME_SERVERS_MAX = 20;
 
   /// What the sockets of witnesses and backup nodes are good for: see [NodeRoleInterceptor].

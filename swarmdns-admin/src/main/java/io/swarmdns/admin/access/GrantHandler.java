@@ -5,8 +5,8 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
 import io.swarmdns.admin.rpc.UpdateGrantValidator;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 ///
 /// @param state the settings as they are
 public record GrantHandler(
-    Supplier<Settings> state, SettingsDoor settings, ZonePlaces places, InstantSource clock) {
+    Supplier<Settings> state, SettingsWriter settings, ZoneLocator places, InstantSource clock) {
   private static final int GRANTS_MAX = 10_000;
 
   /// As sentences have it.
@@ -41,7 +41,7 @@ public record GrantHandler(
 
   public GrantInfo add(Actor actor, Grant request) throws InterruptedException {
     boolean isForUpdates = request.getVerbsList().contains(Verb.UPDATE);
-    SettingsDoor.requireLevel(
+    SettingsWriter.requireLevel(
         state.get(), isForUpdates ? FeatureLevel.UPDATES : FeatureLevel.TRANSFERS);
     var grant = GrantValidator.validate(request).toBuilder().setCreatedMillis(clock.millis()).build();
     settings.change(

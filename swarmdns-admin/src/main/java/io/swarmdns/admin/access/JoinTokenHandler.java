@@ -6,7 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.identity.HostPort;
@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tokens to join with. The swarm keeps hashes of their secrets; a secret is in one answer, once.
-public record JoinTokenHandler(AdminContext context, SettingsDoor settings, NodeTable nodes) {
+public record JoinTokenHandler(AdminContext context, SettingsWriter settings, NodeTable nodes) {
   private static final Duration VALIDITY_DEFAULT = Duration.ofHours(1);
   private static final Duration VALIDITY_MAX = Duration.ofDays(7);
 

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.access;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
@@ -25,7 +25,7 @@ import java.util.function.Function;
 /// admits one node, whichever nodes it is shown to at once. Thread-safe.
 public record TokenEnrolment(
     GroupState state,
-    SettingsDoor settings,
+    SettingsWriter settings,
     Function<Settings, List<HostPort>> gossip,
     InstantSource clock)
     implements EnrolmentDesk {
@@ -41,7 +41,7 @@ public record TokenEnrolment(
     var verdict = new Verdict[1];
     try {
       var outcome =
-          settings.attempt(
+          settings.tryChange(
               "node " + node,
               now -> {
                 var decided = decide(now, secretHash, node, enrolment);
@@ -49,7 +49,7 @@ public record TokenEnrolment(
                 return decided.change();
               });
       // Where the outcome is not known, asking again with the same key tells.
-      return outcome instanceof SettingsDoor.Outcome.Made
+      return outcome instanceof SettingsWriter.Outcome.Committed
           ? verdict[0]
           : new Refused(Refusal.NO_QUORUM);
     } catch (InterruptedException e) {

@@ -3,7 +3,7 @@ package io.swarmdns.admin.access;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.proto.Done;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 ///
 /// @param state the settings as they are
 public record TsigKeyHandler(
-    Supplier<Settings> state, SettingsDoor settings, SecureRandom random, InstantSource clock) {
+    Supplier<Settings> state, SettingsWriter settings, SecureRandom random, InstantSource clock) {
   static final int KEYS_MAX = 10_000;
 
   /// Takes what can be taken, and tells each what became of it.

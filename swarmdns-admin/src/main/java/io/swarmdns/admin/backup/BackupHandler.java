@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.keys.Recipient;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// Who can open backups, and what has been saved.
-public record BackupHandler(AdminContext context, SettingsDoor settings) {
+public record BackupHandler(AdminContext context, SettingsWriter settings) {
   /// Each costs 1.2 kB with every backup, and some time.
   private static final int RECIPIENTS_MAX = 20;
 

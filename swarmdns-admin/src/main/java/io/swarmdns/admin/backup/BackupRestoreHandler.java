@@ -10,7 +10,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -51,10 +51,10 @@ public final class BackupRestoreHandler {
   private static final int NAMES_MAX = 8_000;
 
   private final AdminContext context;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final AtomicBoolean drilling = new AtomicBoolean();
 
-  public BackupRestoreHandler(AdminContext context, SettingsDoor settings) {
+  public BackupRestoreHandler(AdminContext context, SettingsWriter settings) {
     this.context = context;
     this.settings = settings;
   }

@@ -6,9 +6,9 @@ import io.swarmdns.admin.zone.ZoneNotFound;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.dnssec.hsm.HsmException;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.DnssecOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations.KeyRole;
@@ -47,13 +47,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param groups the placement groups that this node holds, by number
 public record DnssecHandler(
-    ZonePlaces places,
-    SettingsDoor settings,
+    ZoneLocator places,
+    SettingsWriter settings,
     DnssecOperations zones,
     HsmReport hsm,
     ImportedKeyDsCheck dsCheck,
     DnskeyCheck nameServers,
-    IntFunction<Optional<GroupParts>> groups) {
+    IntFunction<Optional<GroupContext>> groups) {
   private static final Logger LOG = LoggerFactory.getLogger(DnssecHandler.class);
   private static final int POLICY_NAME_MAX = 100;
   private static final Duration ZONE_WAIT_MAX = Duration.ofSeconds(1);
@@ -65,7 +65,7 @@ public record DnssecHandler(
   public ZoneSigning sign(Actor actor, SignZoneRequest request) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
-    SettingsDoor.requireLevel(
+    SettingsWriter.requireLevel(
         clusterSettings(), request.getOfflineKsk() ? FeatureLevel.EXTERNAL_KEYS : FeatureLevel.SIGNING);
     awaitZone(origin);
     requirePolicy(request.getPolicy());
@@ -111,7 +111,7 @@ public record DnssecHandler(
     try (var zone = requireLease(origin)) {
       if (request.getKeysCount() > 0) {
         if (request.getKeysList().stream().anyMatch(key -> !key.getDeviceKey().isEmpty())) {
-          SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
+          SettingsWriter.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
         }
         return Optional.of(
             ImportedKeys.of(
@@ -151,7 +151,7 @@ public record DnssecHandler(
 
   private void requireSignable(DomainName origin) {
     if (clusterSettings().primarySource(origin).isPresent()) {
-      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
+      SettingsWriter.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
     }
     boolean isOfFile = groups.apply(0).filter(group -> group.state().isFromFile(origin)).isPresent();
     if (isOfFile) {
@@ -171,7 +171,7 @@ public record DnssecHandler(
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
     if (request.getKeep()) {
-      SettingsDoor.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
+      SettingsWriter.requireLevel(clusterSettings(), FeatureLevel.EXTERNAL_KEYS);
       return showIfSigned(origin, zones.keepExposedKeys(actor.author(), origin));
     }
     requireOnlineKsk(origin, request);
@@ -293,7 +293,7 @@ public record DnssecHandler(
 
   public Done setPolicy(Actor actor, SigningPolicySetting request) throws InterruptedException {
     var wanted = request.getPolicy();
-    SettingsDoor.requireLevel(
+    SettingsWriter.requireLevel(
         clusterSettings(),
         wanted.getDevice() || wanted.getZonemd() || wanted.getSignal()
             ? FeatureLevel.EXTERNAL_KEYS

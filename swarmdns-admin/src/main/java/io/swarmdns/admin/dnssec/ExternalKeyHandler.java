@@ -2,7 +2,7 @@ package io.swarmdns.admin.dnssec;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.dnssec.ExternalKeyOperations;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.proto.ForeignKeysChange;
@@ -15,7 +15,7 @@ import java.time.Duration;
 
 /// Zones that the swarm signs with somebody else: with a KSK that is kept outside, or with the keys
 /// of other operators.
-public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, ExternalKeyOperations zones) {
+public record ExternalKeyHandler(SettingsWriter settings, DnssecHandler signing, ExternalKeyOperations zones) {
   private static final int DAYS_DEFAULT = 180;
   private static final int DAYS_MAX = 1_100;
 
@@ -28,7 +28,7 @@ public record ExternalKeyHandler(SettingsDoor settings, DnssecHandler signing, E
   private DomainName requireSigned(Actor actor, String name) {
     var origin = Arguments.origin(name);
     actor.requireZone(origin);
-    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.EXTERNAL_KEYS);
+    SettingsWriter.requireLevel(settings.state().settings(), FeatureLevel.EXTERNAL_KEYS);
     signing.show(origin);
     return origin;
   }

@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.state.FeatureLevel;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /// Handles `swarmctl group recover`: replaces the log of a placement group that has lost its
 /// quorum.
 
-public record GroupRecoveryHandler(Supplier<Settings> state, SettingsDoor settings, NodeTable nodes) {
+public record GroupRecoveryHandler(Supplier<Settings> state, SettingsWriter settings, NodeTable nodes) {
   /// Keeps each change well below the size limit of a log entry.
   private static final int NAMES_PER_CHANGE_MAX = 1_000;
 

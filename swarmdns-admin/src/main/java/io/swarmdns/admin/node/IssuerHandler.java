@@ -6,7 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -85,7 +85,7 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
   public IssuerStatus replace(Actor actor, ReplaceIssuerRequest request) throws InterruptedException {
     var settings = context.state().settings();
     var authority = context.authority().get();
-    SettingsDoor.requireLevel(settings, FeatureLevel.ISSUER_REPLACED);
+    SettingsWriter.requireLevel(settings, FeatureLevel.ISSUER_REPLACED);
     if (authority.isEmpty()) {
       throw Arguments.failedPrecondition(
           "this node, " + context.node() + ", does not issue certificates: ask a primary");

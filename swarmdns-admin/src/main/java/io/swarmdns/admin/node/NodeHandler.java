@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 ///
 /// @param state the settings as they are
 public record NodeHandler(
-    SettingsDoor settings,
+    SettingsWriter settings,
     NodeTable nodes,
     NodeRemovalCheck removalCheck,
     Supplier<Settings> state,

@@ -3,7 +3,7 @@ package io.swarmdns.admin.node;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.NodeTable;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 ///
 /// @param rootStore the zones of group 0
 public record PlacementHandler(
-    ZoneStore rootStore, GroupState state, SettingsDoor settings, NodeTable nodes) {
+    ZoneStore rootStore, GroupState state, SettingsWriter settings, NodeTable nodes) {
   private static final int COPIES_MAX = 9;
 
   public Done spread(Actor actor, SpreadZonesRequest request) throws InterruptedException {

@@ -7,7 +7,7 @@ import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.zone.GroupHandlers;
 import io.swarmdns.admin.zone.GroupHandlerRegistry;
 import io.swarmdns.authority.catalog.CatalogWarnings;
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.dnssec.SigningReport;
@@ -49,7 +49,7 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRe
                         held.stream()
                             .map(GroupHandlers::group)
                             .filter(group -> group.log().leader().isEmpty())
-                            .map(GroupParts::number),
+                            .map(GroupContext::number),
                         quorums.stream().filter(GroupQuorum::isLeaderless).map(GroupQuorum::group))
                     .distinct()
                     .sorted()

@@ -1,8 +1,8 @@
 package io.swarmdns.admin.rpc;
 
 import io.grpc.Channel;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
@@ -50,8 +50,8 @@ import java.util.function.Supplier;
 public record AdminContext(
     String node,
     X509Certificate rootCertificate,
-    GroupParts rootGroup,
-    IntFunction<Optional<GroupParts>> groups,
+    GroupContext rootGroup,
+    IntFunction<Optional<GroupContext>> groups,
     IntFunction<LeaderClient> leaders,
     IntFunction<List<Channel>> holderChannels,
     GossipView gossip,
@@ -85,16 +85,16 @@ public record AdminContext(
   }
 
   public ProgressTracker board() {
-    return rootGroup.board();
+    return rootGroup.progress();
   }
 
   /// Changes the swarm's settings.
-  public SettingsDoor settings() {
+  public SettingsWriter settings() {
     return settings(rootGroup);
   }
 
   /// Changes settings of a group's own.
-  public SettingsDoor settings(GroupParts group) {
-    return new SettingsDoor(group.leader(), group.state(), group.log(), random);
+  public SettingsWriter settings(GroupContext group) {
+    return new SettingsWriter(group.leader(), group.state(), group.log(), random);
   }
 }

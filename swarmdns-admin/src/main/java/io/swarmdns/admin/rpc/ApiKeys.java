@@ -2,7 +2,7 @@ package io.swarmdns.admin.rpc;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.state.FeatureLevel;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /// Keys for HTTP: those of programs, and the links and sessions of browsers. All are settings, so
 /// they count at every node. A secret has 166 random bits: a plain hash hides it. Blocks.
-public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource clock) {
+public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSource clock) {
 
   /// Routers take passwords of 32 characters, some of them only letters and digits.
   public static final Pattern SECRET = Pattern.compile("swk[A-Za-z0-9]{28}");
@@ -151,7 +151,7 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
     settings.change(
         key.getCreatedBy(),
         now -> {
-          SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
+          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
           if (now.get(Kind.API_KEY, key.getName()).isPresent()) {
             throw CallFailure.of(
                 Status.ALREADY_EXISTS,
@@ -212,7 +212,7 @@ public record ApiKeys(SettingsDoor settings, SecureRandom random, InstantSource 
 
   /// Writes down that keys are in use, where this node can.
   public void recordUse(Collection<String> names) throws InterruptedException {
-    settings.attempt(
+    settings.tryChange(
         NodePermissions.LOCAL,
         now -> {
           var change = SettingsChange.newBuilder();

@@ -10,7 +10,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.EditRequest;
@@ -71,11 +71,11 @@ public final class ZoneRouting implements ServerInterceptor {
                   .stream())
           .collect(Collectors.toUnmodifiableSet());
 
-  private final ZonePlaces places;
+  private final ZoneLocator places;
   private final IntPredicate isLocal;
   private final RemoteGroupClient remoteGroups;
 
-  private ZoneRouting(ZonePlaces places, IntPredicate isLocal, RemoteGroupClient remoteGroups) {
+  private ZoneRouting(ZoneLocator places, IntPredicate isLocal, RemoteGroupClient remoteGroups) {
     this.places = places;
     this.isLocal = isLocal;
     this.remoteGroups = remoteGroups;
@@ -94,7 +94,7 @@ public final class ZoneRouting implements ServerInterceptor {
   public static BindableService of(
       BindableService admin,
       ServerInterceptor gate,
-      ZonePlaces places,
+      ZoneLocator places,
       IntPredicate isHere,
       RemoteGroupClient remoteGroups) {
     return () ->
@@ -115,17 +115,17 @@ public final class ZoneRouting implements ServerInterceptor {
 
   /// The group that the first message of a call is about; 0 where it says nothing that could be
   /// one.
-  public static int group(ZonePlaces places, Object message) {
+  public static int group(ZoneLocator places, Object message) {
     return switch (message) {
-      case ZoneRequest zone -> places.groupOrNone(zone.getOrigin());
-      case SignZoneRequest zone -> places.groupOrNone(zone.getOrigin());
-      case SignatureRequest zone -> places.groupOrNone(zone.getOrigin());
-      case ReadZoneRequest zone -> places.groupOrNone(zone.getOrigin());
-      case ExportRequest zone -> places.groupOrNone(zone.getOrigin());
+      case ZoneRequest zone -> places.groupOrRoot(zone.getOrigin());
+      case SignZoneRequest zone -> places.groupOrRoot(zone.getOrigin());
+      case SignatureRequest zone -> places.groupOrRoot(zone.getOrigin());
+      case ReadZoneRequest zone -> places.groupOrRoot(zone.getOrigin());
+      case ExportRequest zone -> places.groupOrRoot(zone.getOrigin());
       case HistoryRequest zone when zone.hasGroup() -> zone.getGroup();
-      case HistoryRequest zone -> places.groupOrNone(zone.getOrigin());
-      case MoveZoneRequest zone -> places.groupOrNone(zone.getOrigin());
-      case DiffRequest zone -> places.groupOrNone(zone.getOrigin());
+      case HistoryRequest zone -> places.groupOrRoot(zone.getOrigin());
+      case MoveZoneRequest zone -> places.groupOrRoot(zone.getOrigin());
+      case DiffRequest zone -> places.groupOrRoot(zone.getOrigin());
       case EditRequest edit when edit.getChangeset().getZonesCount() > 0 ->
           group(places, edit.getChangeset().getZones(0));
       case ImportRequest part when part.hasHeader() -> group(places, part.getHeader());
@@ -134,15 +134,15 @@ public final class ZoneRouting implements ServerInterceptor {
     };
   }
 
-  private static int group(ZonePlaces places, ZoneEdit edit) {
+  private static int group(ZoneLocator places, ZoneEdit edit) {
     return edit.hasCreate() || edit.hasReplace() || edit.getUndelete()
         ? places.groupForNew(
             edit.getOrigin(),
             edit.hasGroup() ? OptionalInt.of(edit.getGroup()) : OptionalInt.empty())
-        : places.groupOrNone(edit.getOrigin());
+        : places.groupOrRoot(edit.getOrigin());
   }
 
-  private static int group(ZonePlaces places, ImportHeader header) {
+  private static int group(ZoneLocator places, ImportHeader header) {
     return places.groupForNew(
         header.getOrigin(),
         header.hasGroup() ? OptionalInt.of(header.getGroup()) : OptionalInt.empty());

@@ -4,8 +4,8 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// Catalog zones. Any node can say which there are, because that is a setting of the swarm; whoever
 /// leads the catalog's zone does the work, and writes down how it stands.
-public record CatalogHandler(ZonePlaces places, SettingsDoor settings, PrimaryServerHandler primaries) {
+public record CatalogHandler(ZoneLocator places, SettingsWriter settings, PrimaryServerHandler primaries) {
   /// Characters of a template's name: of a string in a TXT record.
   private static final int NAME_MAX = 255;
 
@@ -36,7 +36,7 @@ public record CatalogHandler(ZonePlaces places, SettingsDoor settings, PrimarySe
     var source = request.getSource();
     var origin = Arguments.origin(source.getOrigin());
     actor.requireZone(origin);
-    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
+    SettingsWriter.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
     requireAbsent(Kind.OFFERED_CATALOG, origin, "this swarm offers the catalog itself");
     boolean hasPrimaries = settings.state().settings().primarySource(origin).isPresent();
     if (source.getAddressesCount() > 0) {
@@ -66,7 +66,7 @@ public record CatalogHandler(ZonePlaces places, SettingsDoor settings, PrimarySe
   public Done offer(Actor actor, OfferCatalogRequest request) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     actor.requireZone(origin);
-    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
+    SettingsWriter.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
     requireAbsent(Kind.FOLLOWED_CATALOG, origin, "this swarm follows the catalog");
     var offered = OfferedCatalog.newBuilder();
     request.getZonesList().forEach(zone -> offered.addZones(Arguments.origin(zone).toString()));
@@ -134,7 +134,7 @@ public record CatalogHandler(ZonePlaces places, SettingsDoor settings, PrimarySe
 
   /// Says where members of a group come from, or forgets it.
   public Done setTemplate(Actor actor, CatalogTemplateSetting request) throws InterruptedException {
-    SettingsDoor.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
+    SettingsWriter.requireLevel(settings.state().settings(), FeatureLevel.TRANSFERS);
     var name = request.getName();
     if (name.isEmpty() || name.length() > NAME_MAX) {
       throw Arguments.invalid("a template has the name of a group in the catalog");

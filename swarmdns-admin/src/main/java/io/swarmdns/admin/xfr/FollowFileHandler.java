@@ -6,9 +6,9 @@ import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneAdoption;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.state.Settings;
@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// Lets zones follow files, and lets them go. Any node can: that is a setting of the swarm.
 public record FollowFileHandler(
-    ZonePlaces places, SettingsDoor settings, NodeTable nodes, ZoneAdoption adoption) {
+    ZoneLocator places, SettingsWriter settings, NodeTable nodes, ZoneAdoption adoption) {
 
   /// Lets a zone be edited that followed a file, or came from a primary; any other is as it should
   /// be.
@@ -33,7 +33,7 @@ public record FollowFileHandler(
     if (places.groupOf(origin).isEmpty() && !hasPrimary) {
       throw ZoneNotFound.failure(places, origin);
     }
-    if (adoption.concerns(origin)) {
+    if (adoption.isFromFile(origin)) {
       adopt(actor, origin);
     }
     settings.change(actor.author(), now -> releaseChange(now, origin));
@@ -43,7 +43,7 @@ public record FollowFileHandler(
   private void adopt(Actor actor, DomainName origin) throws InterruptedException {
     switch (adoption.release(actor.author(), origin)) {
       case EditOutcome.Committed _ -> {}
-      case EditOutcome.Rejected(var refused) -> throw SettingsDoor.failure(refused);
+      case EditOutcome.Rejected(var refused) -> throw SettingsWriter.failure(refused);
       case EditOutcome.NotLeader _ ->
           throw CallFailure.of(Status.UNAVAILABLE, "nobody leads now: try again");
       case EditOutcome.Unknown(String reason) ->

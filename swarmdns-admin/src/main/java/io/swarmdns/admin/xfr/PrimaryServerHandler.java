@@ -5,8 +5,8 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.ZoneNotFound;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
@@ -32,7 +32,7 @@ import java.util.OptionalInt;
 
 /// Zones that come from primaries. Any node can say so, because that is a setting of the swarm;
 /// whoever leads the zone's placement group does it, and writes down what came of it.
-public record PrimaryServerHandler(ZonePlaces places, SettingsDoor settings) {
+public record PrimaryServerHandler(ZoneLocator places, SettingsWriter settings) {
   /// Servers that a zone may come from.
   private static final int ADDRESSES_MAX = 8;
 
@@ -66,7 +66,7 @@ public record PrimaryServerHandler(ZonePlaces places, SettingsDoor settings) {
     settings.change(
         actor.author(),
         now -> {
-          SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
+          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
           var change = SettingsChange.newBuilder();
           return Optional.of(
               request.getRemove()
@@ -122,7 +122,7 @@ public record PrimaryServerHandler(ZonePlaces places, SettingsDoor settings) {
 
   private Optional<SettingsChange.Builder> followChange(
       Settings now, DomainName origin, PrimarySource.Builder source, boolean mustBeNew) {
-    SettingsDoor.requireLevel(now, FeatureLevel.TRANSFERS);
+    SettingsWriter.requireLevel(now, FeatureLevel.TRANSFERS);
     if (settings.state().isOfferedCatalog(origin)) {
       throw Arguments.failedPrecondition(
           "this swarm makes the zone itself: first swarmctl catalog release " + origin);

@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.client.ServerAddress;
@@ -21,7 +21,7 @@ import io.swarmdns.zone.name.DomainName;
 import java.util.Optional;
 
 /// Who is told when zones change.
-public record SecondaryServerHandler(AdminContext context, SettingsDoor settings) {
+public record SecondaryServerHandler(AdminContext context, SettingsWriter settings) {
   /// Each takes memory for every zone that it lacks.
   private static final int SECONDARIES_MAX = 100;
 
@@ -44,7 +44,7 @@ public record SecondaryServerHandler(AdminContext context, SettingsDoor settings
   }
 
   private static Optional<SettingsChange.Builder> addChange(Settings now, Setting added) {
-    SettingsDoor.requireLevel(now, FeatureLevel.TRANSFERS);
+    SettingsWriter.requireLevel(now, FeatureLevel.TRANSFERS);
     var key = added.getSecondary().getKey();
     if (!key.isEmpty() && SharedKey.of(now, DomainName.parse(key)).isEmpty()) {
       throw CallFailure.of(Status.NOT_FOUND, "there is no key " + key + "; see swarmctl key list");

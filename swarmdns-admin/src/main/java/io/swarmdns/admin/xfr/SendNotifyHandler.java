@@ -1,8 +1,8 @@
 package io.swarmdns.admin.xfr;
 
 import io.swarmdns.admin.zone.ZoneNotFound;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.notify.SecondaryReply;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.NotifyAction;
@@ -11,12 +11,12 @@ import io.swarmdns.proto.ZoneAtSecondary;
 import io.swarmdns.zone.name.DomainName;
 
 /// Sends something to the secondaries of one zone at once, and shows what they answer.
-public record SendNotifyHandler(NotifyService secondaries, ZonePlaces places) {
+public record SendNotifyHandler(NotifyService secondaries, ZoneLocator places) {
 
   /// Blocks for some seconds where one does not answer.
   ///
   /// @param group that has the zone
-  public ZoneAtSecondaries send(NotifyAction step, GroupParts group, DomainName origin) {
+  public ZoneAtSecondaries send(NotifyAction step, GroupContext group, DomainName origin) {
     int serial;
     try (var zone =
         group.store().lease(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin))) {

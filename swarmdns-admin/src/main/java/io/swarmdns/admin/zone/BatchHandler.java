@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.Context;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
 import io.swarmdns.proto.BatchResult;
@@ -47,7 +47,7 @@ public final class BatchHandler {
 
   private final GroupHandlerRegistry groupHandlers;
   private final RemoteGroupClient remoteGroups;
-  private final ZonePlaces places;
+  private final ZoneLocator places;
   private final BatchItemHandler items;
   private final Executor workers;
   private final CallExecutor calls;
@@ -60,7 +60,7 @@ public final class BatchHandler {
   public BatchHandler(
       GroupHandlerRegistry groupHandlers,
       RemoteGroupClient remoteGroups,
-      ZonePlaces places,
+      ZoneLocator places,
       BatchItemHandler items,
       Executor workers) {
     this.groupHandlers = groupHandlers;

@@ -6,7 +6,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.NodeRoleInterceptor;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -101,11 +101,11 @@ public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, Z
   private List<EditProgress> importZone(Actor actor, GroupHandlers handlers, WholeImport whole)
       throws Exception {
     var header = whole.getHeader();
-    var stage = new ImportStage();
+    var stage = new ImportTracker();
     var outcome =
         handlers.imports()
             .run(
-                new ZoneImport.Order(
+                new ZoneImport.Job(
                     changeset -> actor.submission(changeset, header.getWait()).setBulk(true),
                     header,
                     origin(actor, whole),
@@ -124,7 +124,7 @@ public record BatchItemHandler(AccessControl access, NodeRoleInterceptor gate, Z
     return BufferedResponses.collect(responses ->
         handlers.importPlan()
             .run(
-                whole.getHeader(), origin(actor, whole), source(whole), new ImportStage(), responses));
+                whole.getHeader(), origin(actor, whole), source(whole), new ImportTracker(), responses));
   }
 
   private static DomainName origin(Actor actor, WholeImport whole) {

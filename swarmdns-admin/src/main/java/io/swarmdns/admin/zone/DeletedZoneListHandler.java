@@ -3,7 +3,7 @@ package io.swarmdns.admin.zone;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesReply;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 public record DeletedZoneListHandler(
     GroupHandlerRegistry groupHandlers,
     RemoteGroupClient remoteGroups,
-    ZonePlaces places,
+    ZoneLocator places,
     Supplier<Settings> settings,
     Executor workers) {
   private static final int ZONES_MAX = 10_000;

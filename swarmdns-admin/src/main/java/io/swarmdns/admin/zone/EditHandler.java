@@ -4,9 +4,9 @@ import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.Context;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.ZoneNames;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EditRequest;
@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Brings edits of a placement group's zones to its leader, and tells what becomes of them. Blocks
 /// nowhere: what makes or removes zones of a group that not all nodes hold is done elsewhere.
 public record EditHandler(
-    GroupParts group,
-    ZoneNames names,
-    ZonePlaces places,
+    GroupContext group,
+    ZoneNameRegistry names,
+    ZoneLocator places,
     MetadataHandler metadata,
     CallExecutor calls,
     ScheduledExecutorService timer) {
@@ -30,13 +30,13 @@ public record EditHandler(
   private static final long LIVE_MAX_MILLIS = 60_000;
 
   public void edit(Actor actor, EditRequest request, Outlet<EditProgress> responses) {
-    var obstacle = places.obstacle(request.getChangeset(), group.number());
+    var obstacle = places.rejection(request.getChangeset(), group.number());
     if (obstacle.isPresent()) {
       responses.end(EditReplies.of(obstacle.get()));
       return;
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
-    if (names.concern(submission) || !metadata.keysOfDeletedZones(request.getChangeset()).isEmpty()) {
+    if (names.needsReservation(submission) || !metadata.keysOfDeletedZones(request.getChangeset()).isEmpty()) {
       var _ = calls.run(responses, () -> sendOutcome(submit(actor, submission), request, responses));
       return;
     }
@@ -58,7 +58,7 @@ public record EditHandler(
   /// The same for an edit that is one of many. Blocks.
   void editInBulk(Actor actor, EditRequest request, Outlet<EditProgress> responses)
       throws InterruptedException {
-    var obstacle = places.obstacle(request.getChangeset(), group.number());
+    var obstacle = places.rejection(request.getChangeset(), group.number());
     var submission = actor.submission(request.getChangeset(), request.getWait()).setBulk(true);
     sendOutcome(
         obstacle.isPresent()

@@ -3,8 +3,8 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.gossip.channel.Outlet;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// Tells what an edit would change, and changes nothing. Blocks.
-public record EditPlanHandler(GroupParts group) {
+public record EditPlanHandler(GroupContext group) {
   /// Of one zone.
   private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
 
@@ -80,7 +80,7 @@ public record EditPlanHandler(GroupParts group) {
         var after = Objects.requireNonNull(proposal.version(origin));
         summary.addAllWarnings(ChangeWarnings.of(after, group.store().hasher(), changes));
         yield new ZonePlan(
-            summary, PlanBuilder.of(changes, signed -> Signatures.at(after, signed)));
+            summary, PlanBuilder.of(changes, signed -> RrsigLookup.rrsetsAt(after, signed)));
       }
       case ZoneResult.Replaced(var _, var _, var version) ->
           new ZonePlan(summary, PlanBuilder.ofNewZone(version));

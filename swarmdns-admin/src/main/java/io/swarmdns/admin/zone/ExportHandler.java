@@ -3,8 +3,8 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.Status;
-import io.swarmdns.authority.submit.Signatures;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.RrsigLookup;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.gossip.channel.CallFailure;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /// Sends a zone as text, as it is or as it was at a serial that its history reaches back to, no
 /// faster than the client reads. The version is held meanwhile; edits go on.
-public record ExportHandler(ZoneStore store, GroupState state, ZonePlaces places) {
+public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator places) {
   /// How often the version and the history are taken anew until they belong together: edits come
   /// between.
   private static final int ATTEMPTS_MAX = 200;
@@ -169,7 +169,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZonePlaces places
       Map<Integer, RRsetData> rrsets)
       throws IOException {
     for (byte[] record : data.records()) {
-      writer.record(owner, type, Signatures.ttlSeconds(type, data, record, rrsets), record);
+      writer.record(owner, type, RrsigLookup.ttlSeconds(type, data, record, rrsets), record);
     }
   }
 }

@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.admin.rpc.NodeTable;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.RemoteGroupClient;
@@ -19,12 +19,12 @@ import java.util.Optional;
 public final class GroupHandlerRegistry {
   private final AdminContext context;
   private final NodeTable nodes;
-  private final ZonePlaces places;
+  private final ZoneLocator places;
   private final CallExecutor calls;
   private final GroupHandlers rootGroup;
   private final Map<Integer, GroupHandlers> byGroup = new HashMap<>();
 
-  public GroupHandlerRegistry(AdminContext context, NodeTable nodes, ZonePlaces places, CallExecutor calls) {
+  public GroupHandlerRegistry(AdminContext context, NodeTable nodes, ZoneLocator places, CallExecutor calls) {
     this.context = context;
     this.nodes = nodes;
     this.places = places;

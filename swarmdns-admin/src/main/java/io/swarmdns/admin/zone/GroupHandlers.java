@@ -2,14 +2,14 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneImport;
-import io.swarmdns.authority.submit.ZoneNames;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
+import io.swarmdns.authority.submit.ZoneLocator;
 
 /// What answers calls about the zones of one placement group, at a node that holds it.
 public record GroupHandlers(
-    GroupParts group,
+    GroupContext group,
     ZoneIndex index,
     ZoneInfoHandler zones,
     HistoryHandler history,
@@ -20,9 +20,9 @@ public record GroupHandlers(
     ZoneImport imports,
     ImportPlanHandler importPlan) {
   /// @param calls run edits that block
-  static GroupHandlers of(GroupParts group, AdminContext context, ZonePlaces places, CallExecutor calls) {
+  static GroupHandlers of(GroupContext group, AdminContext context, ZoneLocator places, CallExecutor calls) {
     var index = ZoneIndex.of(group.store());
-    var names = new ZoneNames(group, context.rootGroup(), context.settings());
+    var names = new ZoneNameRegistry(group, context.rootGroup(), context.settings());
     var edits =
         new EditHandler(
             group,

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.AdminContext;
 import io.grpc.Context;
-import io.swarmdns.authority.submit.StrayClearing;
+import io.swarmdns.authority.submit.OrphanCleaner;
 import io.swarmdns.authority.submit.ZoneMove;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.zone.store.ZoneStore;
@@ -27,7 +27,7 @@ public final class GroupMaintenance {
   private final AtomicBoolean running = new AtomicBoolean();
 
   /// By the group's store: a group that was given up and came back has another.
-  private Map<ZoneStore, StrayClearing> cleaners = new HashMap<>();
+  private Map<ZoneStore, OrphanCleaner> cleaners = new HashMap<>();
 
   public GroupMaintenance(AdminContext context, GroupHandlerRegistry groupHandlers, ZoneMove moves) {
     this.context = context;
@@ -61,7 +61,7 @@ public final class GroupMaintenance {
 
   private void cleanGroups() {
     try {
-      var next = new HashMap<ZoneStore, StrayClearing>();
+      var next = new HashMap<ZoneStore, OrphanCleaner>();
       for (var handlers : groupHandlers.all()) {
         var group = handlers.group();
         var known = cleaners.get(group.store());
@@ -69,7 +69,7 @@ public final class GroupMaintenance {
             group.store(),
             known != null
                 ? known
-                : new StrayClearing(
+                : new OrphanCleaner(
                     context.node(),
                     group,
                     context.rootGroup(),
@@ -79,7 +79,7 @@ public final class GroupMaintenance {
       }
       cleaners = next;
       for (var each : next.values()) {
-        each.look(context.clock().millis());
+        each.cleanUp(context.clock().millis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -3,8 +3,8 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.gossip.channel.Outlet;
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.Signatures;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.RrsigLookup;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
 import io.swarmdns.proto.DiffRequest;
@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Who changed a zone, and what.
-public record HistoryHandler(ZoneStore store, GroupState state, ZonePlaces places) {
+public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator places) {
   private static final int PAGE_DEFAULT = 100;
   private static final int PAGE_MAX = 1_000;
 
@@ -140,7 +140,7 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZonePlaces place
       return Map.of();
     }
     try (Lease<ZoneVersion> held = lease.get()) {
-      return Signatures.at(held.get(), names);
+      return RrsigLookup.rrsetsAt(held.get(), names);
     }
   }
 }

@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.AccessControl;
 import io.swarmdns.admin.rpc.CallExecutor;
 import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.submit.ZoneSource;
@@ -77,12 +77,12 @@ public final class ImportHandler {
 
           @Override
           public void run(
-              ImportHeader header, DomainName origin, ImportFile text, ImportStage stage)
+              ImportHeader header, DomainName origin, ImportFile text, ImportTracker stage)
               throws Exception {
             var outcome =
                 handlers.imports()
                     .run(
-                        new ZoneImport.Order(
+                        new ZoneImport.Job(
                             changeset -> actor.submission(changeset, header.getWait()),
                             age.currentHeader(),
                             origin,
@@ -124,7 +124,7 @@ public final class ImportHandler {
 
           @Override
           public void run(
-              ImportHeader header, DomainName origin, ImportFile text, ImportStage stage)
+              ImportHeader header, DomainName origin, ImportFile text, ImportTracker stage)
               throws Exception {
             handlers.importPlan().run(header, origin, source(text), stage, responses);
           }

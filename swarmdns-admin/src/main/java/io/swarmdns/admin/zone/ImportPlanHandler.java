@@ -2,9 +2,9 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.gossip.channel.Outlet;
 import io.swarmdns.authority.submit.ImportBase;
-import io.swarmdns.authority.submit.ImportStage;
-import io.swarmdns.authority.submit.LoadedText;
-import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.authority.submit.ImportTracker;
+import io.swarmdns.authority.submit.LoadedZoneText;
+import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneSource;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.ImportHeader;
@@ -28,16 +28,16 @@ record ImportPlanHandler(ZoneStore store, GroupState state) {
       ImportHeader header,
       DomainName origin,
       ZoneSource source,
-      ImportStage stage,
+      ImportTracker stage,
       Outlet<PlanPiece> responses)
       throws IOException, InterruptedException {
     try (var base = ImportBase.of(origin, store, state)) {
-      var obstacle = base.obstacle(header);
+      var obstacle = base.rejection(header);
       if (obstacle.isPresent()) {
         responses.end(PlanPiece.newBuilder().setRefused(obstacle.get()).build());
         return;
       }
-      try (var loaded = LoadedText.load(source, origin, base, stage)) {
+      try (var loaded = LoadedZoneText.load(source, origin, base, stage)) {
         if (loaded.refused().isPresent()) {
           responses.end(PlanPiece.newBuilder().setRefused(loaded.refused().get()).build());
           return;
@@ -50,7 +50,7 @@ record ImportPlanHandler(ZoneStore store, GroupState state) {
   }
 
   private static void sendPlan(
-      ImportBase base, LoadedText loaded, PlanSummary.Builder summary, Outlet<PlanPiece> responses)
+      ImportBase base, LoadedZoneText loaded, PlanSummary.Builder summary, Outlet<PlanPiece> responses)
       throws InterruptedException {
     summary.setOrigin(loaded.version().origin().toString());
     if (base.isNew()) {
@@ -75,7 +75,7 @@ record ImportPlanHandler(ZoneStore store, GroupState state) {
     responses.end();
   }
 
-  private static boolean isUnchanged(ImportBase base, LoadedText loaded) {
+  private static boolean isUnchanged(ImportBase base, LoadedZoneText loaded) {
     boolean[] nothing = {true};
     base.compare(
         loaded.version(),
@@ -88,8 +88,8 @@ record ImportPlanHandler(ZoneStore store, GroupState state) {
 
   private static PlanBuilder compare(ImportBase base, ZoneVersion after) {
     var signed = signedNames(base, after);
-    var old = Signatures.at(base.version().orElseThrow(), signed);
-    var young = Signatures.at(after, signed);
+    var old = RrsigLookup.rrsetsAt(base.version().orElseThrow(), signed);
+    var young = RrsigLookup.rrsetsAt(after, signed);
     var plan =
         new PlanBuilder(
             name -> old.getOrDefault(name, Map.of()), name -> young.getOrDefault(name, Map.of()));

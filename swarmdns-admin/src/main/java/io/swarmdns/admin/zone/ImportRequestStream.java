@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportProgress;
@@ -40,7 +40,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
   private final Semaphore permits;
   private final LongFunction<ImportLimiter> limiters;
   private final Callbacks callbacks;
-  private final ImportStage stage = new ImportStage();
+  private final ImportTracker stage = new ImportTracker();
   private final ScheduledFuture<?> ticker;
   private volatile long lastMessageNanos = System.nanoTime();
   private volatile boolean complete;
@@ -56,7 +56,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
     void check(ImportHeader header, DomainName origin);
 
     /// The text is complete.
-    void run(ImportHeader header, DomainName origin, ImportFile text, ImportStage stage)
+    void run(ImportHeader header, DomainName origin, ImportFile text, ImportTracker stage)
         throws Exception;
 
     /// Ends the call with a refusal.

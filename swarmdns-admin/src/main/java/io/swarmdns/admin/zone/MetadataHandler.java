@@ -3,8 +3,8 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.GrantValidator;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.ZoneMetadataView;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// What programs keep about zones. Blocks.
-public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
+public record MetadataHandler(SettingsWriter settings, ZoneLocator places) {
 
   private static final int BYTES_MAX = 16 << 10;
 
@@ -36,7 +36,7 @@ public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
     settings.change(
         actor.author(),
         now -> {
-          SettingsDoor.requireLevel(now, FeatureLevel.HTTP);
+          SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
           var before = ZoneMetadataView.of(now, origin.toString()).all();
           var after = applyChange(now, request.getWhole() ? Map.of() : before, request);
           if (after.equals(before)) {
@@ -98,7 +98,7 @@ public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
   List<SettingKey> keysOfDeletedZones(Changeset changeset) {
     return changeset.getZonesList().stream()
         .filter(ZoneEdit::hasRemove)
-        .flatMap(zone -> ZonePlaces.name(zone.getOrigin()).stream())
+        .flatMap(zone -> ZoneLocator.parseOrigin(zone.getOrigin()).stream())
         .flatMap(origin ->
             settings.state().settings().get(Kind.ZONE_METADATA, origin.toString()).stream())
         .map(Setting::getKey)
@@ -109,7 +109,7 @@ public record MetadataHandler(SettingsDoor settings, ZonePlaces places) {
   void removeAfterDeletion(Actor actor, List<SettingKey> keys, EditOutcome deletion)
       throws InterruptedException {
     if (!keys.isEmpty() && deletion instanceof EditOutcome.Committed) {
-      settings.attempt(
+      settings.tryChange(
           actor.author(), _ -> Optional.of(SettingsChange.newBuilder().addAllRemove(keys)));
     }
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Zones that are to come from primaries, and have not come yet. Every node knows them.
-public record PendingSecondaryZones(Supplier<Settings> cluster, ZonePlaces places) {
+public record PendingSecondaryZones(Supplier<Settings> cluster, ZoneLocator places) {
 
   /// @param request for as many as `size`
   ListZonesReply list(ListZonesRequest request, int size) {

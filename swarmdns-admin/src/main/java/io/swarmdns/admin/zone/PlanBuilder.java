@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.gossip.channel.Outlet;
-import io.swarmdns.authority.submit.Signatures;
+import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
 import io.swarmdns.zone.name.DomainName;
@@ -155,7 +155,7 @@ final class PlanBuilder {
         return signed.ttlSeconds();
       }
     }
-    return Signatures.ttlSeconds(RrType.RRSIG, data, record, elsewhere.at(change.owner()));
+    return RrsigLookup.ttlSeconds(RrType.RRSIG, data, record, elsewhere.at(change.owner()));
   }
 
   private static Set<ByteBuffer> common(int type, RRsetData a, RRsetData b) {

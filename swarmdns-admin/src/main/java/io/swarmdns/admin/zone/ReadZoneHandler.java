@@ -5,8 +5,8 @@ import io.swarmdns.gossip.channel.Outlet;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
@@ -61,13 +61,13 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
 
   /// Programs make anew what they do not find, or forget it: a zone that has moved is not missing.
   private static StatusRuntimeException notFoundOrMoved(
-      ZonePlaces places, DomainName origin, GroupParts asked) {
+      ZoneLocator places, DomainName origin, GroupContext asked) {
     return places.groupOf(origin).orElse(asked.number()) == asked.number()
         ? CallFailure.of(Status.NOT_FOUND, "there is no zone " + origin)
         : CallFailure.of(Status.UNAVAILABLE, origin + " has just moved: ask again");
   }
 
-  private void send(ZoneVersion zone, GroupParts group) throws InterruptedException {
+  private void send(ZoneVersion zone, GroupContext group) throws InterruptedException {
     var rrsets = new AnnotatedRRsets(zone, group.state());
     if (request.getOwner().isEmpty()) {
       rrsets.forEach(this);

@@ -3,9 +3,9 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.gossip.channel.Outlet;
-import io.swarmdns.authority.submit.DeletedContent;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.DeletedZoneSource;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.proto.Changeset;
@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /// @param edits tell what became of it
 /// @param timer tells meanwhile that it goes on: a large zone that is signed takes its time
 public record UndeleteHandler(
-    GroupParts group, ZoneImport imports, EditHandler edits, ScheduledExecutorService timer) {
+    GroupContext group, ZoneImport imports, EditHandler edits, ScheduledExecutorService timer) {
   private static final String COMMENT = "undeleted";
 
   /// With no news a client would take us for dead: swarmctl does after 8 seconds.
@@ -51,16 +51,16 @@ public record UndeleteHandler(
             .setComment(changeset.getComment().isEmpty() ? COMMENT : changeset.getComment())
             .build();
     var order =
-        new ZoneImport.Order(
+        new ZoneImport.Job(
             edit -> actor.submission(edit, request.getWait()),
             header,
             origin,
-            new DeletedContent(group),
+            new DeletedZoneSource(group),
             "",
-            new ImportStage());
+            new ImportTracker());
     var keepalive =
         timer.scheduleWithFixedDelay(
-            () -> responses.send(EditReplies.of(order.stage().message())),
+            () -> responses.send(EditReplies.of(order.tracker().message())),
             KEEPALIVE_SECONDS,
             KEEPALIVE_SECONDS,
             TimeUnit.SECONDS);

@@ -3,8 +3,8 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.ListZonesReply;
@@ -23,16 +23,16 @@ public final class ZoneInfoHandler {
   private static final int PAGE_DEFAULT = 1_000;
   private static final int PAGE_MAX = 10_000;
 
-  private final GroupParts groupContext;
+  private final GroupContext groupContext;
   private final int group;
   private final ZoneStore store;
   private final GroupState state;
   private final ZoneIndex index;
-  private final ZonePlaces places;
+  private final ZoneLocator places;
   private final Supplier<Settings> cluster;
 
   /// @param places tells zones of the group from copies that are on their way
-  ZoneInfoHandler(GroupParts group, ZoneIndex index, ZonePlaces places, AdminContext context) {
+  ZoneInfoHandler(GroupContext group, ZoneIndex index, ZoneLocator places, AdminContext context) {
     groupContext = group;
     this.group = group.number();
     this.store = group.store();

@@ -6,9 +6,9 @@ import io.swarmdns.admin.rpc.Arguments;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneMove;
-import io.swarmdns.authority.submit.ZoneMove.Reach;
+import io.swarmdns.authority.submit.ZoneMove.Coverage;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.MoveZoneRequest;
 import io.swarmdns.proto.ZoneInfo;
@@ -29,7 +29,7 @@ public final class ZoneMoveHandler {
     this.remoteGroups = remoteGroups;
     moves =
         new ZoneMove(
-            new ZoneMove.Doors(
+            new ZoneMove.MoveContext(
                 context.rootGroup(), context.groups(), context.leaders(), this::reach, context.random()),
             context.settings());
   }
@@ -42,7 +42,7 @@ public final class ZoneMoveHandler {
     var refused =
         Context.current().fork().call(() -> moves.move(actor.author(), origin, request.getGroup()));
     if (refused.isPresent()) {
-      throw SettingsDoor.failure(refused.get());
+      throw SettingsWriter.failure(refused.get());
     }
     return Done.getDefaultInstance();
   }
@@ -52,13 +52,13 @@ public final class ZoneMoveHandler {
   }
 
   /// Asks this node and all others that hold a group.
-  private Reach reach(int group, DomainName origin, ByteString digest) {
+  private Coverage reach(int group, DomainName origin, ByteString digest) {
     var request = ZoneRequest.newBuilder().setOrigin(origin.toString()).build();
     var digests =
         new ArrayList<>(remoteGroups.callAll(group, admin -> digest(() -> admin.getZone(request))));
     groupHandlers.find(group).ifPresent(handlers -> digests.add(digest(() -> handlers.zones().get(origin))));
     long same = digests.stream().filter(digest::equals).count();
-    return same == 0 ? Reach.NONE : same == digests.size() ? Reach.ALL : Reach.SOME;
+    return same == 0 ? Coverage.NONE : same == digests.size() ? Coverage.ALL : Coverage.SOME;
   }
 
   private static ByteString digest(Supplier<ZoneInfo> zone) {

@@ -3,7 +3,7 @@ package io.swarmdns.admin.zone;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Refused;
@@ -28,13 +28,13 @@ public final class ZoneNotFound {
 
   private ZoneNotFound() {}
 
-  public static StatusRuntimeException failure(ZonePlaces places, DomainName origin) {
+  public static StatusRuntimeException failure(ZoneLocator places, DomainName origin) {
     return CallFailure.of(
         Status.NOT_FOUND, "no zone " + origin + " here; " + suggestion(places, origin).orElse(LIST_ADVICE));
   }
 
   /// The refusal of an edit, with the name that was meant where the zone is not there.
-  static Refused withSuggestion(ZonePlaces places, Refused refused) {
+  static Refused withSuggestion(ZoneLocator places, Refused refused) {
     if (refused.getKind() != Refused.Kind.NO_SUCH_ZONE || refused.getProblemsCount() == 0) {
       return refused;
     }
@@ -43,7 +43,7 @@ public final class ZoneNotFound {
     return refused.toBuilder().setProblems(0, problem).build();
   }
 
-  private static Optional<String> suggestion(ZonePlaces places, DomainName origin) {
+  private static Optional<String> suggestion(ZoneLocator places, DomainName origin) {
     if (Caller.current() instanceof Caller.KeyHolder) {
       return Optional.empty(); // that name may be another customer's
     }
@@ -57,7 +57,7 @@ public final class ZoneNotFound {
   }
 
   /// All names, or none.
-  private static synchronized List<DomainName> namesWithinBudget(ZonePlaces places) {
+  private static synchronized List<DomainName> namesWithinBudget(ZoneLocator places) {
     long now = System.nanoTime();
     long owed = Math.max(0, debtEndNanos - now);
     if (owed > DEBT_NANOS_MAX) {

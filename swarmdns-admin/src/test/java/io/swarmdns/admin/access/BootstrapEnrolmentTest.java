@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.EnrolmentDesk;
@@ -100,10 +100,10 @@ class BootstrapEnrolmentTest {
     var refused = node.admin().edit(creation()).next().getRefused();
     assertTrue(refused.toString().contains("until 3 founders have joined"), refused::toString);
     assertInstanceOf(
-        SettingsDoor.Outcome.NotMade.class,
+        SettingsWriter.Outcome.Failed.class,
         node.context
             .settings()
-            .attempt("test", _ -> Optional.of(SettingsChange.newBuilder().addSet(awaiting))));
+            .tryChange("test", _ -> Optional.of(SettingsChange.newBuilder().addSet(awaiting))));
     assertInstanceOf(EnrolmentDesk.Granted.class, admit("n4"));
 
     node.log.members(voter("n1"), voter("n2"), voter("n3"));

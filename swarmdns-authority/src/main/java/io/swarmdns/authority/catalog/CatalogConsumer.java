@@ -2,8 +2,8 @@ package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Broken;
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.CatalogStanding;
@@ -56,7 +56,7 @@ final class CatalogConsumer {
     }
   }
 
-  private void sync(DomainName catalog, GroupParts group, int removalsAllowed)
+  private void sync(DomainName catalog, GroupContext group, int removalsAllowed)
       throws InterruptedException {
     try (var held = group.store().lease(catalog).orElse(null)) {
       var before = Optional.ofNullable(statuses.get(catalog));
@@ -83,7 +83,7 @@ final class CatalogConsumer {
   }
 
   private Optional<CatalogSyncScope> incrementalScope(
-      GroupParts group, ZoneVersion zone, Optional<CatalogStanding> before)
+      GroupContext group, ZoneVersion zone, Optional<CatalogStanding> before)
       throws InterruptedException {
     var last =
         before.filter(known -> known.getProblem().isEmpty() && known.getRemovalsWaiting() == 0);
@@ -160,10 +160,10 @@ final class CatalogConsumer {
     var setting = Setting.newBuilder().setKey(key).setCatalogStanding(standing);
     var outcome =
         context.settings()
-            .attempt(
+            .tryChange(
                 "catalog " + catalog,
                 _ -> Optional.of(SettingsChange.newBuilder().addSet(setting)));
-    if (outcome instanceof SettingsDoor.Outcome.NotMade) {
+    if (outcome instanceof SettingsWriter.Outcome.Failed) {
       statuses.remove(catalog); // and once more
     }
   }

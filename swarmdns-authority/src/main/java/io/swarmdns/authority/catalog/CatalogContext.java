@@ -1,8 +1,8 @@
 package io.swarmdns.authority.catalog;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.zone.name.DomainName;
@@ -20,9 +20,9 @@ import java.util.random.RandomGenerator;
 /// @param workers run what blocks, a virtual thread each
 /// @param timer for delays; nothing that blocks runs there
 public record CatalogContext(
-    GroupParts rootGroup,
-    IntFunction<Optional<GroupParts>> groups,
-    SettingsDoor settings,
+    GroupContext rootGroup,
+    IntFunction<Optional<GroupContext>> groups,
+    SettingsWriter settings,
     ExecutorService workers,
     ScheduledExecutorService timer,
     RandomGenerator random) {
@@ -31,17 +31,17 @@ public record CatalogContext(
     return rootGroup.state().settings();
   }
 
-  ZonePlaces places() {
-    return new ZonePlaces(this::cluster, rootGroup.store());
+  ZoneLocator places() {
+    return new ZoneLocator(this::cluster, rootGroup.store());
   }
 
   /// A placement group, if this node leads it.
-  Optional<GroupParts> groupIfLeader(int number) {
+  Optional<GroupContext> groupIfLeader(int number) {
     return groups.apply(number).filter(group -> group.log().status().leads());
   }
 
   /// The placement group of a zone, if this node leads it.
-  Optional<GroupParts> zoneGroupIfLeader(DomainName zone) {
+  Optional<GroupContext> zoneGroupIfLeader(DomainName zone) {
     var group = places().groupOf(zone);
     return group.isPresent() ? groupIfLeader(group.getAsInt()) : Optional.empty();
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogPlan.Step;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Makes the steps of plans, many in one entry of the log. Blocks.
-record CatalogPlanWriter(SettingsDoor settings) {
+record CatalogPlanWriter(SettingsWriter settings) {
   /// Zones in one change of settings.
   static final int BATCH_MAX = 500;
 

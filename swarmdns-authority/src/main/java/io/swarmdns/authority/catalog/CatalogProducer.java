@@ -1,7 +1,7 @@
 package io.swarmdns.authority.catalog;
 
 import io.swarmdns.authority.catalog.CatalogContent.Valid;
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.proto.Operation;
@@ -86,7 +86,7 @@ final class CatalogProducer {
   /// @param changed the zones that may differ; none: all of them
   /// @return whether it is right
   private boolean reconcile(
-      DomainName catalog, GroupParts group, Predicate<DomainName> isWanted, Set<DomainName> changed)
+      DomainName catalog, GroupContext group, Predicate<DomainName> isWanted, Set<DomainName> changed)
       throws InterruptedException {
     List<Operation> steps;
     try (var held = group.store().lease(catalog).orElse(null)) {
@@ -107,7 +107,7 @@ final class CatalogProducer {
     return submitter.apply(group, catalog, steps);
   }
 
-  private static boolean isListed(GroupParts group, ZoneVersion catalog, DomainName zone) {
+  private static boolean isListed(GroupContext group, ZoneVersion catalog, DomainName zone) {
     long entry =
         new OwnerLookup(group.store().hasher())
             .find(catalog, CatalogRecords.owner(catalog.origin(), zone));

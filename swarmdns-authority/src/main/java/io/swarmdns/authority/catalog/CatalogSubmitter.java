@@ -1,8 +1,8 @@
 package io.swarmdns.authority.catalog;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.authority.submit.ZoneNames;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.proto.Changeset;
@@ -29,7 +29,7 @@ record CatalogSubmitter(CatalogContext context) {
   private static final int BATCH_MAX = 2_000;
 
   /// Makes a catalog, which lists nothing yet.
-  void create(GroupParts group, DomainName catalog) throws InterruptedException {
+  void create(GroupContext group, DomainName catalog) throws InterruptedException {
     var text = ZoneText.newBuilder().setText(CatalogRecords.empty(timeSerial()));
     var _ = submit(group, edit(catalog).setCreate(text), "a new catalog");
   }
@@ -40,7 +40,7 @@ record CatalogSubmitter(CatalogContext context) {
   }
 
   /// Makes a catalog one that lists nothing yet.
-  void reset(GroupParts group, ZoneVersion zone) throws InterruptedException {
+  void reset(GroupContext group, ZoneVersion zone) throws InterruptedException {
     int next = SerialArithmetic.next(zone.serial());
     int serial = SerialArithmetic.isAbove(timeSerial(), next) ? timeSerial() : next;
     var text = ZoneText.newBuilder().setText(CatalogRecords.empty(serial));
@@ -48,7 +48,7 @@ record CatalogSubmitter(CatalogContext context) {
   }
 
   /// @return whether all is done
-  boolean apply(GroupParts group, DomainName catalog, List<Operation> steps)
+  boolean apply(GroupContext group, DomainName catalog, List<Operation> steps)
       throws InterruptedException {
     for (int from = 0; from < steps.size(); from += BATCH_MAX) {
       var some = steps.subList(from, Math.min(steps.size(), from + BATCH_MAX));
@@ -69,10 +69,10 @@ record CatalogSubmitter(CatalogContext context) {
     return ZoneEdit.newBuilder().setOrigin(catalog.toString());
   }
 
-  private boolean submit(GroupParts group, ZoneEdit.Builder edit, String comment)
+  private boolean submit(GroupContext group, ZoneEdit.Builder edit, String comment)
       throws InterruptedException {
     var outcome =
-        new ZoneNames(group, context.rootGroup(), context.settings())
+        new ZoneNameRegistry(group, context.rootGroup(), context.settings())
             .submit(
                 SubmitRequest.newBuilder()
                     .setAuthor(AUTHOR)

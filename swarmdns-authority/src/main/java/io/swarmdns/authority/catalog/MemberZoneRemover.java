@@ -1,8 +1,8 @@
 package io.swarmdns.authority.catalog;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.authority.submit.ZoneNames;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.state.Settings;
@@ -83,7 +83,7 @@ final class MemberZoneRemover {
     }
   }
 
-  private boolean tryDelete(GroupParts group, Collection<DomainName> zones)
+  private boolean tryDelete(GroupContext group, Collection<DomainName> zones)
       throws InterruptedException {
     var byCatalog = new HashMap<String, Set<DomainName>>();
     for (var zone : zones) {
@@ -95,7 +95,7 @@ final class MemberZoneRemover {
     boolean all = true;
     for (Map.Entry<String, Set<DomainName>> each : byCatalog.entrySet()) {
       var outcome =
-          new ZoneNames(group, context.rootGroup(), context.settings())
+          new ZoneNameRegistry(group, context.rootGroup(), context.settings())
               .submit(deletion("catalog " + each.getKey(), each.getValue()));
       if (!(outcome instanceof EditOutcome.Committed)) {
         all = false;

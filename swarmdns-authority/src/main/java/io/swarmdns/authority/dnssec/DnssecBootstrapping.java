@@ -1,8 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SigningDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SigningSubmitter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SignedZone;
@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 /// @param heldGroup the placement group of a zone, where this node holds it
 record DnssecBootstrapping(
     Supplier<Settings> cluster,
-    ZonePlaces locator,
-    Function<DomainName, Optional<GroupParts>> heldGroup,
+    ZoneLocator locator,
+    Function<DomainName, Optional<GroupContext>> heldGroup,
     RandomGenerator random) {
   private static final Logger LOG = LoggerFactory.getLogger(DnssecBootstrapping.class);
   private static final List<Integer> TYPES = List.of(RrType.CDS, RrType.CDNSKEY);
@@ -115,7 +115,7 @@ record DnssecBootstrapping(
     }
     if (!changes.isEmpty()) {
       var outcome =
-          new SigningDoor(group.get(), random).change(home.get(), "first keys of a zone", changes);
+          new SigningSubmitter(group.get(), random).change(home.get(), "first keys of a zone", changes);
       if (!(outcome instanceof EditOutcome.Committed)) {
         LOG.warn("{} is not as it should be: {}", owner, outcome);
       }

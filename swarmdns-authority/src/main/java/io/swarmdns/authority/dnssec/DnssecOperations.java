@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /// What people have done with the keys of zones. Blocks.
 ///
 /// @param settings changes the swarm's
-public record DnssecOperations(SettingsDoor settings, ZoneKeyGenerator keys) {
+public record DnssecOperations(SettingsWriter settings, ZoneKeyGenerator keys) {
   /// Which keys are replaced.
   public enum KeyRole {
     ALL,

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.SigningDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Resigning;
@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
 /// @param warnings with parents, as they were told last: each is told once
 record SigningJob(
     Supplier<Settings> cluster,
-    SettingsDoor settings,
+    SettingsWriter settings,
     ClusterSigner signer,
     ZoneKeyGenerator keys,
     RRsetClient parentClient,
@@ -87,7 +87,7 @@ record SigningJob(
 
   /// @param group of the zone
   /// @return when to look again
-  Duration run(DomainName origin, GroupParts group) throws InterruptedException {
+  Duration run(DomainName origin, GroupContext group) throws InterruptedException {
     var setting = cluster.get().signedZone(origin);
     if (setting.isEmpty()) {
       renewals.forget(origin);
@@ -97,7 +97,7 @@ record SigningJob(
     if (lease.isEmpty()) {
       return RETRY; // it has not come yet, or is being deleted
     }
-    var submitter = new SigningDoor(group, keys.random());
+    var submitter = new SigningSubmitter(group, keys.random());
     try (var held = lease.get()) {
       if (setting.get().getStripping()) {
         renewals.forget(origin);
@@ -115,7 +115,7 @@ record SigningJob(
     }
   }
 
-  private Duration maintain(ZoneVersion zone, SignedZone setting, SigningPlan plan, SigningDoor submitter)
+  private Duration maintain(ZoneVersion zone, SignedZone setting, SigningPlan plan, SigningSubmitter submitter)
       throws InterruptedException {
     if (!plan.isOf(zone)) {
       return zone.isSigned() || restartTimers(zone.origin(), setting)
@@ -193,7 +193,7 @@ record SigningJob(
     return next.equals(setting) || change(origin, setting, Optional.of(next));
   }
 
-  private Duration renew(ZoneVersion zone, RrsigRenewals.Batch batch, SigningDoor submitter)
+  private Duration renew(ZoneVersion zone, RrsigRenewals.Batch batch, SigningSubmitter submitter)
       throws InterruptedException {
     var outcome =
         submitter.sign(zone.origin(), "signatures renewed", batch.names(), /* isAnew= */ false);
@@ -222,13 +222,13 @@ record SigningJob(
     return RETRY;
   }
 
-  private Duration signZone(ZoneVersion zone, SigningPlan plan, SigningDoor submitter)
+  private Duration signZone(ZoneVersion zone, SigningPlan plan, SigningSubmitter submitter)
       throws InterruptedException {
     if (zone.recordCount() <= RECORDS_SMALL) {
       return delayAfter(submitter.sign(zone.origin(), Resigning.FULL_SIGNING_COMMENT, List.of(), /* isAnew= */ true), zone);
     }
     try {
-      return delayAfter(submitter.signWhole(zone, plan, workers), zone);
+      return delayAfter(submitter.signZone(zone, plan, workers), zone);
     } catch (IOException e) {
       LOG.warn("{} is not signed at this moment: {}", zone.origin(), e.getMessage());
       return RETRY;
@@ -279,7 +279,7 @@ record SigningJob(
     var superseded = new AtomicBoolean();
     var key = Settings.key(Kind.SIGNED_ZONE, origin.toString());
     var outcome =
-        settings.attempt(
+        settings.tryChange(
             "signer",
             now -> {
               if (!now.signedZone(origin).equals(Optional.of(before))) {
@@ -297,12 +297,12 @@ record SigningJob(
     if (superseded.get()) {
       return Attempt.SUPERSEDED;
     }
-    return outcome instanceof SettingsDoor.Outcome.Made ? Attempt.COMMITTED : Attempt.FAILED;
+    return outcome instanceof SettingsWriter.Outcome.Committed ? Attempt.COMMITTED : Attempt.FAILED;
   }
 
   /// Removes what signed the zone, some names at a time, the apex first: from then on nobody takes
   /// it for signed.
-  private Duration strip(ZoneVersion zone, SignedZone setting, SigningDoor submitter)
+  private Duration strip(ZoneVersion zone, SignedZone setting, SigningSubmitter submitter)
       throws InterruptedException {
     var changes = new ArrayList<RRsetChange>();
     var rrsets = new NodeRRsets(zone.origin());

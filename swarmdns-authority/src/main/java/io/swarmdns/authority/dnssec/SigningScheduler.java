@@ -1,8 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.RRsetClient;
@@ -41,7 +41,7 @@ public final class SigningScheduler {
   private static final int CONCURRENT_MAX = 2;
 
   private final SigningContext context;
-  private final ZonePlaces locator;
+  private final ZoneLocator locator;
   private final SigningJob job;
   private final ZoneLocks locks;
   private final ZonemdJob digests;
@@ -62,8 +62,8 @@ public final class SigningScheduler {
   /// @param workers run what blocks, a virtual thread each
   /// @param timer for delays; nothing that blocks runs there
   public record SigningContext(
-      GroupParts rootGroup,
-      IntFunction<Optional<GroupParts>> groups,
+      GroupContext rootGroup,
+      IntFunction<Optional<GroupContext>> groups,
       ExecutorService workers,
       ScheduledExecutorService timer) {}
 
@@ -71,7 +71,7 @@ public final class SigningScheduler {
   /// @param locks with others who edit zones by themselves
   public SigningScheduler(
       SigningContext context,
-      SettingsDoor settings,
+      SettingsWriter settings,
       ClusterSigner signer,
       ZoneKeyGenerator keys,
       RRsetClient parents,
@@ -79,7 +79,7 @@ public final class SigningScheduler {
       DnskeyCheck servers) {
     this.context = context;
     this.locks = locks;
-    locator = new ZonePlaces(this::cluster, context.rootGroup().store());
+    locator = new ZoneLocator(this::cluster, context.rootGroup().store());
     digests = new ZonemdJob(this::cluster, context.workers(), keys.random(), new ZoneDeadlineQueue());
     signer.onZonemdDeferred(digests::schedule);
     job =
@@ -153,16 +153,16 @@ public final class SigningScheduler {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  private Optional<GroupParts> ledGroup(int number) {
+  private Optional<GroupContext> ledGroup(int number) {
     return context.groups().apply(number).filter(group -> group.log().status().leads());
   }
 
-  private Optional<GroupParts> heldGroup(DomainName zone) {
+  private Optional<GroupContext> heldGroup(DomainName zone) {
     var number = locator.groupOf(zone);
     return number.isEmpty() ? Optional.empty() : context.groups().apply(number.getAsInt());
   }
 
-  private Optional<GroupParts> ledGroup(DomainName zone) {
+  private Optional<GroupContext> ledGroup(DomainName zone) {
     var number = locator.groupOf(zone);
     return number.isEmpty() ? Optional.empty() : ledGroup(number.getAsInt());
   }
@@ -210,7 +210,7 @@ public final class SigningScheduler {
     return renewals.firstExpirySeconds().stream().map(end -> end - now).findFirst();
   }
 
-  private void run(DomainName zone, GroupParts group) {
+  private void run(DomainName zone, GroupContext group) {
     var next = POLL_INTERVAL;
     try {
       next = locks.withLock(zone, () -> job.run(zone, group));

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SigningDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SigningSubmitter;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
@@ -58,7 +58,7 @@ record ZonemdJob(
   /// Does what is due.
   ///
   /// @param led the placement group of a zone, where this node leads it
-  void runDue(Function<DomainName, Optional<GroupParts>> led) {
+  void runDue(Function<DomainName, Optional<GroupContext>> led) {
     for (var zone = next(); zone.isPresent(); zone = next()) {
       var origin = zone.get();
       led.apply(origin).ifPresent(group -> workers.execute(() -> updateDigest(origin, group)));
@@ -71,7 +71,7 @@ record ZonemdJob(
     }
   }
 
-  private void updateDigest(DomainName origin, GroupParts group) {
+  private void updateDigest(DomainName origin, GroupContext group) {
     var lease = group.store().lease(origin);
     if (lease.isEmpty()) {
       return;
@@ -79,7 +79,7 @@ record ZonemdJob(
     try (var held = lease.get()) {
       if (!matchesPolicy(held.get())) {
         var outcome =
-            new SigningDoor(group, random)
+            new SigningSubmitter(group, random)
                 .sign(origin, "digest of the zone", List.of(), /* isAnew= */ false);
         if (!(outcome instanceof EditOutcome.Committed)) {
           LOG.debug("{} has no digest yet: {}", origin, outcome);

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.notify;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SettingKey;
@@ -40,7 +40,7 @@ public final class NotifyService {
   private static final Logger LOG = LoggerFactory.getLogger(NotifyService.class);
 
   private final GroupState rootState;
-  private final IntFunction<Optional<GroupParts>> heldGroups;
+  private final IntFunction<Optional<GroupContext>> heldGroups;
   private final LocalRRsetLookup records;
   private final Predicate<ServerAddress> isClusterAddress;
   private final NotifySender sender;
@@ -72,7 +72,7 @@ public final class NotifyService {
   /// @param workers run what blocks, a virtual thread each
   public NotifyService(
       GroupState rootState,
-      IntFunction<Optional<GroupParts>> heldGroups,
+      IntFunction<Optional<GroupContext>> heldGroups,
       Network network,
       InstantSource clock,
       ScheduledExecutorService timer,
@@ -90,7 +90,7 @@ public final class NotifyService {
   /// @param millis a clock that only goes forward, as the timer's does
   public NotifyService(
       GroupState rootState,
-      IntFunction<Optional<GroupParts>> heldGroups,
+      IntFunction<Optional<GroupContext>> heldGroups,
       Network network,
       InstantSource clock,
       LongSupplier millis,
@@ -102,7 +102,7 @@ public final class NotifyService {
     this.clock = clock;
     this.timer = timer;
     this.workers = workers;
-    records = new LocalRRsetLookup(() -> heldGroups().map(GroupParts::store).toList());
+    records = new LocalRRsetLookup(() -> heldGroups().map(GroupContext::store).toList());
     sender =
         new NotifySender(
             records,
@@ -113,7 +113,7 @@ public final class NotifyService {
             millis);
   }
 
-  private Stream<GroupParts> heldGroups() {
+  private Stream<GroupContext> heldGroups() {
     return Stream.concat(Stream.of(0), rootState.settings().groups().keySet().stream())
         .flatMap(number -> heldGroups.apply(number).stream());
   }
@@ -176,7 +176,7 @@ public final class NotifyService {
     if (notifySet.isEmpty() && triggers.isEmpty()) {
       return;
     }
-    var now = heldGroups().collect(Collectors.toMap(GroupParts::number, group -> group));
+    var now = heldGroups().collect(Collectors.toMap(GroupContext::number, group -> group));
     triggers
         .values()
         .removeIf(known -> {
@@ -191,7 +191,7 @@ public final class NotifyService {
     forgetLostGroups();
   }
 
-  private NotifyTrigger startTrigger(GroupParts group) {
+  private NotifyTrigger startTrigger(GroupContext group) {
     var changes =
         new NotifyTrigger(group, () -> !notifySet.isEmpty(), sender::changed, clock, timer, workers);
     changes.start();

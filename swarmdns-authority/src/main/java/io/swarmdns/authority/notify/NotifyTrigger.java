@@ -1,6 +1,6 @@
 package io.swarmdns.authority.notify;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.zone.name.DomainName;
@@ -41,7 +41,7 @@ final class NotifyTrigger {
 
   private static final Logger LOG = LoggerFactory.getLogger(NotifyTrigger.class);
 
-  private final GroupParts group;
+  private final GroupContext group;
   private final BooleanSupplier hasSecondaries;
   private final Consumer<List<ChangedZone>> listener;
   private final InstantSource clock;
@@ -59,7 +59,7 @@ final class NotifyTrigger {
   /// @param hasSecondaries whether there is anybody to tell
   /// @param listener is told by a thread that may block
   NotifyTrigger(
-      GroupParts group,
+      GroupContext group,
       BooleanSupplier hasSecondaries,
       Consumer<List<ChangedZone>> listener,
       InstantSource clock,
@@ -94,7 +94,7 @@ final class NotifyTrigger {
             });
   }
 
-  GroupParts group() {
+  GroupContext group() {
     return group;
   }
 

@@ -91,16 +91,16 @@ public final class ImportBase implements AutoCloseable {
   /// What a text makes of the zone.
   ///
   /// @param text the caller's count passes to this
-  TextBesideUpdates beside(ZoneVersion text) {
+  TextBesideUpdates mergeWithUpdates(ZoneVersion text) {
     return version()
         .map(before -> TextBesideUpdates.of(text, before, hasher))
         .orElseGet(() -> new TextBesideUpdates(text, List.of()));
   }
 
   /// What stands against the header's conditions.
-  public Optional<Refused> obstacle(ImportHeader header) {
+  public Optional<Refused> rejection(ImportHeader header) {
     if (header.getMustBeNew() && !isNew()) {
-      return refused(Refused.Kind.ZONE_EXISTS, "the zone exists, at serial " + text(serial()));
+      return refused(Refused.Kind.ZONE_EXISTS, "the zone exists, at serial " + serialText(serial()));
     }
     if (!header.hasExpectedSerial() || serialIs(header.getExpectedSerial())) {
       return Optional.empty();
@@ -110,9 +110,9 @@ public final class ImportBase implements AutoCloseable {
         : refused(
             Refused.Kind.SERIAL,
             "the zone is at serial "
-                + text(serial())
+                + serialText(serial())
                 + ", not "
-                + text(header.getExpectedSerial()));
+                + serialText(header.getExpectedSerial()));
   }
 
   private boolean serialIs(int serial) {
@@ -126,7 +126,7 @@ public final class ImportBase implements AutoCloseable {
     return Optional.of(Refusals.of(kind, origin, problem, ""));
   }
 
-  public static String text(int serial) {
+  public static String serialText(int serial) {
     return Integer.toUnsignedString(serial);
   }
 

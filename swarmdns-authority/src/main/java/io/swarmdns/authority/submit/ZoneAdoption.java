@@ -15,17 +15,17 @@ import java.util.random.RandomGenerator;
 /// Takes zones into the log as they are. Those that a node which is alone reads from files are
 /// edited like any other from then on, and their files are not read. Blocks.
 public final class ZoneAdoption {
-  private final GroupParts group;
+  private final GroupContext group;
   private final RandomGenerator random;
 
   /// @param group 0
-  public ZoneAdoption(GroupParts group, RandomGenerator random) {
+  public ZoneAdoption(GroupContext group, RandomGenerator random) {
     this.group = group;
     this.random = random;
   }
 
   /// Whether a zone is of a file, and not in the log.
-  public boolean concerns(DomainName origin) {
+  public boolean isFromFile(DomainName origin) {
     return group.state().isFromFile(origin);
   }
 
@@ -36,15 +36,15 @@ public final class ZoneAdoption {
       return refused(Refused.Kind.NO_SUCH_ZONE, origin, "there is no such zone");
     }
     try (var zone = lease.get()) {
-      return take(author, "released from its file", zone.get());
+      return adopt(author, "released from its file", zone.get());
     }
   }
 
   /// Takes a zone from elsewhere, unless there is one of its name.
-  public EditOutcome take(String author, String comment, ZoneVersion zone)
+  public EditOutcome adopt(String author, String comment, ZoneVersion zone)
       throws InterruptedException {
     var origin = zone.origin();
-    try (var stream = ZoneStream.of(zone, group.state().uploadDirectory())) {
+    try (var stream = SpooledZone.of(zone, group.state().uploadDirectory())) {
       return stream.submit(creation(author, comment, origin), group.leader());
     } catch (IOException e) {
       return refused(
@@ -67,7 +67,7 @@ public final class ZoneAdoption {
                         .setCreate(ZoneText.getDefaultInstance())));
   }
 
-  private static EditOutcome refused(Refused.Kind kind, DomainName origin, String why) {
-    return new EditOutcome.Rejected(Refusals.of(kind, origin, why, ""));
+  private static EditOutcome refused(Refused.Kind kind, DomainName origin, String reason) {
+    return new EditOutcome.Rejected(Refusals.of(kind, origin, reason, ""));
   }
 }

@@ -33,13 +33,13 @@ public final class ZoneImport {
   private final GroupState state;
   private final ReplicatedLog log;
   private final LeaderClient leader;
-  private final SettingsDoor settings;
-  private final ZoneNames names;
+  private final SettingsWriter settings;
+  private final ZoneNameRegistry names;
 
   /// @param group that the zones are in
   /// @param settings the group's own
   /// @param names the group's
-  public ZoneImport(GroupParts group, SettingsDoor settings, ZoneNames names) {
+  public ZoneImport(GroupContext group, SettingsWriter settings, ZoneNameRegistry names) {
     store = group.store();
     state = group.state();
     log = group.log();
@@ -58,49 +58,49 @@ public final class ZoneImport {
   ///
   /// @param header the zone, the request and its conditions
   /// @param fileAt the node whose file the text is, if the zone follows that; else empty
-  /// @param stage is told how far it is
-  public record Order(
+  /// @param tracker is told how far it is
+  public record Job(
       Author author,
       ImportHeader header,
       DomainName origin,
       ZoneSource source,
       String fileAt,
-      ImportStage stage) {}
+      ImportTracker tracker) {}
 
   /// Imports, and tells what became of it.
   ///
   /// @throws IOException when the text cannot be had
-  public EditOutcome run(Order order) throws IOException, InterruptedException {
+  public EditOutcome run(Job job) throws IOException, InterruptedException {
     EditOutcome outcome = new EditOutcome.Unknown("not tried");
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
       settings.awaitApplied(log.status().committedIndex());
-      try (var base = ImportBase.of(order.origin(), store, state)) {
-        var known = known(order);
+      try (var base = ImportBase.of(job.origin(), store, state)) {
+        var known = earlierOutcome(job);
         if (known.isPresent()) {
           return known.get();
         }
-        outcome = attempt(order, base);
+        outcome = attempt(job, base);
       }
-      if (!hasMoved(order, outcome)) {
+      if (!isConflict(job, outcome)) {
         return outcome;
       }
       // A signed zone may only have other signatures: the next attempt sees that.
-      if (order.header().hasExpectedSerial() && !state.isSignedHere(order.origin())) {
+      if (job.header().hasExpectedSerial() && !state.isSignedHere(job.origin())) {
         return notMade(
-            Refused.Kind.SERIAL, order, "the zone was changed while the text was read", "");
+            Refused.Kind.SERIAL, job, "the zone was changed while the text was read", "");
       }
     }
     return outcome instanceof EditOutcome.Rejected(var refused)
             && refused.getKind() == Refused.Kind.ZONE_EXISTS
         ? notMade(
-            Refused.Kind.MOVING, order, "somebody else makes the zone at this moment", "try again")
+            Refused.Kind.MOVING, job, "somebody else makes the zone at this moment", "try again")
         : outcome;
   }
 
   /// What an earlier attempt of the same request came to: the answer was lost.
-  private Optional<EditOutcome> known(Order order) {
+  private Optional<EditOutcome> earlierOutcome(Job job) {
     return state
-        .outcome(order.header().getRequestId())
+        .outcome(job.header().getRequestId())
         .map(applied ->
             switch (applied) {
               case ApplyResult.Done(long index, var zones) ->
@@ -109,114 +109,114 @@ public final class ZoneImport {
             });
   }
 
-  private static boolean hasMoved(Order order, EditOutcome outcome) {
+  private static boolean isConflict(Job job, EditOutcome outcome) {
     return outcome instanceof EditOutcome.Rejected(var refused)
         && switch (refused.getKind()) {
           case PRECONDITION, STALE -> true;
-          case ZONE_EXISTS -> !order.header().getMustBeNew(); // by now, or in a moment
+          case ZONE_EXISTS -> !job.header().getMustBeNew(); // by now, or in a moment
           default -> false;
         };
   }
 
-  private EditOutcome attempt(Order order, ImportBase base)
+  private EditOutcome attempt(Job job, ImportBase base)
       throws IOException, InterruptedException {
-    var obstacle = base.obstacle(order.header()).or(() -> follows(order));
-    if (obstacle.isPresent()) {
+    var rejection = base.rejection(job.header()).or(() -> checkFileSource(job));
+    if (rejection.isPresent()) {
       // An earlier attempt of this very request may be visible a moment before it is remembered.
       Thread.sleep(SETTLE_MILLIS);
-      return known(order).orElse(new EditOutcome.Rejected(obstacle.get()));
+      return earlierOutcome(job).orElse(new EditOutcome.Rejected(rejection.get()));
     }
-    try (var loaded = LoadedText.load(order.source(), order.origin(), base, order.stage())) {
+    try (var loaded = LoadedZoneText.load(job.source(), job.origin(), base, job.tracker())) {
       if (loaded.refused().isPresent()) {
         return new EditOutcome.Rejected(loaded.refused().get());
       }
-      return base.isNew() ? create(order, loaded) : change(order, base, loaded);
+      return base.isNew() ? create(job, loaded) : change(job, base, loaded);
     }
   }
 
   /// A zone that follows a file is edited by that file alone, and a file edits no other zone.
-  private Optional<Refused> follows(Order order) {
-    return FollowedZones.obstacle(state, order.origin(), order.fileAt());
+  private Optional<Refused> checkFileSource(Job job) {
+    return ZoneFileGuard.rejection(state, job.origin(), job.fileAt());
   }
 
-  private EditOutcome create(Order order, LoadedText loaded) throws InterruptedException {
-    var zone = ZoneEdit.newBuilder().setOrigin(order.origin().toString());
+  private EditOutcome create(Job job, LoadedZoneText loaded) throws InterruptedException {
+    var zone = ZoneEdit.newBuilder().setOrigin(job.origin().toString());
     var absent =
-        Precondition.newBuilder().setOrigin(order.origin().toString()).setZoneExists(false);
+        Precondition.newBuilder().setOrigin(job.origin().toString()).setZoneExists(false);
     zone.setCreate(ZoneText.getDefaultInstance());
-    var submission = submission(order, absent, zone);
-    return names.during(submission.build(), () -> send(order, submission, loaded));
+    var submission = submission(job, absent, zone);
+    return names.withNames(submission.build(), () -> send(job, submission, loaded));
   }
 
-  private EditOutcome change(Order order, ImportBase base, LoadedText loaded)
+  private EditOutcome change(Job job, ImportBase base, LoadedZoneText loaded)
       throws InterruptedException {
-    var changes = ImportDifference.between(base, loaded.version(), ChangesetParser.DIFFERENCE_MAX);
-    if (changes.isPresent() && isNothing(changes.get(), loaded)) {
+    var changes = ImportDiff.between(base, loaded.version(), ChangesetParser.DIFFERENCE_MAX);
+    if (changes.isPresent() && isNoOp(changes.get(), loaded)) {
       return new EditOutcome.Committed(state.position().index(), List.of(), false);
     }
     var broken = loaded.brokenSignature(base);
     if (broken.isPresent()) {
       return new EditOutcome.Rejected(broken.get());
     }
-    var zone = ZoneEdit.newBuilder().setOrigin(order.origin().toString());
+    var zone = ZoneEdit.newBuilder().setOrigin(job.origin().toString());
     var unmoved =
-        Precondition.newBuilder().setOrigin(order.origin().toString()).setSerialIs(base.serial());
-    var difference = changes.flatMap(ImportDifference::message);
+        Precondition.newBuilder().setOrigin(job.origin().toString()).setSerialIs(base.serial());
+    var difference = changes.flatMap(ImportDiff::message);
     if (difference.isPresent()) {
-      return Outcomes.of(
+      return EditOutcomes.await(
           leader.submit(
-              submission(order, unmoved, zone)
+              submission(job, unmoved, zone)
                   .addAllDifference(difference.get().getChangesList())
                   .build()));
     }
     zone.setReplace(ZoneText.getDefaultInstance());
-    return send(order, submission(order, unmoved, zone), loaded);
+    return send(job, submission(job, unmoved, zone), loaded);
   }
 
-  private static boolean isNothing(List<RRsetChange> changes, LoadedText loaded) {
-    return changes.stream().allMatch(change -> isNothing(change, loaded));
+  private static boolean isNoOp(List<RRsetChange> changes, LoadedZoneText loaded) {
+    return changes.stream().allMatch(change -> isNoOp(change, loaded));
   }
 
   /// A change that leaves an RRset as it is only keeps signatures.
-  private static boolean isNothing(RRsetChange change, LoadedText loaded) {
+  private static boolean isNoOp(RRsetChange change, LoadedZoneText loaded) {
     return loaded.isSerialOnly(change)
         || (change.before() != null && change.before().equals(change.after()));
   }
 
   private static SubmitRequest.Builder submission(
-      Order order, Precondition.Builder precondition, ZoneEdit.Builder zone) {
-    return order
+      Job job, Precondition.Builder precondition, ZoneEdit.Builder zone) {
+    return job
         .author()
         .submission(
             Changeset.newBuilder()
-                .setRequestId(order.header().getRequestId())
-                .setMadeMillis(order.header().getMadeMillis())
-                .setComment(order.header().getComment())
+                .setRequestId(job.header().getRequestId())
+                .setMadeMillis(job.header().getMadeMillis())
+                .setComment(job.header().getComment())
                 .addPreconditions(precondition)
                 .addZones(zone)
                 .build())
-        .setFileAt(order.fileAt());
+        .setFileAt(job.fileAt());
   }
 
-  private EditOutcome send(Order order, SubmitRequest.Builder edit, LoadedText loaded)
+  private EditOutcome send(Job job, SubmitRequest.Builder edit, LoadedZoneText loaded)
       throws InterruptedException {
-    try (var stream = ZoneStream.of(loaded.version(), state.uploadDirectory())) {
+    try (var stream = SpooledZone.of(loaded.version(), state.uploadDirectory())) {
       if (!stream.isSmall()) {
-        var request = order.header().getRequestId();
-        order.stage().replicating(stream.bytes(), () -> state.uploadedBytes(request));
+        var request = job.header().getRequestId();
+        job.tracker().replicating(stream.bytes(), () -> state.uploadedBytes(request));
       }
       return stream.submit(edit, leader);
     } catch (IOException e) {
       return notMade(
           Refused.Kind.DISK_FULL,
-          order,
+          job,
           "this node's disk does not take the zone on its way: " + e.getMessage(),
           "free space there, or ask another node");
     }
   }
 
   private static EditOutcome notMade(
-      Refused.Kind kind, Order order, String problem, String advice) {
-    return new EditOutcome.Rejected(Refusals.of(kind, order.origin(), problem, advice));
+      Refused.Kind kind, Job job, String problem, String advice) {
+    return new EditOutcome.Rejected(Refusals.of(kind, job.origin(), problem, advice));
   }
 }

@@ -29,42 +29,42 @@ public final class ZoneMove {
   /// More than a move has, one that is taken back first included.
   private static final int STEPS_MAX = 8;
 
-  private final Doors doors;
-  private final SettingsDoor settings;
-  private final MovedCopy copies;
+  private final MoveContext context;
+  private final SettingsWriter settings;
+  private final ZoneMoveCopier copier;
 
   /// Through what zones are moved.
   ///
-  /// @param everywhere group 0
-  /// @param held the groups that this node holds, by number
+  /// @param rootGroup group 0
+  /// @param groups the groups that this node holds, by number
   /// @param leaders bring edits to the leader of any group
-  /// @param spread asks nodes for copies
-  public record Doors(
-      GroupParts everywhere,
-      IntFunction<Optional<GroupParts>> held,
+  /// @param replicas asks nodes for copies
+  public record MoveContext(
+      GroupContext rootGroup,
+      IntFunction<Optional<GroupContext>> groups,
       IntFunction<LeaderClient> leaders,
-      Spread spread,
+      ReplicaCheck replicas,
       SecureRandom random) {}
 
   /// Which nodes have a copy of a zone.
   @FunctionalInterface
-  public interface Spread {
+  public interface ReplicaCheck {
     /// How far a content of a zone has come.
-    Reach of(int group, DomainName origin, ByteString digest);
+    Coverage coverage(int group, DomainName origin, ByteString digest);
   }
 
   /// How many of the living nodes that hold a group have a copy.
-  public enum Reach {
+  public enum Coverage {
     NONE,
     SOME,
     ALL
   }
 
   /// @param settings the swarm's
-  public ZoneMove(Doors doors, SettingsDoor settings) {
-    this.doors = doors;
+  public ZoneMove(MoveContext context, SettingsWriter settings) {
+    this.context = context;
     this.settings = settings;
-    copies = new MovedCopy(doors);
+    copier = new ZoneMoveCopier(context);
   }
 
   /// Moves a zone, or goes on with a move that was interrupted. Comes to a node that holds the
@@ -76,10 +76,10 @@ public final class ZoneMove {
     Optional<Refused> failed = Optional.empty();
     for (int i = 0; i < STEPS_MAX; i++) {
       var now = placed(origin);
-      Optional<Refused> obstacle;
+      Optional<Refused> rejection;
       if (now.hasMovesFrom()) {
-        obstacle = clear(author, origin, now);
-        if (obstacle.isPresent() && now.getGroup() == target) {
+        rejection = removeCopy(author, origin, now);
+        if (rejection.isPresent() && now.getGroup() == target) {
           return Optional.empty(); // answers and edits are right by now, the copy goes later
         }
       } else if (now.getGroup() == target) {
@@ -87,13 +87,13 @@ public final class ZoneMove {
       } else if (failed.isPresent()) {
         return failed;
       } else if (now.hasMovesTo() && now.getMovesTo() == target) {
-        failed = copies.make(author, origin, now);
-        obstacle = change(author, origin, now, failed.isEmpty() ? arrived(now) : takenBack(now));
+        failed = copier.copy(author, origin, now);
+        rejection = change(author, origin, now, failed.isEmpty() ? arrived(now) : aborted(now));
       } else {
-        obstacle = begin(author, origin, now, target);
+        rejection = begin(author, origin, now, target);
       }
-      if (obstacle.isPresent()) {
-        return failed.isPresent() ? failed : obstacle;
+      if (rejection.isPresent()) {
+        return failed.isPresent() ? failed : rejection;
       }
     }
     return Optional.of(
@@ -107,36 +107,36 @@ public final class ZoneMove {
   }
 
   /// Removes a group's copy of a zone that is in another group.
-  void clear(String author, DomainName origin, int group) throws InterruptedException {
+  void removeCopy(String author, DomainName origin, int group) throws InterruptedException {
     var now = placed(origin);
     if (now.getGroup() == group || !now.getMove().isEmpty()) {
       return; // it has begun to move meanwhile
     }
     // As if the zone had just come from there.
     var move =
-        now.toBuilder().setMovesFrom(group).setMove(EditRequest.newId(doors.random())).build();
+        now.toBuilder().setMovesFrom(group).setMove(EditRequest.newId(context.random())).build();
     if (change(author, origin, now, move).isEmpty()
         && placed(origin).equals(move)
-        && copies.take(author, origin, move).isEmpty()) {
+        && copier.claim(author, origin, move).isEmpty()) {
       var _ = resume(author, origin);
     }
   }
 
   /// Where a zone is, as this node knows.
   private PlacedZone placed(DomainName origin) {
-    return doors.everywhere().state().settings().placedZone(origin);
+    return context.rootGroup().state().settings().placedZone(origin);
   }
 
   private Optional<Refused> begin(String author, DomainName origin, PlacedZone now, int target)
       throws InterruptedException {
-    var obstacle = obstacle(origin, now, target);
-    return obstacle.isPresent()
-        ? obstacle
+    var rejection = rejection(origin, now, target);
+    return rejection.isPresent()
+        ? rejection
         : change(
             author,
             origin,
             now,
-            now.toBuilder().setMovesTo(target).setMove(EditRequest.newId(doors.random())).build());
+            now.toBuilder().setMovesTo(target).setMove(EditRequest.newId(context.random())).build());
   }
 
   private static PlacedZone arrived(PlacedZone now) {
@@ -147,34 +147,34 @@ public final class ZoneMove {
         .build();
   }
 
-  private static PlacedZone takenBack(PlacedZone now) {
+  private static PlacedZone aborted(PlacedZone now) {
     return now.toBuilder().setMovesFrom(now.getMovesTo()).clearMovesTo().build();
   }
 
   /// Why a move cannot begin.
-  private Optional<Refused> obstacle(DomainName origin, PlacedZone now, int target) {
-    var swarm = doors.everywhere().state().settings();
+  private Optional<Refused> rejection(DomainName origin, PlacedZone now, int target) {
+    var cluster = context.rootGroup().state().settings();
     Refused.Kind kind;
-    String why;
-    var here = doors.held().apply(now.getGroup());
+    String reason;
+    var here = context.groups().apply(now.getGroup());
     if (now.hasMovesTo() || here.isEmpty() || !now.getMaker().isEmpty()) {
       kind = Refused.Kind.MOVING;
-      why = "the zone is being made or moved at this moment: try again";
+      reason = "the zone is being made or moved at this moment: try again";
     } else if (here.get().store().current().get(origin) == null) {
       kind = Refused.Kind.NO_SUCH_ZONE;
-      why = "no zone " + origin + " here; see swarmctl zone list";
-    } else if (!swarm.group(target).getFounded()) {
+      reason = "no zone " + origin + " here; see swarmctl zone list";
+    } else if (!cluster.group(target).getFounded()) {
       kind = Refused.Kind.OTHER_GROUP;
-      why = "no placement group " + Integer.toUnsignedString(target) + "; see swarmctl group list";
-    } else if (swarm.zoneFileNode(origin.toString()).isPresent()) {
+      reason = "no placement group " + Integer.toUnsignedString(target) + "; see swarmctl group list";
+    } else if (cluster.zoneFileNode(origin.toString()).isPresent()) {
       kind = Refused.Kind.FOLLOWS_FILE;
-      why =
+      reason =
           "the zone follows a file, as only zones of group 0 can: first swarmctl zone release "
               + origin;
     } else {
       return Optional.empty();
     }
-    return Optional.of(Refusals.of(kind, origin, why, ""));
+    return Optional.of(Refusals.of(kind, origin, reason, ""));
   }
 
   /// Writes down how far a move is. When that is not what was seen any more, somebody else has gone
@@ -183,14 +183,14 @@ public final class ZoneMove {
       String author, DomainName origin, PlacedZone seen, PlacedZone next)
       throws InterruptedException {
     var outcome =
-        settings.attempt(
+        settings.tryChange(
             author,
             now ->
                 now.placedZone(origin).equals(seen)
                     ? Optional.of(change(origin, seen, next))
                     : Optional.empty());
-    return outcome instanceof SettingsDoor.Outcome.NotMade(var kind, var why)
-        ? Optional.of(Refusals.of(kind, origin, why, ""))
+    return outcome instanceof SettingsWriter.Outcome.Failed(var kind, var reason)
+        ? Optional.of(Refusals.of(kind, origin, reason, ""))
         : Optional.empty();
   }
 
@@ -211,11 +211,11 @@ public final class ZoneMove {
   }
 
   /// Ends a move: removes the copy that is not needed any more.
-  private Optional<Refused> clear(String author, DomainName origin, PlacedZone now)
+  private Optional<Refused> removeCopy(String author, DomainName origin, PlacedZone now)
       throws InterruptedException {
-    var obstacle = copies.clear(author, origin, now);
-    return obstacle.isPresent()
-        ? obstacle
+    var rejection = copier.removeOldCopy(author, origin, now);
+    return rejection.isPresent()
+        ? rejection
         : change(author, origin, now, now.toBuilder().clearMovesFrom().clearMove().build());
   }
 }

@@ -2,8 +2,8 @@ package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.ZoneMetadataView;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// Makes a zone come from a server that tells of it by NOTIFY, where that server may do so and has
 /// the agreed name server among the zone's. It is asked by TCP, so a forged NOTIFY brings nothing
 /// that it does not have. Blocks.
-public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, RRsetClient servers) {
+public record AutoPrimaries(SettingsWriter settings, ZoneLocator places, RRsetClient servers) {
 
   private static final Logger LOG = LoggerFactory.getLogger(AutoPrimaries.class);
 
@@ -41,8 +41,8 @@ public record AutoPrimaries(SettingsDoor settings, ZonePlaces places, RRsetClien
       if (ServerAddress.parse(primary.getAddress()).ip().equals(asker.address())
           && namesUs(primary, zone)) {
         var author = "autoprimary " + primary.getAddress();
-        return settings.attempt(author, _ -> Optional.of(source(primary, zone, asker)))
-            instanceof SettingsDoor.Outcome.Made;
+        return settings.tryChange(author, _ -> Optional.of(source(primary, zone, asker)))
+            instanceof SettingsWriter.Outcome.Committed;
       }
     }
     return false;

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.proto.Setting;
@@ -19,10 +19,10 @@ final class ContactBook {
   private static final int TOGETHER_MAX = 500;
 
   private final String author;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final Map<DomainName, PrimaryContact> untold = new HashMap<>();
 
-  ContactBook(String author, SettingsDoor settings) {
+  ContactBook(String author, SettingsWriter settings) {
     this.author = author;
     this.settings = settings;
   }
@@ -55,8 +55,8 @@ final class ContactBook {
   void tell() throws InterruptedException {
     for (var batch = some(); !batch.isEmpty(); batch = some()) {
       var now = batch;
-      if (settings.attempt(author, swarm -> change(swarm, now))
-          instanceof SettingsDoor.Outcome.NotMade) {
+      if (settings.tryChange(author, swarm -> change(swarm, now))
+          instanceof SettingsWriter.Outcome.Failed) {
         return;
       }
       synchronized (this) {

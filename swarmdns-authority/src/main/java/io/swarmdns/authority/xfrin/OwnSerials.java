@@ -1,7 +1,7 @@
 package io.swarmdns.authority.xfrin;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.PrimaryDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.zone.canonical.ZoneDiff;
@@ -18,7 +18,7 @@ import java.util.OptionalInt;
 /// has is data alone.
 ///
 /// @param taken serial of the primary's version that the zone is made of; empty: not known
-record OwnSerials(OptionalInt taken, GroupParts group, ZoneLocks turns) {
+record OwnSerials(OptionalInt taken, GroupContext group, ZoneLocks turns) {
   /// An edit of what is there.
   @FunctionalInterface
   private interface Edit<T> {
@@ -28,7 +28,7 @@ record OwnSerials(OptionalInt taken, GroupParts group, ZoneLocks turns) {
   /// Makes the zone's data what a primary has; what signs the zone stays.
   ///
   /// @param here held by a lease meanwhile, as `theirs`
-  EditOutcome replace(PrimaryDoor door, String author, ZoneVersion here, ZoneVersion theirs)
+  EditOutcome replace(TransferSubmitter door, String author, ZoneVersion here, ZoneVersion theirs)
       throws InterruptedException {
     return attempt(
         here,
@@ -47,7 +47,7 @@ record OwnSerials(OptionalInt taken, GroupParts group, ZoneLocks turns) {
   ///
   /// @param here held by a lease meanwhile
   Optional<EditOutcome> change(
-      PrimaryDoor door, String author, ZoneVersion here, List<RRsetChange> theirs)
+      TransferSubmitter door, String author, ZoneVersion here, List<RRsetChange> theirs)
       throws InterruptedException {
     return attempt(here, now -> door.change(author, "IXFR", now, changes(now, theirs)));
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PrimaryContact;
 import io.swarmdns.zone.memory.Lease;
@@ -33,8 +33,8 @@ final class PrimaryExpiry {
 
   private static final long ABSENT_MILLIS = Duration.ofSeconds(10).toMillis();
 
-  private final ZonePlaces places;
-  private final IntFunction<Optional<GroupParts>> groups;
+  private final ZoneLocator places;
+  private final IntFunction<Optional<GroupContext>> groups;
   private final ZoneDeadlineQueue due = new ZoneDeadlineQueue();
 
   /// The zones that have expired, by the placement group that they were in then.
@@ -42,7 +42,7 @@ final class PrimaryExpiry {
 
   private final Map<DomainName, UnconfirmedZone> unconfirmed = new ConcurrentHashMap<>();
 
-  PrimaryExpiry(ZonePlaces places, IntFunction<Optional<GroupParts>> groups) {
+  PrimaryExpiry(ZoneLocator places, IntFunction<Optional<GroupContext>> groups) {
     this.places = places;
     this.groups = groups;
   }

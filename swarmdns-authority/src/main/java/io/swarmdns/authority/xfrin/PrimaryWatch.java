@@ -3,11 +3,11 @@ package io.swarmdns.authority.xfrin;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.jobs.ZoneDeadlineQueue;
 import io.grpc.Channel;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.PrimaryDoor;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZoneNames;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.TransferSubmitter;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.acl.Requester;
@@ -54,7 +54,7 @@ public final class PrimaryWatch {
 
   private final Surroundings around;
   private final DnsClient line;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final SourcedZones zones;
   private final ContactBook book;
 
@@ -91,8 +91,8 @@ public final class PrimaryWatch {
   /// @param timer for delays; nothing that blocks runs there
   public record Surroundings(
       String node,
-      GroupParts everywhere,
-      IntFunction<Optional<GroupParts>> groups,
+      GroupContext everywhere,
+      IntFunction<Optional<GroupContext>> groups,
       Function<String, Optional<Channel>> nodes,
       ExecutorService workers,
       ScheduledExecutorService timer) {}
@@ -100,12 +100,12 @@ public final class PrimaryWatch {
   /// @param settings changes the swarm's
   /// @param zoneTurns with others who edit zones by themselves
   public PrimaryWatch(
-      Surroundings around, SettingsDoor settings, DnsClient line, ZoneLocks zoneTurns) {
+      Surroundings around, SettingsWriter settings, DnsClient line, ZoneLocks zoneTurns) {
     this.around = around;
     this.settings = settings;
     this.line = line;
     var everywhere = around.everywhere();
-    var places = new ZonePlaces(everywhere.state()::settings, everywhere.store());
+    var places = new ZoneLocator(everywhere.state()::settings, everywhere.store());
     zones = new SourcedZones(this::swarm, places, around.groups(), line);
     expiry = new PrimaryExpiry(places, around.groups());
     book = new ContactBook("node " + around.node(), settings);
@@ -362,12 +362,12 @@ public final class PrimaryWatch {
     around.workers().execute(() -> run(origin, source.get(), group.get()));
   }
 
-  private void run(DomainName origin, PrimarySource source, GroupParts group) {
+  private void run(DomainName origin, PrimarySource source, GroupContext group) {
     var before = book.contact(origin);
     var after = before;
     try {
-      var names = new ZoneNames(group, around.everywhere(), settings);
-      var door = new PrimaryDoor(group, names, line.random());
+      var names = new ZoneNameRegistry(group, around.everywhere(), settings);
+      var door = new TransferSubmitter(group, names, line.random());
       if (before.getAnswered() > 0 && before.getAnswered() != source.getAsked()) {
         zones.addresses(origin).forEach(silent::doubt); // somebody wants to know
       }

@@ -3,7 +3,7 @@ package io.swarmdns.authority.xfrin;
 import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.XotAuthentication;
-import io.swarmdns.authority.submit.PrimaryDoor;
+import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.client.ServerAddress;
@@ -48,7 +48,7 @@ record SourceRefresh(
       PrimarySource source,
       PrimaryContact before,
       Settings swarm,
-      PrimaryDoor door,
+      TransferSubmitter door,
       Runnable received)
       throws InterruptedException {
     var own = own(origin, source, before, swarm, door);
@@ -71,7 +71,7 @@ record SourceRefresh(
       PrimarySource source,
       PrimaryContact before,
       Settings swarm,
-      PrimaryDoor door) {
+      TransferSubmitter door) {
     boolean isKept = before.hasSerial() && !isAnyVersionNew(source, before);
     return swarm.signedZone(origin).isPresent() || isKept
         ? Optional.of(new OwnSerials(taken(before), door.group(), turns))
@@ -83,7 +83,7 @@ record SourceRefresh(
       PrimarySource source,
       PrimaryContact before,
       Settings swarm,
-      PrimaryDoor door,
+      TransferSubmitter door,
       Optional<OwnSerials> own,
       Runnable received)
       throws InterruptedException {

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PrimaryContact;
@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 /// @param groups the placement groups that the node holds, by number
 record SourcedZones(
     Supplier<Settings> swarm,
-    ZonePlaces places,
-    IntFunction<Optional<GroupParts>> groups,
+    ZoneLocator places,
+    IntFunction<Optional<GroupContext>> groups,
     DnsClient line) {
   /// How often it is written down, at most, that nothing is new; in any case before a quarter of
   /// the zone's EXPIRE is over.

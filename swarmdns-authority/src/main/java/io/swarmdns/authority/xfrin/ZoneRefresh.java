@@ -3,7 +3,7 @@ package io.swarmdns.authority.xfrin;
 import io.swarmdns.authority.client.NoResponseException;
 import io.swarmdns.authority.client.PrimaryServer;
 import io.swarmdns.authority.client.TransferFailed;
-import io.swarmdns.authority.submit.PrimaryDoor;
+import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.xfrin.Transfer.Received;
@@ -53,7 +53,7 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
       List<PrimaryServer> primaries,
       boolean anyVersion,
       boolean needsDigest,
-      PrimaryDoor door,
+      TransferSubmitter door,
       Optional<OwnSerials> own,
       Runnable received) {
     /// The serial that primaries have for what is here; empty when nobody knows, or it is all the

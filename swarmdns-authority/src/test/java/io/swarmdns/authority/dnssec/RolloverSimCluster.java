@@ -1,8 +1,8 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.client.ClientSockets;
@@ -45,10 +45,10 @@ final class RolloverSimCluster {
   private static final String OPERATOR = "admin";
 
   private final SimRandom random;
-  private final GroupParts group;
+  private final GroupContext group;
   private final Supplier<SigningJob> leaders;
   private final DnssecOperations operations;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private SigningJob leader;
   private long nowMillis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
 
@@ -57,7 +57,7 @@ final class RolloverSimCluster {
     InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
     var hasher = new NameHash(numbers.nextLong());
     group = SingleNodeGroup.create(hasher, clock, numbers.nextLong());
-    settings = new SettingsDoor(group.leader(), group.state(), group.log(), random);
+    settings = new SettingsWriter(group.leader(), group.state(), group.log(), random);
     var vault = new ZoneKeySealer(() -> Optional.of(new byte[32]), random);
     var keys = new ZoneKeyGenerator(group.state()::settings, vault, clock, random);
     var delegations =
@@ -79,7 +79,7 @@ final class RolloverSimCluster {
                   group.state()::settings, ForkJoinPool.commonPool(), random, new ZoneDeadlineQueue()),
               new DnssecBootstrapping(
                   group.state()::settings,
-                  new ZonePlaces(group.state()::settings, group.store()),
+                  new ZoneLocator(group.state()::settings, group.store()),
                   _ -> Optional.empty(),
                   random),
               Runnable::run,

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
@@ -49,7 +49,7 @@ final class SingleNodeGroup {
     }
   }
 
-  static GroupParts create(NameHash hasher, InstantSource clock, long number) {
+  static GroupContext create(NameHash hasher, InstantSource clock, long number) {
     var store = new ZoneStore(hasher, new ZoneChecks(hasher));
     var own = new ProposedVersions(store);
     var state = new GroupState(store, own);
@@ -70,7 +70,7 @@ final class SingleNodeGroup {
             editor, parser, uploader, log, progress, state::settings, Optional::empty, never);
     var leader =
         new LeaderClient(NODE, log, peer, uploader, _ -> Optional.empty(), never, Runnable::run);
-    return new GroupParts(
+    return new GroupContext(
         0,
         store,
         state,

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
@@ -75,7 +75,7 @@ final class NodeTransfers {
             timer,
             () -> MICROS_A_MILLI * process.nowMicros());
     var parts =
-        new GroupParts(
+        new GroupContext(
             0,
             store,
             state,
@@ -110,7 +110,7 @@ final class NodeTransfers {
                 _ -> Optional.empty(),
                 threads,
                 timer),
-            new SettingsDoor(leader, state, new AwaitAppliedLog(log, threads), random),
+            new SettingsWriter(leader, state, new AwaitAppliedLog(log, threads), random),
             new DnsClient(TransferLimits.DEFAULT, sockets, clock, random),
             new ZoneLocks());
     primaries.start();

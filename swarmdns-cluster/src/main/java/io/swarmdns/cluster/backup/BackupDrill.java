@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
@@ -21,7 +21,7 @@ import java.util.function.IntFunction;
 ///
 /// @param groups that this node holds, by number
 /// @param vault all that can be read
-public record BackupDrill(IntFunction<Optional<GroupParts>> groups, Vault vault) {
+public record BackupDrill(IntFunction<Optional<GroupContext>> groups, Vault vault) {
   /// How long what was committed may take into the vault.
   private static final long JOURNAL_SECONDS_MAX = 10;
 

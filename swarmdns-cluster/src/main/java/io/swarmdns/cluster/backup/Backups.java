@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SnapshotStreams;
 import io.swarmdns.backup.archive.ArchiveWriter;
@@ -48,7 +48,7 @@ public final class Backups {
   private final SwarmParts parts;
   private final DirectoryVault vault;
   private final Schedule options;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final BackupHolders holders;
   private final SealingKeys epochs;
   private final GroupJournals journals;
@@ -103,9 +103,9 @@ public final class Backups {
   }
 
   /// The groups that this node leads whose newest backup is too old.
-  private List<GroupParts> dueGroups() {
+  private List<GroupContext> dueGroups() {
     var now = parts.state().settings();
-    var due = new ArrayList<GroupParts>();
+    var due = new ArrayList<GroupContext>();
     if (!now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       var numbers = new TreeSet<>(now.groups().keySet());
       numbers.add(0);
@@ -160,7 +160,7 @@ public final class Backups {
   }
 
   /// What keeps one group from being saved may be nothing to the next.
-  private void saveDue(GroupParts group, PointSigner signer) throws InterruptedException {
+  private void saveDue(GroupContext group, PointSigner signer) throws InterruptedException {
     try {
       save(group, epoch(signer), signer);
       unsaved.forget(group.number());
@@ -184,7 +184,7 @@ public final class Backups {
     }
   }
 
-  private void save(GroupParts group, Epoch epoch, PointSigner signer)
+  private void save(GroupContext group, Epoch epoch, PointSigner signer)
       throws IOException, InterruptedException {
     var swarm = parts.state().settings();
     long begunMillis = Math.max(parts.clock().millis(), lastRecipientMillis(swarm));
@@ -254,7 +254,7 @@ public final class Backups {
   }
 
   /// A snapshot with everything that is applied now.
-  private static SavedSnapshot awaitSnapshot(GroupParts group)
+  private static SavedSnapshot awaitSnapshot(GroupContext group)
       throws IOException, InterruptedException {
     long wanted = group.state().position().index();
     long deadline = System.nanoTime() + SNAPSHOT_PATIENCE.toNanos();
@@ -285,7 +285,7 @@ public final class Backups {
   private void remember(int group, SavedGroup state) throws InterruptedException {
     var key = Settings.key(Kind.SAVED_GROUP, Integer.toString(group));
     var outcome =
-        settings.attempt(
+        settings.tryChange(
             "node " + parts.name(),
             now -> {
               var change =
@@ -297,7 +297,7 @@ public final class Backups {
                   .ifPresent(failure -> change.addRemove(failure.getKey()));
               return Optional.of(change);
             });
-    if (outcome instanceof SettingsDoor.Outcome.NotMade(var _, var why)) {
+    if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
       LOG.warn("the backup of group {} is made, but the swarm was not told: {}", group, why);
     }
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.ObjectChecks;
@@ -50,7 +50,7 @@ public final class CopyCare {
   private final DirectoryVault vault;
   private final BackupHolders holders;
   private final int copies;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final AtomicBoolean caring = new AtomicBoolean();
   private final Map<Integer, Seen> seen = new HashMap<>(); // for one thread at a time
 
@@ -117,7 +117,7 @@ public final class CopyCare {
   private void tell(SignerKeys signer) throws InterruptedException {
     var key = Settings.key(Kind.BACKUP_SIGNER, Settings.SINGLETON);
     var _ =
-        settings.attempt(
+        settings.tryChange(
             author(),
             now ->
                 now.savedGroups().isEmpty() || now.backupSigner().equals(Optional.of(signer))
@@ -202,7 +202,7 @@ public final class CopyCare {
   private void remember(int group, SavedGroup before, SavedGroup next) throws InterruptedException {
     var key = Settings.key(Kind.SAVED_GROUP, Integer.toString(group));
     var _ =
-        settings.attempt(
+        settings.tryChange(
             author(),
             now ->
                 now.savedGroup(group).equals(Optional.of(before))

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.archive.ArchiveWriter;
 import io.swarmdns.backup.archive.FilePoints;
@@ -42,7 +42,7 @@ public final class FileBackups {
   private final DirectoryVault vault;
   private final BackupHolders holders;
   private final Options options;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final AtomicBoolean saving = new AtomicBoolean();
   private volatile long notBeforeMillis;
   private volatile int failedAsked;
@@ -192,13 +192,13 @@ public final class FileBackups {
   private void remember(SavedGroup state) throws InterruptedException {
     var key = Settings.key(Kind.SAVED_FILES, parts.name());
     var outcome =
-        settings.attempt(
+        settings.tryChange(
             "node " + parts.name(),
             _ ->
                 Optional.of(
                     SettingsChange.newBuilder()
                         .addSet(Setting.newBuilder().setKey(key).setSavedGroup(state))));
-    if (outcome instanceof SettingsDoor.Outcome.NotMade(var _, var why)) {
+    if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
       LOG.warn("the swarm was not told how the files of this node are saved: {}", why);
     }
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
@@ -39,7 +39,7 @@ final class GroupJournal {
   private static final int BACKUP_SHARE = 5;
 
   private final SwarmParts parts;
-  private final GroupParts group;
+  private final GroupContext group;
   private final Tools tools;
   private final SegmentWriter writer;
   private final JournalReport report;
@@ -65,7 +65,7 @@ final class GroupJournal {
       LongAdder failures) {}
 
   /// @param settings the swarm's
-  GroupJournal(SwarmParts parts, GroupParts group, Tools tools, SettingsDoor settings) {
+  GroupJournal(SwarmParts parts, GroupContext group, Tools tools, SettingsWriter settings) {
     this.parts = parts;
     this.group = group;
     this.tools = tools;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.node.SwarmParts;
 import java.util.Comparator;
@@ -13,11 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The journals of the placement groups that this node holds. Thread-safe.
 final class GroupJournals {
   private final SwarmParts parts;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final GroupJournal.Tools tools;
   private final Map<Integer, GroupJournal> journals = new ConcurrentHashMap<>();
 
-  GroupJournals(SwarmParts parts, SettingsDoor settings, GroupJournal.Tools tools) {
+  GroupJournals(SwarmParts parts, SettingsWriter settings, GroupJournal.Tools tools) {
     this.parts = parts;
     this.settings = settings;
     this.tools = tools;
@@ -32,7 +32,7 @@ final class GroupJournals {
       var held = parts.groups().apply(number);
       var journal = of(number);
       if (journal.isPresent()
-          && !held.map(GroupParts::state).filter(journal.get()::isOf).isPresent()) {
+          && !held.map(GroupContext::state).filter(journal.get()::isOf).isPresent()) {
         journals.remove(number);
         parts.workers().execute(journal.get()::end);
       }
@@ -41,7 +41,7 @@ final class GroupJournals {
     journals.values().forEach(journal -> parts.workers().execute(journal::save));
   }
 
-  private GroupJournal begin(GroupParts group) {
+  private GroupJournal begin(GroupContext group) {
     var journal = new GroupJournal(parts, group, tools, settings);
     journal.start();
     return journal;

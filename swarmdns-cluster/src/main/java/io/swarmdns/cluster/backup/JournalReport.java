@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.proto.Setting;
@@ -22,7 +22,7 @@ final class JournalReport {
   private static final long INTERVAL_MILLIS = 5_000;
 
   private final SwarmParts parts;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final int group;
   private final Supplier<Optional<SavedJournal>> journal;
   private final AtomicBoolean due = new AtomicBoolean();
@@ -31,7 +31,7 @@ final class JournalReport {
   /// @param journal what is durable now; empty when there is nothing to say
   JournalReport(
       SwarmParts parts,
-      SettingsDoor settings,
+      SettingsWriter settings,
       int group,
       Supplier<Optional<SavedJournal>> journal) {
     this.parts = parts;
@@ -58,8 +58,8 @@ final class JournalReport {
     due.set(false);
     toldMillis = parts.clock().millis();
     try {
-      if (settings.attempt("node " + parts.name(), this::change)
-          instanceof SettingsDoor.Outcome.NotMade(var _, var why)) {
+      if (settings.tryChange("node " + parts.name(), this::change)
+          instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
         LOG.debug("the swarm does not know yet how far group {} is saved: {}", group, why);
         soon();
       }

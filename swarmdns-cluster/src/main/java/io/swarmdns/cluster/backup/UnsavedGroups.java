@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.NodePlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Role;
@@ -33,7 +33,7 @@ final class UnsavedGroups {
   private static final long LAG_MAX = 1_000;
 
   private final SwarmParts parts;
-  private final SettingsDoor settings;
+  private final SettingsWriter settings;
   private final RoomWatch room;
   private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
 
@@ -42,7 +42,7 @@ final class UnsavedGroups {
   private record Failure(long millis, long sequence, Unsaved told) {}
 
   /// @param room of this node's vault
-  UnsavedGroups(SwarmParts parts, SettingsDoor settings, RoomWatch room) {
+  UnsavedGroups(SwarmParts parts, SettingsWriter settings, RoomWatch room) {
     this.parts = parts;
     this.room = room;
     this.settings = settings;
@@ -62,7 +62,7 @@ final class UnsavedGroups {
   }
 
   /// A group could not be saved.
-  void add(GroupParts group, Exception failure) throws InterruptedException {
+  void add(GroupContext group, Exception failure) throws InterruptedException {
     var status = group.log().status();
     if (!status.leads()) {
       return; // another node does it
@@ -101,7 +101,7 @@ final class UnsavedGroups {
   private void tell(int group, Unsaved next) throws InterruptedException {
     var key = Settings.key(Kind.UNSAVED_GROUP, Integer.toString(group));
     var _ =
-        settings.attempt(
+        settings.tryChange(
             "node " + parts.name(),
             now ->
                 now.unsavedGroup(group).equals(Optional.of(next))

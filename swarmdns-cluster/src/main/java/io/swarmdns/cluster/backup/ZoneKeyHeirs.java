@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.backup;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.dnssec.ZoneKeySealer;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// Lets those who can open backups open the private keys of zones, too, so that a restored swarm
 /// signs on. Once the issuing key was replaced and all living primaries have the next one, it also
 /// replaces what these keys are sealed with. The leader of group 0 does.
-public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
+public record ZoneKeyHeirs(SwarmParts parts, SettingsWriter settings) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneKeyHeirs.class);
   private static final byte[] CONTEXT = "zone keys".getBytes(StandardCharsets.US_ASCII);
   private static final Set<Kind> CONCERNED =
@@ -78,7 +78,7 @@ public record ZoneKeyHeirs(SwarmParts parts, SettingsDoor settings) {
       return;
     }
     try {
-      var _ = settings.attempt("node " + parts.name(), this::change);
+      var _ = settings.tryChange("node " + parts.name(), this::change);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the node is closing
     }

@@ -54,7 +54,7 @@ public final class BroughtZones {
       return true;
     }
     try (Lease<ZoneVersion> held = lease.get()) {
-      return switch (adoption.take("node " + parts.name(), "the node had it", held.get())) {
+      return switch (adoption.adopt("node " + parts.name(), "the node had it", held.get())) {
         case EditOutcome.Committed _ -> {
           LOG.info("zone {}, which this node had when it was alone, is the swarm's", zone.origin());
           yield true;

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
@@ -84,7 +84,7 @@ final class EnrolledKeys implements Enrolments {
   /// Notes down what is there; what cannot be noted now comes again with its owner.
   ///
   /// @param workers run what blocks
-  void noteAll(String node, SettingsDoor door, Executor workers) {
+  void noteAll(String node, SettingsWriter door, Executor workers) {
     if (!unnoted.isEmpty() && noting.compareAndSet(false, true)) {
       workers.execute(() -> {
         try {
@@ -98,11 +98,11 @@ final class EnrolledKeys implements Enrolments {
     }
   }
 
-  private void noteAll(String node, SettingsDoor door) throws InterruptedException {
+  private void noteAll(String node, SettingsWriter door) throws InterruptedException {
     for (var subject : Set.copyOf(unnoted.keySet())) {
       var key = unnoted.remove(subject);
       if (key != null) {
-        var outcome = door.attempt("node " + node, now -> noted(now, subject, key));
+        var outcome = door.tryChange("node " + node, now -> noted(now, subject, key));
         LOG.debug("the key of {}: {}", subject.name(), outcome);
       }
     }

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.placement.GossipNode;
@@ -17,7 +17,7 @@ import java.util.function.IntFunction;
 /// Brings edits to the leader of any placement group, be it that this node has no part in it.
 /// Thread-safe.
 final class GroupLeaders implements IntFunction<LeaderClient> {
-  private final IntFunction<Optional<GroupParts>> held;
+  private final IntFunction<Optional<GroupContext>> held;
   private final Peers peers;
   private final Function<String, Optional<PeerGrpc.PeerStub>> nodes;
   private final ScheduledExecutorService timer;
@@ -27,7 +27,7 @@ final class GroupLeaders implements IntFunction<LeaderClient> {
   /// @param held the groups that this node holds
   /// @param nodes how to reach a node, by name
   GroupLeaders(
-      IntFunction<Optional<GroupParts>> held,
+      IntFunction<Optional<GroupContext>> held,
       Peers peers,
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
       ScheduledExecutorService timer,
@@ -42,7 +42,7 @@ final class GroupLeaders implements IntFunction<LeaderClient> {
   @Override
   public LeaderClient apply(int group) {
     return held.apply(group)
-        .map(GroupParts::leader)
+        .map(GroupContext::leader)
         .orElseGet(() -> toOthers.computeIfAbsent(group, this::toOthers));
   }
 

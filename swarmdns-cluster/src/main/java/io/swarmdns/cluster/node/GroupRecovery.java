@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
@@ -149,7 +149,7 @@ final class GroupRecovery {
   ///
   /// @return whether the request is finished
   static boolean carryOut(
-      Path directory, GroupQuorum quorum, LogStatus log, String node, SettingsDoor door)
+      Path directory, GroupQuorum quorum, LogStatus log, String node, SettingsWriter door)
       throws IOException, InterruptedException {
     if (CatchUp.hearsLeader(log)) {
       Files.deleteIfExists(directory.resolve(REQUEST));
@@ -160,13 +160,13 @@ final class GroupRecovery {
     }
     var source = quorum.sources().stream().findFirst().map(GroupQuorum.Holder::name).orElse(node);
     int founding = quorum.placed().getFounding();
-    return door.attempt(
+    return door.tryChange(
             "node " + node,
             settings ->
                 settings.group(quorum.group()).getFounding() == founding
                     ? Optional.of(
                         GroupPlacement.recover(settings, quorum.group(), source, founding))
                     : Optional.empty())
-        instanceof SettingsDoor.Outcome.Made;
+        instanceof SettingsWriter.Outcome.Committed;
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.PeerService;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.GroupPlacement;
@@ -75,7 +75,7 @@ final class HeldGroup implements AutoCloseable {
   private volatile @Nullable Followed followed;
 
   /// What exists once the group is followed.
-  private record Followed(Peers peers, SettingsDoor door, LiveWaits waits) {}
+  private record Followed(Peers peers, SettingsWriter door, LiveWaits waits) {}
 
   /// What all groups of a node are made with.
   ///
@@ -251,7 +251,7 @@ final class HeldGroup implements AutoCloseable {
   ///
   /// @param door changes the swarm's settings
   /// @param begunAnew is told that this node is another peer of the log from now on
-  void follow(Peers peers, SettingsDoor door, Runnable begunAnew) {
+  void follow(Peers peers, SettingsWriter door, Runnable begunAnew) {
     group.follow(
         peers,
         around.files().lostChanges(),
@@ -313,7 +313,7 @@ final class HeldGroup implements AutoCloseable {
       var key = Settings.key(Kind.PLACED_GROUP, Integer.toString(number()));
       var outcome =
           now.door()
-              .attempt(
+              .tryChange(
                   "node " + node,
                   swarm ->
                       settled(swarm, now.peers())
@@ -360,7 +360,7 @@ final class HeldGroup implements AutoCloseable {
   }
 
   /// What services need of it; empty before it follows.
-  Optional<GroupParts> parts() {
+  Optional<GroupContext> parts() {
     return waits().map(live -> group.parts(live));
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.SwarmAuthority;
@@ -78,7 +78,7 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
       Peers peers,
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
       Supplier<Optional<SwarmAuthority>> authority,
-      SettingsDoor door,
+      SettingsWriter door,
       Runnable begunAnew) {
     void join(HeldGroup group) {
       group.join(nodes, authority);
@@ -163,7 +163,7 @@ final class HeldGroups implements LocalCopies, AutoCloseable {
       Peers peers,
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
       Supplier<Optional<SwarmAuthority>> authority,
-      SettingsDoor door,
+      SettingsWriter door,
       Runnable begunAnew) {
     var now = new Joining(peers, nodes, authority, door, begunAnew);
     everywhere.follow(peers, door, begunAnew);

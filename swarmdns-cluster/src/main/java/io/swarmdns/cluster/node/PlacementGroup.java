@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditPreview;
 import io.swarmdns.authority.edit.Editor;
@@ -256,9 +256,9 @@ final class PlacementGroup implements AutoCloseable {
   }
 
   /// What services need of it.
-  GroupParts parts(LiveWaits waits) {
+  GroupContext parts(LiveWaits waits) {
     var preview = new EditPreview(parser, state, store);
-    return new GroupParts(
+    return new GroupContext(
         number, store, state, log(), leader(), waits, board, preview, joined().monitor::isStalled);
   }
 

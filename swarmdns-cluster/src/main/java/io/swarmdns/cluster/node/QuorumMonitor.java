@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
@@ -41,7 +41,7 @@ final class QuorumMonitor {
     requested = GroupRecovery.isRequested(directory);
   }
 
-  void tick(Peers peers, SettingsDoor door) {
+  void tick(Peers peers, SettingsWriter door) {
     if (hasLeader(group.status())) {
       leaderNanos = System.nanoTime();
     }
@@ -57,7 +57,7 @@ final class QuorumMonitor {
     return CatchUp.hearsLeader(status) && status.role() != LogRole.NEW_LEADER;
   }
 
-  private void recover(Peers peers, SettingsDoor door) {
+  private void recover(Peers peers, SettingsWriter door) {
     try {
       var quorum = GroupQuorum.of(around.settings().get(), place.group(), peers::holder);
       requested =

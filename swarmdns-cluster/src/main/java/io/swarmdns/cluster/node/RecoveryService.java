@@ -3,7 +3,7 @@ package io.swarmdns.cluster.node;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.channel.CallFailure;
 import io.swarmdns.gossip.channel.Caller;
@@ -84,7 +84,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
         .get(wanted.getGroup())
         .filter(group -> group.place().groupLog().equals(wanted))
         .flatMap(HeldGroup::parts)
-        .map(GroupParts::log)
+        .map(GroupContext::log)
         .orElseThrow(
             () -> CallFailure.of(Status.FAILED_PRECONDITION, "this node does not hold that log"));
   }

@@ -3,8 +3,8 @@ package io.swarmdns.cluster.node;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.swarmdns.authority.dnssec.hsm.Hsm;
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.authority.leader.PeerGroupDispatcher;
 import io.swarmdns.authority.leader.LeaderClient;
@@ -396,7 +396,7 @@ public final class SwarmNode implements AutoCloseable {
         ports.<Membership>map(SwarmPorts::membership).orElseGet(() -> new NoOthers(self.self()));
     var peers = new Peers(membership, channels, this::settings, clock);
     peersLater.set(peers);
-    var door = new SettingsDoor(leader(), state(), everywhere.group().log(), random);
+    var door = new SettingsWriter(leader(), state(), everywhere.group().log(), random);
     groups.follow(
         peers,
         nodes,
@@ -441,7 +441,7 @@ public final class SwarmNode implements AutoCloseable {
   }
 
   private SwarmParts parts(Peers peers, Function<String, Optional<PeerGrpc.PeerStub>> nodes) {
-    IntFunction<Optional<GroupParts>> held = number -> groups.get(number).flatMap(HeldGroup::parts);
+    IntFunction<Optional<GroupContext>> held = number -> groups.get(number).flatMap(HeldGroup::parts);
     return new SwarmParts(
         name,
         files,
@@ -513,7 +513,7 @@ public final class SwarmNode implements AutoCloseable {
     };
   }
 
-  private void tick(LeaderDuties duties, SettingsDoor door) {
+  private void tick(LeaderDuties duties, SettingsWriter door) {
     var now = running;
     if (closing || now == null) {
       return;

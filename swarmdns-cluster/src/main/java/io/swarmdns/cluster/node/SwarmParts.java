@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupParts;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.ClusterSigner;
@@ -41,9 +41,9 @@ public record SwarmParts(
     Supplier<Optional<SwarmAuthority>> authority,
     ZoneKeyGenerator zoneKeys,
     ClusterSigner signer,
-    GroupParts everywhere,
+    GroupContext everywhere,
     Peers peers,
-    IntFunction<Optional<GroupParts>> groups,
+    IntFunction<Optional<GroupContext>> groups,
     IntFunction<LeaderClient> leaders,
     Supplier<List<PeerTrail>> trails,
     ExecutorService workers,
@@ -71,7 +71,7 @@ public record SwarmParts(
   }
 
   /// Changes the swarm's settings.
-  public SettingsDoor settings() {
-    return new SettingsDoor(leader(), state(), log(), random);
+  public SettingsWriter settings() {
+    return new SettingsWriter(leader(), state(), log(), random);
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
@@ -74,7 +74,7 @@ public record SwarmView(SwarmParts parts, PeerClocks clocks) {
         .toList();
   }
 
-  private Stream<GroupParts> held() {
+  private Stream<GroupContext> held() {
     return Stream.concat(Stream.of(0), parts.state().settings().groups().keySet().stream())
         .flatMap(number -> parts.groups().apply(number).stream());
   }
@@ -98,7 +98,7 @@ public record SwarmView(SwarmParts parts, PeerClocks clocks) {
   /// Until the first zone expires in the groups whose leaders are silent.
   public Optional<Duration> expiryWithoutLeader() {
     return held()
-        .map(GroupParts::store)
+        .map(GroupContext::store)
         .filter(store -> store.silentSeconds() > 0)
         .flatMap(store ->
             store.current().zones().stream()

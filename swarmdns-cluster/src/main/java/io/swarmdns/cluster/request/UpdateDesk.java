@@ -2,7 +2,7 @@ package io.swarmdns.cluster.request;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.acl.Requester;
@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 ///
 /// @param settings the swarm's
 /// @param groups the placement groups that this node holds, by number
-public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<GroupParts>> groups) {
+public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<GroupContext>> groups) {
   /// How long after the commit nodes are waited for that do not answer with it yet.
   private static final long LIVE_MILLIS_MAX = 2_000;
 
@@ -99,7 +99,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
   }
 
   /// The placement group that has the zone, if this node does.
-  private Optional<GroupParts> held(DomainName zone) {
+  private Optional<GroupContext> held(DomainName zone) {
     return groups
         .apply(settings.get().placedZone(zone).getGroup())
         .filter(group -> group.store().current().get(zone) != null);
@@ -114,7 +114,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
         .check(update, asker);
   }
 
-  private static Result submit(Order order, UpdateMessage update, GroupParts group)
+  private static Result submit(Order order, UpdateMessage update, GroupContext group)
       throws InterruptedException {
     var request =
         SubmitRequest.newBuilder()
@@ -146,7 +146,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
     };
   }
 
-  private static boolean isOfSigned(Refused refused, UpdateMessage update, GroupParts group) {
+  private static boolean isOfSigned(Refused refused, UpdateMessage update, GroupContext group) {
     return refused.getKind() == Refused.Kind.INVALID
         && group.store().types(update.zone(), update.zone()).contains(RrType.RRSIG);
   }

@@ -4,7 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.Status;
 import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.catalog.CatalogContext;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.jobs.ZoneLocks;
 import io.swarmdns.authority.tsig.SharedKey;
 import io.swarmdns.authority.notify.NotifyService;
@@ -127,7 +127,7 @@ final class OtherServers {
     var questions = new GuestQueries(queries.engine());
     var unknown =
         new AutoPrimaries(
-            parts.settings(), new ZonePlaces(this::settings, parts.store()), smallQuestions(parts));
+            parts.settings(), new ZoneLocator(this::settings, parts.store()), smallQuestions(parts));
     var updates = new UpdateDesk(this::settings, parts.groups());
     var made =
         new RequestDesk(

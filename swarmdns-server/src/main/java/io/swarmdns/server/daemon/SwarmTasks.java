@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.grpc.BindableService;
 import io.swarmdns.authority.submit.ZoneImport;
-import io.swarmdns.authority.submit.ZoneNames;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.backup.archive.SwarmPart;
 import io.swarmdns.backup.files.Included;
@@ -225,7 +225,7 @@ final class SwarmTasks {
   private FollowedDirectory followedDirectory(SwarmParts parts) {
     var settings = parts.settings();
     var everywhere = parts.everywhere();
-    var names = new ZoneNames(everywhere, everywhere, settings);
+    var names = new ZoneNameRegistry(everywhere, everywhere, settings);
     var imports = new ZoneImport(everywhere, settings, names);
     return new FollowedDirectory(
         options.zoneFiles(),

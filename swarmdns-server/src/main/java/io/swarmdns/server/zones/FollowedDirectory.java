@@ -1,9 +1,9 @@
 package io.swarmdns.server.zones;
 
-import io.swarmdns.authority.submit.FollowedZones;
-import io.swarmdns.authority.submit.ImportStage;
+import io.swarmdns.authority.submit.ZoneFileGuard;
+import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneImport;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
@@ -83,7 +83,7 @@ public final class FollowedDirectory {
       GroupState state,
       LeaderClient leader,
       ZoneImport imports,
-      SettingsDoor settings,
+      SettingsWriter settings,
       SecureRandom random) {}
 
   /// What came of a load.
@@ -218,7 +218,7 @@ public final class FollowedDirectory {
       var obstacle =
           !creates && isNew(door.state().settings(), file.origin())
               ? Optional.of(notCreated(file.origin()))
-              : FollowedZones.obstacle(door.state(), file.origin(), door.node());
+              : ZoneFileGuard.rejection(door.state(), file.origin(), door.node());
       if (obstacle.isEmpty()) {
         marked.add(file);
       } else {
@@ -268,8 +268,8 @@ public final class FollowedDirectory {
 
   private void change(Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException, NoEdits {
-    if (door.settings().attempt(author(), decide)
-        instanceof SettingsDoor.Outcome.NotMade(var _, String why)) {
+    if (door.settings().tryChange(author(), decide)
+        instanceof SettingsWriter.Outcome.Failed(var _, String why)) {
       throw new NoEdits(why);
     }
   }
@@ -286,12 +286,12 @@ public final class FollowedDirectory {
     }
     var reading = new Reading(file);
     EditOutcome outcome;
-    var stage = new ImportStage();
+    var stage = new ImportTracker();
     try {
       outcome =
           door.imports()
               .run(
-                  new ZoneImport.Order(
+                  new ZoneImport.Job(
                       this::submission,
                       header(file),
                       file.origin(),

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.SettingsDoor;
+import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneImport;
-import io.swarmdns.authority.submit.ZoneNames;
+import io.swarmdns.authority.submit.ZoneNameRegistry;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
@@ -54,7 +54,7 @@ class FollowedDirectoryTest {
 
   private FollowedDirectory followed() {
     var random = new SecureRandom();
-    var settings = new SettingsDoor(node.leader, node.state, node.log, random);
+    var settings = new SettingsWriter(node.leader, node.state, node.log, random);
     return new FollowedDirectory(
         new ZoneFiles(zones, List.of(), ".zone"),
         new FollowedDirectory.Door(
@@ -65,7 +65,7 @@ class FollowedDirectoryTest {
             new ZoneImport(
                 node.context.rootGroup(),
                 settings,
-                new ZoneNames(node.context.rootGroup(), node.context.rootGroup(), settings)),
+                new ZoneNameRegistry(node.context.rootGroup(), node.context.rootGroup(), settings)),
             settings,
             random),
         InstantSource.system());

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.http.own;
 
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.authority.submit.ZonePlaces;
+import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.NotedRRset;
@@ -123,7 +123,7 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
     try {
       call.cluster().everywhere().catchUp(); // routers that hear of no such host never ask again
       var zone =
-          new ZonePlaces(call::settings, call.cluster().store())
+          new ZoneLocator(call::settings, call.cluster().store())
               .zoneOf(owner)
               .filter(call.scope()::coversZone);
       if (zone.isEmpty()

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.http.own;
 
-import io.swarmdns.authority.submit.GroupParts;
+import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.state.ApplyResult;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.proto.AdminGrpc;
@@ -120,7 +120,7 @@ public final class ServerSentEvents {
   private synchronized void subscribeToGroups() {
     Stream.concat(Stream.of(0), cluster.state().settings().groups().keySet().stream())
         .flatMap(number -> cluster.groups().apply(number).stream())
-        .map(GroupParts::state)
+        .map(GroupContext::state)
         .filter(subscribed::add)
         .forEach(state ->
             state.subscribe(

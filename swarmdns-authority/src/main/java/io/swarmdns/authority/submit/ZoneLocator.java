@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /// In which placement group zones are, as far as this node knows. Thread-safe.
 ///
 /// @param settings the swarm's
-/// @param everywhere the zones of group 0
-public record ZonePlaces(Supplier<Settings> settings, ZoneStore everywhere) {
+/// @param rootStore the zones of group 0
+public record ZoneLocator(Supplier<Settings> settings, ZoneStore rootStore) {
 
   /// A zone's name as clients write it; empty when it is none.
-  public static Optional<DomainName> name(String text) {
+  public static Optional<DomainName> parseOrigin(String text) {
     try {
       return Optional.of(OwnerText.parse(text, DomainName.ROOT));
     } catch (TextRefused e) {
@@ -35,7 +35,7 @@ public record ZonePlaces(Supplier<Settings> settings, ZoneStore everywhere) {
     if (placed != null) {
       return OptionalInt.of(placed.getGroup());
     }
-    return everywhere.current().get(origin) == null ? OptionalInt.empty() : OptionalInt.of(0);
+    return rootStore.current().get(origin) == null ? OptionalInt.empty() : OptionalInt.of(0);
   }
 
   /// The zone that a name is in: the closest one above it, or of that name.
@@ -47,7 +47,7 @@ public record ZonePlaces(Supplier<Settings> settings, ZoneStore everywhere) {
   public Stream<DomainName> names() {
     return Stream.concat(
         settings.get().placedZones().keySet().stream(),
-        everywhere.current().zones().stream().map(Zone::origin));
+        rootStore.current().zones().stream().map(Zone::origin));
   }
 
   /// The group that a zone is in, or would be made in.
@@ -55,40 +55,40 @@ public record ZonePlaces(Supplier<Settings> settings, ZoneStore everywhere) {
   /// @param origin as clients write it
   /// @param wanted the group that was asked for, should the zone be new
   public int groupForNew(String origin, OptionalInt wanted) {
-    var known = name(origin).map(this::groupOf).orElse(OptionalInt.of(0));
+    var known = parseOrigin(origin).map(this::groupOf).orElse(OptionalInt.of(0));
     if (known.isPresent()) {
       return known.getAsInt();
     }
     return wanted.orElseGet(
-        () -> GroupPlacement.groupFor(settings.get(), name(origin).orElseThrow().toString()));
+        () -> GroupPlacement.groupFor(settings.get(), parseOrigin(origin).orElseThrow().toString()));
   }
 
   /// The group that a zone is in, or 0: who asks there is told that there is no such zone.
   ///
   /// @param origin as clients write it
-  public int groupOrNone(String origin) {
-    return name(origin).map(this::groupOf).orElse(OptionalInt.empty()).orElse(0);
+  public int groupOrRoot(String origin) {
+    return parseOrigin(origin).map(this::groupOf).orElse(OptionalInt.empty()).orElse(0);
   }
 
   /// Why an edit cannot be made in a group: it is about zones of others, too. A group decides about
   /// its own zones alone.
-  public Optional<Refused> obstacle(Changeset changeset, int group) {
+  public Optional<Refused> rejection(Changeset changeset, int group) {
     if (changeset.getZonesCount() + changeset.getPreconditionsCount() < 2) {
       return Optional.empty();
     }
     var ofZones =
         changeset.getZonesList().stream()
             .flatMap(zone ->
-                elsewhere(zone.getOrigin(), zone.hasGroup() ? zone.getGroup() : group, group));
+                rejectOtherGroup(zone.getOrigin(), zone.hasGroup() ? zone.getGroup() : group, group));
     var ofConditions =
         changeset.getPreconditionsList().stream()
-            .flatMap(condition -> elsewhere(condition.getOrigin(), group, group));
+            .flatMap(condition -> rejectOtherGroup(condition.getOrigin(), group, group));
     return Stream.concat(ofZones, ofConditions).findFirst();
   }
 
   /// @param wanted the group that the zone would be made in
-  private Stream<Refused> elsewhere(String text, int wanted, int group) {
-    return name(text).stream()
+  private Stream<Refused> rejectOtherGroup(String text, int wanted, int group) {
+    return parseOrigin(text).stream()
         .filter(origin -> groupOf(origin).orElse(wanted) != group)
         .map(origin ->
             Refusals.of(

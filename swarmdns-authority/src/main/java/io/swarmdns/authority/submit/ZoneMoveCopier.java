@@ -24,11 +24,11 @@ import java.util.function.BooleanSupplier;
 /// What a move does to the zone in the two placement groups: see [ZoneMove]. Each group has a
 /// setting of its own that names the move: with it, the zone there is for the move alone. Group 0
 /// needs none, it has the swarm's. Blocks.
-record MovedCopy(ZoneMove.Doors doors) {
+record ZoneMoveCopier(ZoneMove.MoveContext context) {
   /// How long nodes are waited for that lag.
   private static final long LAG_MAX_MILLIS = 10_000;
 
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   /// Bytes of a zone's history that go along.
   private static final int HISTORY_BYTES_MAX = 128 << 10;
@@ -50,21 +50,21 @@ record MovedCopy(ZoneMove.Doors doors) {
   }
 
   /// Takes a copy for a move that is to clear it; says why that cannot be.
-  Optional<Refused> take(String author, DomainName origin, PlacedZone move)
+  Optional<Refused> claim(String author, DomainName origin, PlacedZone move)
       throws InterruptedException {
     return mark(author, origin, move, move.getMovesFrom());
   }
 
   /// Gives the new group the zone; says why that cannot be.
-  Optional<Refused> make(String author, DomainName origin, PlacedZone move)
+  Optional<Refused> copy(String author, DomainName origin, PlacedZone move)
       throws InterruptedException {
     int from = move.getGroup();
     int to = move.getMovesTo();
-    var here = doors.held().apply(from);
+    var here = context.groups().apply(from);
     for (int group : new int[] {from, to}) {
-      var obstacle = mark(author, origin, move, group);
-      if (obstacle.isPresent()) {
-        return obstacle;
+      var rejection = mark(author, origin, move, group);
+      if (rejection.isPresent()) {
+        return rejection;
       }
     }
     // What this node has of the zone is all there is, once it has heard that nobody edits it.
@@ -76,18 +76,18 @@ record MovedCopy(ZoneMove.Doors doors) {
       return refused(Refused.Kind.NO_SUCH_ZONE, origin, "no zone " + origin + " here");
     }
     try (var held = lease.get();
-        var stream = ZoneStream.of(held.get(), here.get().state().uploadDirectory())) {
+        var stream = SpooledZone.of(held.get(), here.get().state().uploadDirectory())) {
       var creation = ZoneEdit.newBuilder().setCreate(ZoneText.getDefaultInstance());
       var edit = edit(author, origin, move, creation, "moved here from placement group " + from);
-      edit.addAllHistory(newest(here.get().state().history(origin).orElse(List.of())));
-      var refused = refusal(origin, stream.submit(edit, doors.leaders().apply(to)));
+      edit.addAllHistory(recentHistory(here.get().state().history(origin).orElse(List.of())));
+      var refused = refusal(origin, stream.submit(edit, context.leaders().apply(to)));
       if (refused.isPresent() && refused.get().getKind() != Refused.Kind.ZONE_EXISTS) {
         return refused;
       }
       // What exists there is this move's copy, of an earlier attempt: if it is the same.
       var digest = ByteString.copyFrom(held.get().digest().bytes());
-      boolean all = await(() -> doors.spread().of(to, origin, digest) == ZoneMove.Reach.ALL);
-      return all || doors.spread().of(to, origin, digest) != ZoneMove.Reach.NONE
+      boolean all = await(() -> context.replicas().coverage(to, origin, digest) == ZoneMove.Coverage.ALL);
+      return all || context.replicas().coverage(to, origin, digest) != ZoneMove.Coverage.NONE
           ? Optional.empty()
           : refused(Refused.Kind.NO_LEADER, origin, "the new group has no copy yet: try again");
     } catch (IOException e) {
@@ -97,7 +97,7 @@ record MovedCopy(ZoneMove.Doors doors) {
   }
 
   /// As much of a history as goes into an entry of the log beside a zone, the oldest step first.
-  private static List<HistoryRecord> newest(List<HistoryRecord> newestFirst) {
+  private static List<HistoryRecord> recentHistory(List<HistoryRecord> newestFirst) {
     int count = 0;
     for (int bytes = 0; count < newestFirst.size(); count++) {
       bytes += newestFirst.get(count).getSerializedSize();
@@ -108,43 +108,43 @@ record MovedCopy(ZoneMove.Doors doors) {
     return newestFirst.subList(0, count).reversed();
   }
 
-  private static boolean isMarked(GroupParts group, DomainName origin, PlacedZone move) {
+  private static boolean isMarked(GroupContext group, DomainName origin, PlacedZone move) {
     var known = group.state().settings().placedZones().get(origin);
     return known != null && known.getMove().equals(move.getMove());
   }
 
   /// Lets the zone be edited where it is now, and removes it from the other group once every living
   /// node knows; says what that has to wait for.
-  Optional<Refused> clear(String author, DomainName origin, PlacedZone move)
+  Optional<Refused> removeOldCopy(String author, DomainName origin, PlacedZone move)
       throws InterruptedException {
     int from = move.getMovesFrom();
     var free = SettingsChange.newBuilder();
     free.addExpected(mark(origin, move)).addRemove(mark(origin, move).getKey());
-    var obstacle = unlessDone(change(author, origin, move.getGroup(), free));
-    if (obstacle.isPresent()) {
-      return obstacle;
+    var rejection = ignoreIfDone(change(author, origin, move.getGroup(), free));
+    if (rejection.isPresent()) {
+      return rejection;
     }
-    if (!isKnownEverywhere()) {
+    if (!awaitSettingsLive()) {
       return refused(Refused.Kind.STALE, origin, "a node has not heard yet where the zone is");
     }
     Thread.sleep(GRACE_MILLIS);
     var removal = ZoneEdit.newBuilder().setRemove(true);
     var edit = edit(author, origin, move, removal, "moved to placement group " + move.getGroup());
-    var outcome = Outcomes.of(doors.leaders().apply(from).submit(edit.build()));
-    obstacle = unlessDone(refusal(origin, outcome));
-    return obstacle.isPresent() ? obstacle : unlessDone(change(author, origin, from, free));
+    var outcome = EditOutcomes.await(context.leaders().apply(from).submit(edit.build()));
+    rejection = ignoreIfDone(refusal(origin, outcome));
+    return rejection.isPresent() ? rejection : ignoreIfDone(change(author, origin, from, free));
   }
 
   /// What a move that is over, or a mark that has gone, refuses was done before.
-  private static Optional<Refused> unlessDone(Optional<Refused> refused) {
+  private static Optional<Refused> ignoreIfDone(Optional<Refused> refused) {
     return refused.filter(
-        why -> why.getKind() != Refused.Kind.STALE && why.getKind() != Refused.Kind.PRECONDITION);
+        reason -> reason.getKind() != Refused.Kind.STALE && reason.getKind() != Refused.Kind.PRECONDITION);
   }
 
   /// Whether all living nodes have the swarm's settings as this one has them.
-  private boolean isKnownEverywhere() throws InterruptedException {
-    var everywhere = doors.everywhere();
-    return everywhere.waits().awaitAll(everywhere.state().position().index(), LAG_MAX_MILLIS);
+  private boolean awaitSettingsLive() throws InterruptedException {
+    var rootGroup = context.rootGroup();
+    return rootGroup.waits().awaitAll(rootGroup.state().position().index(), LAG_MAX_MILLIS);
   }
 
   private static boolean await(BooleanSupplier condition) throws InterruptedException {
@@ -153,7 +153,7 @@ record MovedCopy(ZoneMove.Doors doors) {
       if (System.nanoTime() - begunNanos > TimeUnit.MILLISECONDS.toNanos(LAG_MAX_MILLIS)) {
         return false;
       }
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
     }
     return true;
   }
@@ -166,14 +166,14 @@ record MovedCopy(ZoneMove.Doors doors) {
         ? Optional.empty()
         : refusal(
             origin,
-            Outcomes.of(
-                doors
+            EditOutcomes.await(
+                context
                     .leaders()
                     .apply(group)
                     .change(
                         change
                             .setAuthor(author)
-                            .setRequestId(EditRequest.newId(doors.random()))
+                            .setRequestId(EditRequest.newId(context.random()))
                             .build())));
   }
 
@@ -187,7 +187,7 @@ record MovedCopy(ZoneMove.Doors doors) {
         .setBulk(true)
         .setChangeset(
             Changeset.newBuilder()
-                .setRequestId(EditRequest.newId(doors.random()))
+                .setRequestId(EditRequest.newId(context.random()))
                 .setComment(comment)
                 .addZones(edit.setOrigin(origin.toString())));
   }
@@ -198,11 +198,11 @@ record MovedCopy(ZoneMove.Doors doors) {
       case EditOutcome.Rejected(var refused) -> Optional.of(refused);
       case EditOutcome.NotLeader _ ->
           refused(Refused.Kind.NO_LEADER, origin, "nobody leads the zone's placement group now");
-      case EditOutcome.Unknown(String why) -> refused(Refused.Kind.NO_LEADER, origin, why);
+      case EditOutcome.Unknown(String reason) -> refused(Refused.Kind.NO_LEADER, origin, reason);
     };
   }
 
-  private static Optional<Refused> refused(Refused.Kind kind, DomainName origin, String why) {
-    return Optional.of(Refusals.of(kind, origin, why, ""));
+  private static Optional<Refused> refused(Refused.Kind kind, DomainName origin, String reason) {
+    return Optional.of(Refusals.of(kind, origin, reason, ""));
   }
 }

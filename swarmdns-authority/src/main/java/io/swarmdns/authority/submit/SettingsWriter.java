@@ -21,25 +21,25 @@ import java.util.function.Function;
 
 /// Changes replicated settings: reads, decides, and asks the leader to change what is still as it
 /// was read; when it is not, once more. Blocks. Thread-safe.
-public record SettingsDoor(
+public record SettingsWriter(
     LeaderClient leader, GroupState state, ReplicatedLog log, SecureRandom random) {
   private static final int ATTEMPTS_MAX = 5;
 
   /// Longer than the leader's client takes before it gives up.
-  private static final long WAIT_MAX_SECONDS = 30;
+  private static final long COMMIT_TIMEOUT_SECONDS = 30;
 
   /// How long this node may take to have what is committed elsewhere.
   private static final long APPLIED_MAX_MILLIS = 5_000;
 
-  private static final long LOOK_MILLIS = 5;
+  private static final long POLL_MILLIS = 5;
 
   /// What came of a change.
   public sealed interface Outcome {
     /// It is made, and this node has it unless it is far behind; or nothing had to change.
-    record Made() implements Outcome {}
+    record Committed() implements Outcome {}
 
     /// It is not made; or, when `kind` is unspecified, nobody knows.
-    record NotMade(Refused.Kind kind, String why) implements Outcome {}
+    record Failed(Refused.Kind kind, String reason) implements Outcome {}
   }
 
   /// Makes a change, or ends the call with a status that says why not.
@@ -58,8 +58,8 @@ public record SettingsDoor(
       Function<Settings, Optional<SettingsChange.Builder>> decide,
       Consumer<SettingsChange> conflicted)
       throws InterruptedException {
-    if (attempt(author, decide, conflicted) instanceof Outcome.NotMade(var kind, var why)) {
-      throw CallFailure.of(status(kind), why);
+    if (tryChange(author, decide, conflicted) instanceof Outcome.Failed(var kind, var reason)) {
+      throw CallFailure.of(status(kind), reason);
     }
   }
 
@@ -100,25 +100,25 @@ public record SettingsDoor(
   }
 
   /// Makes a change. The outcome may be unknown, which a retry of the same decision clears up.
-  public Outcome attempt(String author, Function<Settings, Optional<SettingsChange.Builder>> decide)
+  public Outcome tryChange(String author, Function<Settings, Optional<SettingsChange.Builder>> decide)
       throws InterruptedException {
-    return attempt(author, decide, _ -> {});
+    return tryChange(author, decide, _ -> {});
   }
 
-  private Outcome attempt(
+  private Outcome tryChange(
       String author,
       Function<Settings, Optional<SettingsChange.Builder>> decide,
       Consumer<SettingsChange> conflicted)
       throws InterruptedException {
-    Outcome last = new Outcome.NotMade(Refused.Kind.STALE, "not tried");
+    Outcome last = new Outcome.Failed(Refused.Kind.STALE, "not tried");
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
       var change = decide.apply(state.settings());
       if (change.isEmpty()) {
-        return new Outcome.Made();
+        return new Outcome.Committed();
       }
       var request = change.get().setAuthor(author).setRequestId(EditRequest.newId(random)).build();
       last = submit(request);
-      if (!(last instanceof Outcome.NotMade(var kind, var _))
+      if (!(last instanceof Outcome.Failed(var kind, var _))
           || kind != Refused.Kind.PRECONDITION) {
         return last;
       }
@@ -131,23 +131,23 @@ public record SettingsDoor(
   private Outcome submit(SettingsChange change) throws InterruptedException {
     EditOutcome outcome;
     try {
-      outcome = leader.change(change).get(WAIT_MAX_SECONDS, TimeUnit.SECONDS);
+      outcome = leader.change(change).get(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       outcome = new EditOutcome.Unknown(e.toString());
     }
     return switch (outcome) {
       case EditOutcome.Committed(long index, var _, boolean _) -> {
         awaitApplied(index);
-        yield new Outcome.Made();
+        yield new Outcome.Committed();
       }
       case EditOutcome.Rejected(var refused) ->
-          new Outcome.NotMade(refused.getKind(), Refusals.text(refused));
+          new Outcome.Failed(refused.getKind(), Refusals.text(refused));
       case EditOutcome.NotLeader _ ->
-          new Outcome.NotMade(Refused.Kind.NO_LEADER, "nobody leads now: try again");
-      case EditOutcome.Unknown(String why) ->
-          new Outcome.NotMade(
+          new Outcome.Failed(Refused.Kind.NO_LEADER, "nobody leads now: try again");
+      case EditOutcome.Unknown(String reason) ->
+          new Outcome.Failed(
               Refused.Kind.KIND_UNSPECIFIED,
-              "it is not known whether this was done (" + why + "): look, and try again");
+              "it is not known whether this was done (" + reason + "): look, and try again");
     };
   }
 
@@ -156,8 +156,8 @@ public record SettingsDoor(
   public void awaitApplied(long index) throws InterruptedException {
     for (long left = APPLIED_MAX_MILLIS;
         left > 0 && log.status().appliedIndex() < index;
-        left -= LOOK_MILLIS) {
-      Thread.sleep(LOOK_MILLIS);
+        left -= POLL_MILLIS) {
+      Thread.sleep(POLL_MILLIS);
     }
   }
 }

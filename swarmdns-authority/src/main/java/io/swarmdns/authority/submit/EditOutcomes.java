@@ -7,14 +7,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Waits for what becomes of edits.
-final class Outcomes {
+final class EditOutcomes {
   /// Longer than the leader's client takes before it gives up.
   private static final long WAIT_MAX_MINUTES = 6;
 
-  private Outcomes() {}
+  private EditOutcomes() {}
 
   /// Blocks.
-  static EditOutcome of(CompletableFuture<EditOutcome> edit) throws InterruptedException {
+  static EditOutcome await(CompletableFuture<EditOutcome> edit) throws InterruptedException {
     try {
       return edit.get(WAIT_MAX_MINUTES, TimeUnit.MINUTES);
     } catch (ExecutionException | TimeoutException e) {
@@ -23,7 +23,7 @@ final class Outcomes {
   }
 
   /// Waits for an upload, which may take as long as the leader's client lets it. Blocks.
-  static EditOutcome ofUpload(CompletableFuture<EditOutcome> upload) throws InterruptedException {
+  static EditOutcome awaitUpload(CompletableFuture<EditOutcome> upload) throws InterruptedException {
     try {
       return upload.get();
     } catch (ExecutionException e) {

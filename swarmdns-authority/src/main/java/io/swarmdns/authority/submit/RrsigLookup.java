@@ -13,13 +13,13 @@ import java.util.TreeMap;
 
 /// What stands at some names of a version, by type: for signatures, which are listed together and
 /// have the TTL of what they cover (RFC 4034 §3).
-public final class Signatures {
-  private Signatures() {}
+public final class RrsigLookup {
+  private RrsigLookup() {}
 
   /// The RRsets at these names, for all of them that are in the version. One pass over it.
   ///
   /// @param version held by a lease meanwhile
-  public static Map<DomainName, Map<Integer, RRsetData>> at(
+  public static Map<DomainName, Map<Integer, RRsetData>> rrsetsAt(
       ZoneVersion version, Set<DomainName> names) {
     var found = new HashMap<DomainName, Map<Integer, RRsetData>>();
     if (names.isEmpty()) {

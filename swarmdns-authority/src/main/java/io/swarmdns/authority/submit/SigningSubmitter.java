@@ -22,16 +22,16 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /// Signs zones of a placement group, and takes away what has signed them. Blocks.
-public record SigningDoor(GroupParts group, RandomGenerator random) {
+public record SigningSubmitter(GroupContext group, RandomGenerator random) {
   /// Has signatures made that are due.
   ///
   /// @param names to look at beside the apex
-  /// @param isAnew whether the whole zone is signed
-  public EditOutcome sign(DomainName origin, String comment, List<DomainName> names, boolean isAnew)
+  /// @param full whether the whole zone is signed
+  public EditOutcome sign(DomainName origin, String comment, List<DomainName> names, boolean full)
       throws InterruptedException {
-    var signing = SubmitRequest.Signing.newBuilder().setAnew(isAnew);
+    var signing = SubmitRequest.Signing.newBuilder().setAnew(full);
     names.forEach(name -> signing.addNames(name.toString()));
-    return Outcomes.of(
+    return EditOutcomes.await(
         group
             .leader()
             .submit(
@@ -44,7 +44,7 @@ public record SigningDoor(GroupParts group, RandomGenerator random) {
   ///
   /// @param zone held meanwhile
   /// @param workers sign
-  public EditOutcome signWhole(ZoneVersion zone, SigningPlan plan, Executor workers)
+  public EditOutcome signZone(ZoneVersion zone, SigningPlan plan, Executor workers)
       throws InterruptedException, IOException {
     group.state().beingSigned().add(zone.origin());
     try {
@@ -68,7 +68,7 @@ public record SigningDoor(GroupParts group, RandomGenerator random) {
   private void awaitEarlierEdits() throws InterruptedException {
     var nothing =
         SettingsChange.newBuilder().setRequestId(EditRequest.newId(random)).setAuthor(AUTHOR);
-    var _ = Outcomes.of(group.leader().change(nothing.build()));
+    var _ = EditOutcomes.await(group.leader().change(nothing.build()));
   }
 
   /// @param base what was signed, and must still be there
@@ -81,7 +81,7 @@ public record SigningDoor(GroupParts group, RandomGenerator random) {
     var edit =
         edit(changeset(Resigning.FULL_SIGNING_COMMENT, zone).addPreconditions(unmoved))
             .setSigning(SubmitRequest.Signing.newBuilder().setAnew(true));
-    try (var stream = ZoneStream.of(signed, group.state().uploadDirectory())) {
+    try (var stream = SpooledZone.of(signed, group.state().uploadDirectory())) {
       return stream.submit(edit, group.leader());
     }
   }
@@ -95,8 +95,8 @@ public record SigningDoor(GroupParts group, RandomGenerator random) {
   /// Changes records.
   public EditOutcome change(DomainName origin, String comment, List<RRsetChange> changes)
       throws InterruptedException {
-    var difference = ImportDifference.message(changes).orElseThrow();
-    return Outcomes.of(
+    var difference = ImportDiff.message(changes).orElseThrow();
+    return EditOutcomes.await(
         group
             .leader()
             .submit(

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// What makes the zone of a text out of the zone that is there.
-final class ImportDifference {
+final class ImportDiff {
   /// Bytes of a difference at most: with what was before and after it is one entry of the log,
   /// which has a mebibyte.
   private static final int BYTES_MAX = 384 << 10;
 
-  private ImportDifference() {}
+  private ImportDiff() {}
 
   /// The difference as a message, unless it is too large for one entry.
   static Optional<RRsetChanges> message(List<RRsetChange> changes) {
@@ -35,14 +35,14 @@ final class ImportDifference {
   /// What a text makes different; empty when that is more than `rrsetsMax` RRsets.
   static Optional<List<RRsetChange>> between(ImportBase base, ZoneVersion text, int rrsetsMax) {
     var before = base.version().orElseThrow();
-    return base.isSignedHere() ? ofData(before, text, rrsetsMax) : between(before, text, rrsetsMax);
+    return base.isSignedHere() ? withoutDnssec(before, text, rrsetsMax) : between(before, text, rrsetsMax);
   }
 
   /// What differs in a zone that the swarm signs, without what signs it.
   ///
   /// @param before held by a lease meanwhile, as `after`
   /// @return empty when more than `rrsetsMax` RRsets differ
-  static Optional<List<RRsetChange>> ofData(ZoneVersion before, ZoneVersion after, int rrsetsMax) {
+  static Optional<List<RRsetChange>> withoutDnssec(ZoneVersion before, ZoneVersion after, int rrsetsMax) {
     var changes = new ArrayList<RRsetChange>();
     ZoneDiff.each(
         before,
@@ -74,7 +74,7 @@ final class ImportDifference {
         .filter(change -> change.type() == RrType.RRSIG)
         .forEach(change -> edited.remove(change.owner()));
     var all = new ArrayList<>(changes);
-    Signatures.at(after, edited)
+    RrsigLookup.rrsetsAt(after, edited)
         .forEach((name, rrsets) -> {
           var signatures = rrsets.get(RrType.RRSIG);
           if (signatures != null) {

@@ -24,30 +24,30 @@ import java.util.function.BooleanSupplier;
 /// @param preview of edits that are not made
 /// @param waits for edits to be live on the nodes that hold the group
 /// @param editorStalled whether this node's editor has work and makes no progress
-public record GroupParts(
+public record GroupContext(
     int number,
     ZoneStore store,
     GroupState state,
     ReplicatedLog log,
     LeaderClient leader,
     LiveWaits waits,
-    ProgressTracker board,
+    ProgressTracker progress,
     EditPreview preview,
     BooleanSupplier editorStalled) {
 
-  private static final Duration CATCHING_UP_MAX = Duration.ofSeconds(4);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(4);
 
   /// Waits until this node has every edit that anybody was told of before.
   ///
   /// @throws io.grpc.StatusRuntimeException UNAVAILABLE when it cannot know that
   public void catchUp() {
-    long end = System.nanoTime() + CATCHING_UP_MAX.toNanos();
+    long end = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
     var newest =
         leader
             .readIndex()
             .completeOnTimeout(
                 new EditOutcome.NotLeader(Optional.empty()),
-                CATCHING_UP_MAX.toMillis(),
+                CATCH_UP_TIMEOUT.toMillis(),
                 TimeUnit.MILLISECONDS)
             .join();
     if (!(newest instanceof EditOutcome.Committed committed)) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /// How far an import is. One thread tells, any thread reads.
-public final class ImportStage {
+public final class ImportTracker {
   private volatile long bytesReceived;
   private volatile long bytesRead;
   private volatile long bytesToReplicate;

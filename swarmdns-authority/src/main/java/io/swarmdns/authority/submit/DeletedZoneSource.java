@@ -23,13 +23,13 @@ import java.util.function.LongConsumer;
 /// The last content of a deleted zone, to be imported.
 ///
 /// @param group that the zone was in
-public record DeletedContent(GroupParts group) implements ZoneSource {
+public record DeletedZoneSource(GroupContext group) implements ZoneSource {
 
   /// @throws io.grpc.StatusRuntimeException NOT_FOUND when it is not kept
   @Override
   public LoadedZone load(DomainName origin, LongConsumer progress, IntUnaryOperator serial)
       throws IOException {
-    try (var held = group.state().leaseDeleted(origin).orElseThrow(() -> notKept(origin))) {
+    try (var held = group.state().leaseDeleted(origin).orElseThrow(() -> notFound(origin))) {
       byte[] stream = stream(held.get(), serial.applyAsInt(held.get().serial()));
       progress.accept(stream.length);
       var version =
@@ -39,14 +39,14 @@ public record DeletedContent(GroupParts group) implements ZoneSource {
     }
   }
 
-  private RuntimeException notKept(DomainName origin) {
-    var why =
+  private RuntimeException notFound(DomainName origin) {
+    var reason =
         group.state().deletedZone(origin).isPresent()
             ? "the content of " + origin + " was too large to be kept when it was deleted"
             : "nothing is kept of a deleted zone " + origin + "; see swarmctl zone list --deleted";
     return CallFailure.of(
         Status.NOT_FOUND,
-        why + ". The backups may have it: swarmctl backup restore --zone " + origin);
+        reason + ". The backups may have it: swarmctl backup restore --zone " + origin);
   }
 
   private static byte[] stream(ZoneVersion version, int serial) throws IOException {

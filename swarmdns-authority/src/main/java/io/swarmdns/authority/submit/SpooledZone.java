@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A zone's canonical stream on its way to a leader: that of a small zone in memory, any other in a
 /// file.
-final class ZoneStream implements AutoCloseable {
+final class SpooledZone implements AutoCloseable {
   /// Bytes of the stream of a zone that goes into one entry of the log as a whole.
   private static final int SMALL_BYTES_MAX = 256 << 10;
 
@@ -27,14 +27,14 @@ final class ZoneStream implements AutoCloseable {
   /// What a leader on this node need not build once more: not with edits, which belong to a store.
   private final Optional<ZoneVersion> built;
 
-  private ZoneStream(ZoneVersion version) {
+  private SpooledZone(ZoneVersion version) {
     built = Optional.of(version).filter(zone -> !zone.isEdited());
   }
 
   /// @param version held by a lease until this is closed
   /// @param directory for what is large
-  static ZoneStream of(ZoneVersion version, Path directory) throws IOException {
-    var stream = new ZoneStream(version);
+  static SpooledZone of(ZoneVersion version, Path directory) throws IOException {
+    var stream = new SpooledZone(version);
     try {
       CanonicalZoneWriter.write(version, stream.new Output(directory));
       return stream;
@@ -89,9 +89,9 @@ final class ZoneStream implements AutoCloseable {
   EditOutcome submit(SubmitRequest.Builder edit, LeaderClient leader) throws InterruptedException {
     var file = large;
     return file == null
-        ? Outcomes.of(
+        ? EditOutcomes.await(
             leader.submit(edit.setStream(ByteString.copyFrom(small.toByteArray())).build()))
-        : Outcomes.ofUpload(leader.upload(edit.build(), file, built));
+        : EditOutcomes.awaitUpload(leader.upload(edit.build(), file, built));
   }
 
   @Override

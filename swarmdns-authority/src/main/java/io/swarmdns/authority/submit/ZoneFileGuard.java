@@ -8,13 +8,13 @@ import java.util.Optional;
 
 /// Who may edit a zone that follows a file: that file, and nothing else; and a file edits no zone
 /// that does not follow it.
-public final class FollowedZones {
-  private FollowedZones() {}
+public final class ZoneFileGuard {
+  private ZoneFileGuard() {}
 
   /// What stands against an edit.
   ///
   /// @param fileAt the node whose file the edit comes from; empty: from no file
-  public static Optional<Refused> obstacle(GroupState state, DomainName origin, String fileAt) {
+  public static Optional<Refused> rejection(GroupState state, DomainName origin, String fileAt) {
     var followed = state.followedAt(origin).orElse("");
     var primary = state.primarySource(origin);
     if (primary.isPresent()) {

@@ -25,11 +25,11 @@ import java.util.function.Predicate;
 ///
 /// While a zone is being made its name belongs to the request that makes it, which may come again;
 /// other nodes do not send queries there before it is done. What a node leaves that dies in between
-/// is cleared later ([StrayClearing]). Thread-safe.
+/// is cleared later ([OrphanCleaner]). Thread-safe.
 ///
-/// @param everywhere group 0
+/// @param rootGroup group 0
 /// @param settings the swarm's
-public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor settings) {
+public record ZoneNameRegistry(GroupContext group, GroupContext rootGroup, SettingsWriter settings) {
 
   /// Makes an edit.
   @FunctionalInterface
@@ -40,38 +40,38 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
   /// What an edit does to names.
   ///
   /// @param request its id
-  /// @param made zones that it is to make
+  /// @param created zones that it is to make
   /// @param removed zones that it is to remove
   /// @param fromPrimary whether the zones come from a primary, which makes no others
-  private record Change(
+  private record NameChange(
       String author,
       ByteString request,
       boolean fromPrimary,
-      Set<DomainName> made,
+      Set<DomainName> created,
       Set<DomainName> removed) {
-    boolean isNone() {
-      return made.isEmpty() && removed.isEmpty();
+    boolean isEmpty() {
+      return created.isEmpty() && removed.isEmpty();
     }
 
     /// Whether a name is taken for this.
-    boolean has(PlacedZone placed) {
+    boolean owns(PlacedZone placed) {
       return placed.getMaker().equals(request);
     }
   }
 
-  private Change change(SubmitRequest edit) {
+  private NameChange change(SubmitRequest edit) {
     var made = new HashSet<DomainName>();
     var removed = new HashSet<DomainName>();
     for (var zone : edit.getChangeset().getZonesList()) {
       if (zone.hasRemove()) {
-        ZonePlaces.name(zone.getOrigin()).ifPresent(removed::add);
+        ZoneLocator.parseOrigin(zone.getOrigin()).ifPresent(removed::add);
       } else if (zone.hasCreate() || zone.hasReplace()) {
-        ZonePlaces.name(zone.getOrigin())
+        ZoneLocator.parseOrigin(zone.getOrigin())
             .filter(origin -> isNew(origin, edit))
             .ifPresent(made::add);
       }
     }
-    return new Change(
+    return new NameChange(
         edit.getAuthor(), edit.getChangeset().getRequestId(), edit.getFromPrimary(), made, removed);
   }
 
@@ -82,26 +82,26 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
   }
 
   /// Whether an edit needs [#submit], which blocks; others go to the leader as they are.
-  public boolean concern(SubmitRequest edit) {
-    return group.number() != 0 && !change(edit).isNone();
+  public boolean needsReservation(SubmitRequest edit) {
+    return group.number() != 0 && !change(edit).isEmpty();
   }
 
   /// Brings an edit to the group's leader, with the names that it needs. Blocks.
   public EditOutcome submit(SubmitRequest edit) throws InterruptedException {
-    return during(edit, () -> Outcomes.of(group.leader().submit(edit)));
+    return withNames(edit, () -> EditOutcomes.await(group.leader().submit(edit)));
   }
 
   /// Makes an edit while it has the names that it needs. Blocks.
   ///
   /// @param edit its contents may come by other ways
-  EditOutcome during(SubmitRequest edit, Work work) throws InterruptedException {
+  EditOutcome withNames(SubmitRequest edit, Work work) throws InterruptedException {
     var change = change(edit);
-    if (group.number() == 0 || change.isNone()) {
+    if (group.number() == 0 || change.isEmpty()) {
       return work.run();
     }
     var before = new HashMap<DomainName, PlacedZone>();
     change.removed().forEach(origin -> before.put(origin, placed(origin)));
-    var refused = take(change);
+    var refused = reserve(change);
     if (refused.isPresent()) {
       return new EditOutcome.Rejected(refused.get());
     }
@@ -110,22 +110,22 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
       case EditOutcome.Committed(long _, var zones, boolean repeated) -> {
         // When it comes again, a zone that it removed may have been made anew.
         if (!repeated) {
-          giveBack(change.author(), gone(zones), (origin, now) -> now.equals(before.get(origin)));
+          release(change.author(), removedZones(zones), (origin, now) -> now.equals(before.get(origin)));
         }
-        return tell(change).<EditOutcome>map(EditOutcome.Unknown::new).orElse(outcome);
+        return publish(change).<EditOutcome>map(EditOutcome.Unknown::new).orElse(outcome);
       }
-      case EditOutcome.Rejected(var why) when isFinal(why) ->
-          giveBack(change.author(), change.made(), (_, now) -> change.has(now));
+      case EditOutcome.Rejected(var reason) when isFinal(reason) ->
+          release(change.author(), change.created(), (_, now) -> change.owns(now));
       case EditOutcome.Rejected _, EditOutcome.NotLeader _, EditOutcome.Unknown _ -> {}
     }
     return outcome;
   }
 
   private PlacedZone placed(DomainName origin) {
-    return everywhere.state().settings().placedZone(origin);
+    return rootGroup.state().settings().placedZone(origin);
   }
 
-  private static Collection<DomainName> gone(Collection<ZoneSerial> zones) {
+  private static Collection<DomainName> removedZones(Collection<ZoneSerial> zones) {
     return zones.stream()
         .filter(ZoneSerial::getRemoved)
         .map(zone -> DomainName.parse(zone.getOrigin()))
@@ -133,15 +133,15 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
   }
 
   /// Tells all nodes where the new zones are; says what went wrong: the request is to come again.
-  private Optional<String> tell(Change change) throws InterruptedException {
-    return settings.attempt(change.author(), now -> telling(now, change.made(), change::has))
-            instanceof SettingsDoor.Outcome.NotMade(var _, var why)
-        ? Optional.of("the zone is made, and other nodes do not know of it yet: " + why)
+  private Optional<String> publish(NameChange change) throws InterruptedException {
+    return settings.tryChange(change.author(), now -> publishChange(now, change.created(), change::owns))
+            instanceof SettingsWriter.Outcome.Failed(var _, var reason)
+        ? Optional.of("the zone is made, and other nodes do not know of it yet: " + reason)
         : Optional.empty();
   }
 
   /// What makes zones known whose names were taken so.
-  static Optional<SettingsChange.Builder> telling(
+  static Optional<SettingsChange.Builder> publishChange(
       Settings now, Collection<DomainName> origins, Predicate<PlacedZone> taken) {
     var next = SettingsChange.newBuilder();
     for (var origin : origins) {
@@ -158,8 +158,8 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
 
   /// Whether the request will not be made should it come again. Where the zone is there the name
   /// has to stay.
-  private static boolean isFinal(Refused why) {
-    return switch (why.getKind()) {
+  private static boolean isFinal(Refused reason) {
+    return switch (reason.getKind()) {
       case KIND_UNSPECIFIED,
           UNRECOGNIZED,
           ZONE_EXISTS,
@@ -188,32 +188,32 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
   }
 
   /// Takes the names of new zones, or says why they cannot be had.
-  private Optional<Refused> take(Change change) throws InterruptedException {
-    for (var origin : change.made()) {
+  private Optional<Refused> reserve(NameChange change) throws InterruptedException {
+    for (var origin : change.created()) {
       var follows =
           change.fromPrimary()
               ? Optional.<Refused>empty()
-              : FollowedZones.obstacle(everywhere.state(), origin, "");
+              : ZoneFileGuard.rejection(rootGroup.state(), origin, "");
       if (follows.isPresent()) {
         return follows;
       }
     }
-    if (settings.attempt(change.author(), now -> taking(now, change))
-        instanceof SettingsDoor.Outcome.NotMade(var kind, var why)) {
+    if (settings.tryChange(change.author(), now -> reserveChange(now, change))
+        instanceof SettingsWriter.Outcome.Failed(var kind, var reason)) {
       // Where it is not known whether the name is taken, the same request may find out.
       return Optional.of(
           Refusals.of(
               kind == Refused.Kind.KIND_UNSPECIFIED ? Refused.Kind.NO_LEADER : kind,
               DomainName.ROOT,
-              why,
+              reason,
               ""));
     }
-    for (var origin : change.made()) {
+    for (var origin : change.created()) {
       // A zone of group 0 that was made before the name was taken is to be seen by now, and none is
       // made there afterwards.
-      boolean exists = everywhere.store().current().get(origin) != null;
-      if (exists || !change.has(placed(origin))) {
-        giveBack(change.author(), change.made(), (_, now) -> change.has(now));
+      boolean exists = rootGroup.store().current().get(origin) != null;
+      if (exists || !change.owns(placed(origin))) {
+        release(change.author(), change.created(), (_, now) -> change.owns(now));
         return Optional.of(
             Refusals.of(
                 Refused.Kind.ZONE_EXISTS,
@@ -225,9 +225,9 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
     return Optional.empty();
   }
 
-  private Optional<SettingsChange.Builder> taking(Settings now, Change change) {
+  private Optional<SettingsChange.Builder> reserveChange(Settings now, NameChange change) {
     var next = SettingsChange.newBuilder();
-    for (var origin : change.made()) {
+    for (var origin : change.created()) {
       if (!now.placedZones().containsKey(origin)) {
         var key = Settings.key(Kind.PLACED_ZONE, origin.toString());
         next.addAbsent(key)
@@ -245,16 +245,16 @@ public record ZoneNames(GroupParts group, GroupParts everywhere, SettingsDoor se
   }
 
   /// Frees names. Where that fails they are free a while later.
-  private void giveBack(
+  private void release(
       String author, Collection<DomainName> origins, BiPredicate<DomainName, PlacedZone> ours)
       throws InterruptedException {
     if (!origins.isEmpty()) {
-      settings.attempt(author, now -> freeing(now, origins, ours));
+      settings.tryChange(author, now -> releaseChange(now, origins, ours));
     }
   }
 
   /// A move that is not over has yet to remove a copy, and has to be known until then.
-  private static Optional<SettingsChange.Builder> freeing(
+  private static Optional<SettingsChange.Builder> releaseChange(
       Settings now, Collection<DomainName> origins, BiPredicate<DomainName, PlacedZone> ours) {
     var next = SettingsChange.newBuilder();
     for (var origin : origins) {

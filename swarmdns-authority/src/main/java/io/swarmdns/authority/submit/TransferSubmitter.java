@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 ///
 /// @param group that the zones are in
 /// @param names the group's
-public record PrimaryDoor(GroupParts group, ZoneNames names, RandomGenerator random) {
+public record TransferSubmitter(GroupContext group, ZoneNameRegistry names, RandomGenerator random) {
 
   /// Makes these changes, the SOA's among them; empty when they are too many for one edit.
   ///
@@ -32,14 +32,14 @@ public record PrimaryDoor(GroupParts group, ZoneNames names, RandomGenerator ran
   public Optional<EditOutcome> change(
       String author, String comment, ZoneVersion base, List<RRsetChange> changes)
       throws InterruptedException {
-    var difference = ImportDifference.message(changes);
+    var difference = ImportDiff.message(changes);
     if (difference.isEmpty()) {
       return Optional.empty();
     }
     var edit =
         edit(author, comment, base.origin(), Optional.of(base), ZoneEdit.newBuilder())
             .addAllDifference(difference.get().getChangesList());
-    return Optional.of(Outcomes.of(group.leader().submit(edit.build())));
+    return Optional.of(EditOutcomes.await(group.leader().submit(edit.build())));
   }
 
   /// Makes a zone this one, whatever it was; what signs it stays where the swarm signs it.
@@ -58,8 +58,8 @@ public record PrimaryDoor(GroupParts group, ZoneNames names, RandomGenerator ran
         base.filter(before -> SerialArithmetic.isAbove(next.serial(), before.serial()))
             .flatMap(before ->
                 isSignedHere
-                    ? ImportDifference.ofData(before, next, ChangesetParser.DIFFERENCE_MAX)
-                    : ImportDifference.between(before, next, ChangesetParser.DIFFERENCE_MAX));
+                    ? ImportDiff.withoutDnssec(before, next, ChangesetParser.DIFFERENCE_MAX)
+                    : ImportDiff.between(before, next, ChangesetParser.DIFFERENCE_MAX));
     if (changes.isPresent()) {
       var outcome = change(author, comment, base.orElseThrow(), changes.get());
       if (outcome.isPresent()) {
@@ -75,12 +75,12 @@ public record PrimaryDoor(GroupParts group, ZoneNames names, RandomGenerator ran
             next.origin(),
             base,
             base.isPresent() ? zone.setReplace(content) : zone.setCreate(content));
-    return names.during(edit.build(), () -> send(edit, next));
+    return names.withNames(edit.build(), () -> send(edit, next));
   }
 
   private EditOutcome send(SubmitRequest.Builder edit, ZoneVersion next)
       throws InterruptedException {
-    try (var stream = ZoneStream.of(next, group.state().uploadDirectory())) {
+    try (var stream = SpooledZone.of(next, group.state().uploadDirectory())) {
       return stream.submit(edit, group.leader());
     } catch (IOException e) {
       return new EditOutcome.Rejected(

@@ -12,35 +12,35 @@ import java.util.Set;
 
 /// What edits and moves have left in a placement group that were interrupted: known by being so for
 /// longer than any of them takes. Belongs to one thread.
-final class Strays {
+final class Orphans {
   /// An upload may take five minutes, and be asked for again.
-  static final Duration PATIENCE = Duration.ofMinutes(15);
+  static final Duration GRACE_PERIOD = Duration.ofMinutes(15);
 
   /// When each was seen first.
-  private final Map<Stray, Long> sinceMillis = new HashMap<>();
+  private final Map<Orphan, Long> sinceMillis = new HashMap<>();
 
   /// Something that does not belong together.
-  sealed interface Stray {
+  sealed interface Orphan {
     DomainName origin();
   }
 
   /// A name that was taken for a zone that was not made, or is gone.
-  record Name(DomainName origin, PlacedZone placed) implements Stray {}
+  record UnusedName(DomainName origin, PlacedZone placed) implements Orphan {}
 
   /// A zone that was made, and nobody was told.
-  record Untold(DomainName origin, PlacedZone placed) implements Stray {}
+  record UnpublishedZone(DomainName origin, PlacedZone placed) implements Orphan {}
 
   /// A zone whose name is free, so that no node looks for it here.
-  record Nameless(DomainName origin) implements Stray {}
+  record UnregisteredZone(DomainName origin) implements Orphan {}
 
   /// A copy of a zone that is elsewhere, of which no move knows any more.
-  record Copy(DomainName origin, PlacedZone placed) implements Stray {}
+  record StaleCopy(DomainName origin, PlacedZone placed) implements Orphan {}
 
   /// A move that nobody goes on with.
-  record Move(DomainName origin, PlacedZone placed) implements Stray {}
+  record StalledMove(DomainName origin, PlacedZone placed) implements Orphan {}
 
   /// What keeps a zone for a move that is over.
-  record Mark(DomainName origin, PlacedZone mark) implements Stray {}
+  record StaleMoveMark(DomainName origin, PlacedZone mark) implements Orphan {}
 
   /// What does not belong together now; some of it is an edit under way.
   ///
@@ -48,46 +48,46 @@ final class Strays {
   /// @param placed where the swarm has its zones
   /// @param zones that the group has
   /// @param marks of the group's own
-  static Set<Stray> in(
+  static Set<Orphan> find(
       int group,
       Map<DomainName, PlacedZone> placed,
       Collection<DomainName> zones,
       Map<DomainName, PlacedZone> marks) {
-    var strays = new HashSet<Stray>();
+    var orphans = new HashSet<Orphan>();
     var there = new HashSet<>(zones);
     placed.forEach((origin, place) -> {
       boolean isThere = there.remove(origin);
       if (place.getGroup() == group) {
         if (!place.getMove().isEmpty()) {
-          strays.add(new Move(origin, place));
+          orphans.add(new StalledMove(origin, place));
         } else if (!isThere) {
-          strays.add(new Name(origin, place));
+          orphans.add(new UnusedName(origin, place));
         } else if (!place.getMaker().isEmpty()) {
-          strays.add(new Untold(origin, place));
+          orphans.add(new UnpublishedZone(origin, place));
         }
       } else if (isThere && place.getMove().isEmpty() && place.getMaker().isEmpty()) {
-        strays.add(new Copy(origin, place));
+        orphans.add(new StaleCopy(origin, place));
       }
     });
     if (group != 0) {
-      there.forEach(origin -> strays.add(new Nameless(origin)));
+      there.forEach(origin -> orphans.add(new UnregisteredZone(origin)));
       marks.forEach((origin, mark) -> {
         var place = placed.getOrDefault(origin, PlacedZone.getDefaultInstance());
         if (!place.getMove().equals(mark.getMove())) {
-          strays.add(new Mark(origin, mark));
+          orphans.add(new StaleMoveMark(origin, mark));
         }
       });
     }
-    return strays;
+    return orphans;
   }
 
   /// Those that have been there for long enough.
-  List<Stray> due(Set<Stray> now, long nowMillis) {
+  List<Orphan> due(Set<Orphan> now, long nowMillis) {
     sinceMillis.keySet().retainAll(now);
-    now.forEach(stray -> sinceMillis.putIfAbsent(stray, nowMillis));
+    now.forEach(orphan -> sinceMillis.putIfAbsent(orphan, nowMillis));
     return now.stream()
         .filter(
-            stray -> nowMillis - sinceMillis.getOrDefault(stray, nowMillis) >= PATIENCE.toMillis())
+            orphan -> nowMillis - sinceMillis.getOrDefault(orphan, nowMillis) >= GRACE_PERIOD.toMillis())
         .toList();
   }
 }

@@ -22,24 +22,24 @@ import org.jspecify.annotations.Nullable;
 
 /// A text that has become a version, under the serial that it will have, or why it has not. Holds
 /// the version until it is closed.
-public final class LoadedText implements AutoCloseable {
+public final class LoadedZoneText implements AutoCloseable {
   private final Optional<ZoneVersion> version;
   private final Optional<Refused> refused;
-  private final boolean otherSerial;
+  private final boolean serialRewritten;
 
-  private LoadedText(
-      Optional<ZoneVersion> version, Optional<Refused> refused, boolean otherSerial) {
+  private LoadedZoneText(
+      Optional<ZoneVersion> version, Optional<Refused> refused, boolean serialRewritten) {
     this.version = version;
     this.refused = refused;
-    this.otherSerial = otherSerial;
+    this.serialRewritten = serialRewritten;
   }
 
   /// Loads a zone under the serial that it will have.
   ///
   /// @param base what it is compared with
   /// @throws IOException when the text cannot be had
-  public static LoadedText load(
-      ZoneSource source, DomainName origin, ImportBase base, ImportStage stage) throws IOException {
+  public static LoadedZoneText load(
+      ZoneSource source, DomainName origin, ImportBase base, ImportTracker stage) throws IOException {
     boolean[] otherSerial = new boolean[1];
     LoadedZone loaded =
         source.load(
@@ -59,14 +59,14 @@ public final class LoadedText implements AutoCloseable {
       loaded = source.load(origin, stage::read, ofText -> ofText);
       otherSerial[0] = false;
     }
-    var merged = loaded.version().map(base::beside);
+    var merged = loaded.version().map(base::mergeWithUpdates);
     if (merged.isPresent()) {
       var version = merged.get().version();
       stage.loaded(version.recordCount());
       stage.warnings(warnings(loaded.problems(), merged.get().left()));
       stage.warning(warning(base, version));
     }
-    return new LoadedText(
+    return new LoadedZoneText(
         merged.map(TextBesideUpdates::version),
         loaded.version().isPresent()
             ? Optional.empty()
@@ -101,9 +101,9 @@ public final class LoadedText implements AutoCloseable {
     if (base.isNew() && !SerialArithmetic.isAbove(version.serial(), last)) {
       return version.origin()
           + " was deleted at serial "
-          + ImportBase.text(last)
+          + ImportBase.serialText(last)
           + ", and this text is signed with serial "
-          + ImportBase.text(version.serial())
+          + ImportBase.serialText(version.serial())
           + ": secondaries keep what they have until it is signed with a higher one";
     }
     return base.version().filter(ZoneVersion::isSigned).isPresent()
@@ -127,7 +127,7 @@ public final class LoadedText implements AutoCloseable {
 
   /// Whether a difference from the base is nothing but a serial that the text does not ask for.
   public boolean isSerialOnly(RRsetChange change) {
-    return otherSerial && Soa.isOfSerialAlone(change);
+    return serialRewritten && Soa.isOfSerialAlone(change);
   }
 
   /// Why the signature of the SOA cannot fit: it was made for another serial, or for another text.
@@ -135,13 +135,13 @@ public final class LoadedText implements AutoCloseable {
     if (!version().isSigned() || base.isSignedHere()) {
       return Optional.empty();
     }
-    if (otherSerial) {
+    if (serialRewritten) {
       return Optional.of(
           Refusals.of(
               Refused.Kind.SERIAL,
               version().origin(),
               "the text is signed, and its serial is not above "
-                  + ImportBase.text(base.serial())
+                  + ImportBase.serialText(base.serial())
                   + ", which the zone has",
               "sign it again with a higher serial"));
     }
