@@ -1,8 +1,8 @@
 package io.swarmdns.admin;
 
-import io.swarmdns.authority.tsig.SharedKey;
-import io.swarmdns.authority.tsig.SignedConversation;
-import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.tsig.TsigSession;
+import io.swarmdns.authority.tsig.TsigSession.Received;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -24,7 +24,7 @@ import org.xbill.DNS.Section;
 /// A secondary on this machine. It has what NOTIFYs bring, unless it is told to lag.
 public final class LoopbackSecondary implements AutoCloseable {
   private final DatagramSocket socket;
-  private final Optional<SharedKey> key;
+  private final Optional<TsigSharedKey> key;
   private final Map<String, SOARecord> soaByZone = new ConcurrentHashMap<>();
 
   /// What it was told.
@@ -40,7 +40,7 @@ public final class LoopbackSecondary implements AutoCloseable {
 
   /// @param port 0: any
   /// @param key without whose signature nothing counts
-  public LoopbackSecondary(int port, Optional<SharedKey> key) throws IOException {
+  public LoopbackSecondary(int port, Optional<TsigSharedKey> key) throws IOException {
     socket = new DatagramSocket(port, InetAddress.getLoopbackAddress());
     this.key = key;
     Thread.ofPlatform().daemon().start(this::run);
@@ -70,14 +70,14 @@ public final class LoopbackSecondary implements AutoCloseable {
     byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
     long now = System.currentTimeMillis() / 1_000;
     var received =
-        SignedConversation.receive(
+        TsigSession.verifyRequest(
             query, name -> key.filter(known -> known.name().equals(name)), now);
     return switch (received) {
-      case Received.Plain(var message) ->
+      case Received.Unsigned(var message) ->
           answer(new Message(message), packet, key.isEmpty()).toWire();
       case Received.Signed(var message, var _, var conversation) ->
           conversation.sign(answer(new Message(message), packet, true).toWire(), now);
-      case Received.Wrong(var refusal, var _) -> refusal;
+      case Received.Rejected(var refusal, var _) -> refusal;
       case Received.Malformed _ -> new byte[0];
     };
   }

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.swarmdns.authority.tsig.KeyAlgorithm;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigAlgorithm;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.ListSecondariesRequest;
@@ -38,8 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Secondaries by the admin service, and what one on this machine hears.
 class SecondaryServersTest {
   private static final String ZONE = "example.org.";
-  private static final SharedKey KEY =
-      new SharedKey(DomainName.parse("transfer"), KeyAlgorithm.HMAC_SHA256, new byte[32]);
+  private static final TsigSharedKey KEY =
+      new TsigSharedKey(DomainName.parse("transfer"), TsigAlgorithm.HMAC_SHA256, new byte[32]);
 
   @TempDir Path directory;
   private TestNode node;

@@ -20,7 +20,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.notify.NotifyService;
@@ -269,7 +269,7 @@ public final class TestNode implements AutoCloseable {
             number -> Optional.ofNullable(groups.get(number)).map(group -> group.context),
             new NotifyService.Network(
                 new NotifyClient(
-                    key -> SharedKey.of(state.settings(), key),
+                    key -> TsigSharedKey.of(state.settings(), key),
                     new SystemSockets(List.of()),
                     clock,
                     random),

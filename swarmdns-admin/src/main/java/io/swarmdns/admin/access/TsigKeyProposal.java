@@ -2,7 +2,7 @@ package io.swarmdns.admin.access;
 
 import io.swarmdns.admin.rpc.Arguments;
 import com.google.protobuf.ByteString;
-import io.swarmdns.authority.tsig.KeyAlgorithm;
+import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest.NewKey;
@@ -21,7 +21,7 @@ import java.util.Optional;
 ///
 /// @param rejection for people: why it cannot be one; empty: it can
 record TsigKeyProposal(Setting setting, String rejection) {
-  private static final String DEFAULT_ALGORITHM = KeyAlgorithm.HMAC_SHA256.toString();
+  private static final String DEFAULT_ALGORITHM = TsigAlgorithm.HMAC_SHA256.toString();
   private static final int SECRET_BYTES_MAX = 1_024;
 
   /// @param random makes the secret, if none is given
@@ -58,17 +58,17 @@ record TsigKeyProposal(Setting setting, String rejection) {
     }
   }
 
-  private static KeyAlgorithm algorithm(String text) {
-    return KeyAlgorithm.named(text)
+  private static TsigAlgorithm algorithm(String text) {
+    return TsigAlgorithm.named(text)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 Arguments.printable(text)
                     + " is not supported: make a new key for both sides, with one of "
-                    + List.of(KeyAlgorithm.values())));
+                    + List.of(TsigAlgorithm.values())));
   }
 
-  private static ByteString secret(KeyAlgorithm algorithm, SecureRandom random) {
-    byte[] secret = new byte[algorithm.bytes()];
+  private static ByteString secret(TsigAlgorithm algorithm, SecureRandom random) {
+    byte[] secret = new byte[algorithm.macBytes()];
     random.nextBytes(secret);
     return ByteString.copyFrom(secret);
   }

@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
@@ -108,7 +108,7 @@ public record PrimaryServerHandler(ZoneLocator places, SettingsWriter settings) 
       return "";
     }
     var name = Arguments.origin(text);
-    if (SharedKey.of(settings.state().settings(), name).isEmpty()) {
+    if (TsigSharedKey.of(settings.state().settings(), name).isEmpty()) {
       throw CallFailure.of(Status.NOT_FOUND, "no key " + name + " here; see swarmctl key list");
     }
     return name.toString();

@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsWriter;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
@@ -46,7 +46,7 @@ public record SecondaryServerHandler(AdminContext context, SettingsWriter settin
   private static Optional<SettingsChange.Builder> addChange(Settings now, Setting added) {
     SettingsWriter.requireLevel(now, FeatureLevel.TRANSFERS);
     var key = added.getSecondary().getKey();
-    if (!key.isEmpty() && SharedKey.of(now, DomainName.parse(key)).isEmpty()) {
+    if (!key.isEmpty() && TsigSharedKey.of(now, DomainName.parse(key)).isEmpty()) {
       throw CallFailure.of(Status.NOT_FOUND, "there is no key " + key + "; see swarmctl key list");
     }
     var before = now.get(Kind.SECONDARY, added.getKey().getName());

@@ -1,7 +1,7 @@
 package io.swarmdns.authority.client;
 
-import io.swarmdns.authority.tsig.SignedConversation;
-import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
+import io.swarmdns.authority.tsig.TsigSession;
+import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.zone.name.Rcode;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -26,7 +26,7 @@ public final class DnsTcpExchange implements AutoCloseable {
   private final TransferLimits limits;
   private final long startNanos = System.nanoTime();
   private final DnsResponseStream stream;
-  private final Optional<SignedConversation> tsig;
+  private final Optional<TsigSession> tsig;
   private final int id;
   private final OutboundQuery question;
   private long bytes;
@@ -38,7 +38,7 @@ public final class DnsTcpExchange implements AutoCloseable {
     this.client = client;
     limits = client.limits();
     id = client.newId();
-    tsig = primary.key().map(SignedConversation::new);
+    tsig = primary.key().map(TsigSession::new);
     byte[] plain = question.message(id);
     byte[] query =
         tsig.map(signing -> signing.sign(plain, client.nowSeconds())).orElse(plain);
@@ -75,8 +75,8 @@ public final class DnsTcpExchange implements AutoCloseable {
       return message;
     }
     try {
-      return tsig.get().open(message, client.nowSeconds());
-    } catch (BadSignature e) {
+      return tsig.get().verifyResponse(message, client.nowSeconds());
+    } catch (TsigException e) {
       throw new TransferFailed(
           primary + " answers with a signature that counts for nothing: " + e.getMessage());
     }

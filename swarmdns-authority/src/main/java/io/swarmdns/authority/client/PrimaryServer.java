@@ -1,7 +1,7 @@
 package io.swarmdns.authority.client;
 
 import io.grpc.Channel;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import java.util.Optional;
 
 /// A server that a zone comes from.
@@ -11,10 +11,10 @@ import java.util.Optional;
 /// @param proxy the node that connects to it; empty: this one
 public record PrimaryServer(
     ServerAddress address,
-    Optional<SharedKey> key,
+    Optional<TsigSharedKey> key,
     Optional<XotAuthentication> tlsAuth,
     Optional<Channel> proxy) {
-  public PrimaryServer(ServerAddress address, Optional<SharedKey> key, Optional<XotAuthentication> tlsAuth) {
+  public PrimaryServer(ServerAddress address, Optional<TsigSharedKey> key, Optional<XotAuthentication> tlsAuth) {
     this(address, key, tlsAuth, Optional.empty());
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.client;
 
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public record RRsetClient(DnsClient client) {
   /// Records with a zone's name; those of a zone that a server does not have are none.
   ///
   /// @param key signs the question; empty: nothing does
-  public Result query(ServerAddress server, Optional<SharedKey> key, DomainName zone, int type)
+  public Result query(ServerAddress server, Optional<TsigSharedKey> key, DomainName zone, int type)
       throws TransferFailed {
     var question = new OutboundQuery.Records(zone, type);
     var primary = new PrimaryServer(server, key, Optional.empty());

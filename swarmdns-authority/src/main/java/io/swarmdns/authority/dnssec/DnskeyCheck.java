@@ -1,6 +1,6 @@
 package io.swarmdns.authority.dnssec;
 
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
@@ -68,7 +68,7 @@ public record DnskeyCheck(
     var questions = new ArrayList<Callable<KeysAtServer>>();
     nodes.get().forEach((name, at) -> questions.add(() -> query(name, at, Optional.empty(), wanted)));
     for (var server : NotifySet.of(cluster.get()).of(zone.origin())) {
-      var key = server.options().key().flatMap(name -> SharedKey.of(cluster.get(), name));
+      var key = server.options().key().flatMap(name -> TsigSharedKey.of(cluster.get(), name));
       questions.add(() -> query(server.address().toString(), server.address(), key, wanted));
     }
     var all = new ArrayList<KeysAtServer>();
@@ -99,7 +99,7 @@ public record DnskeyCheck(
   }
 
   private KeysAtServer query(
-      String name, ServerAddress server, Optional<SharedKey> key, Expected wanted) {
+      String name, ServerAddress server, Optional<TsigSharedKey> key, Expected wanted) {
     var result = KeysAtServer.newBuilder().setServer(name);
     try {
       var soa = client.query(server, key, wanted.zone(), RrType.SOA).records();

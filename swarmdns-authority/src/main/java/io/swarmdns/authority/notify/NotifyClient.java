@@ -4,9 +4,9 @@ import io.swarmdns.authority.client.QueryBuilder;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.client.ClientSockets;
 import io.swarmdns.authority.client.TcpFraming;
-import io.swarmdns.authority.tsig.SharedKey;
-import io.swarmdns.authority.tsig.SignedConversation;
-import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
+import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.tsig.TsigSession;
+import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetData;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 ///
 /// @param keys of the swarm, by name
 public record NotifyClient(
-    Function<DomainName, Optional<SharedKey>> keys,
+    Function<DomainName, Optional<TsigSharedKey>> keys,
     ClientSockets sockets,
     InstantSource clock,
     SecureRandom random) {
@@ -48,29 +48,29 @@ public record NotifyClient(
     if (name.isPresent() && key.isEmpty()) {
       return new SecondaryReply.NoResponse("is not asked: this cluster has no key " + name.get());
     }
-    var reply = exchangeUdp(server.address(), message, key.map(SignedConversation::new));
+    var reply = exchangeUdp(server.address(), message, key.map(TsigSession::new));
     return step == NotifyAction.ASK && reply instanceof SecondaryReply.Refused
-        ? exchangeTcp(server.address(), message, key.map(SignedConversation::new)).orElse(reply)
+        ? exchangeTcp(server.address(), message, key.map(TsigSession::new)).orElse(reply)
         : reply;
   }
 
   /// Asks once more where Knot tells the serial of a catalog. Empty when nothing comes of it.
   private Optional<SecondaryReply> exchangeTcp(
-      ServerAddress to, byte[] message, Optional<SignedConversation> tsig) {
+      ServerAddress to, byte[] message, Optional<TsigSession> tsig) {
     byte[] sent = tsig.map(it -> it.sign(message, seconds())).orElse(message);
     try (var socket = sockets.connect(to, Duration.ofMillis(TIMEOUT_MILLIS))) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       TcpFraming.send(socket, sent);
       byte[] answer = TcpFraming.receive(socket);
       return NotifyMessage.parseReply(
-          message, tsig.isPresent() ? tsig.get().open(answer, seconds()) : answer);
-    } catch (IOException | BadSignature e) {
+          message, tsig.isPresent() ? tsig.get().verifyResponse(answer, seconds()) : answer);
+    } catch (IOException | TsigException e) {
       return Optional.empty();
     }
   }
 
   private SecondaryReply exchangeUdp(
-      ServerAddress to, byte[] message, Optional<SignedConversation> tsig) {
+      ServerAddress to, byte[] message, Optional<TsigSession> tsig) {
     byte[] sent = tsig.map(it -> it.sign(message, seconds())).orElse(message);
     try (var socket = sockets.openUdp(to)) {
       socket.send(new DatagramPacket(sent, sent.length));
@@ -85,7 +85,7 @@ public record NotifyClient(
   /// Waits for the answer. What does not fit, or is signed by nobody who may, could be anybody's:
   /// the right one may come after it.
   private SecondaryReply await(
-      DatagramSocket socket, byte[] query, Optional<SignedConversation> tsig)
+      DatagramSocket socket, byte[] query, Optional<TsigSession> tsig)
       throws IOException {
     SecondaryReply otherwise = new SecondaryReply.NoResponse("does not answer");
     long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000L;
@@ -108,12 +108,12 @@ public record NotifyClient(
       }
       try {
         byte[] plain =
-            tsig.isPresent() ? tsig.get().open(answer, seconds()) : answer;
+            tsig.isPresent() ? tsig.get().verifyResponse(answer, seconds()) : answer;
         var reply = NotifyMessage.parseReply(query, plain);
         if (reply.isPresent()) {
           return reply.get();
         }
-      } catch (BadSignature e) {
+      } catch (TsigException e) {
         return new SecondaryReply.Refused("answers, but " + e.getMessage());
       }
     }

@@ -8,8 +8,8 @@ import io.swarmdns.authority.client.DnsTcpExchange;
 import io.swarmdns.authority.client.OutboundQuery;
 import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.client.TransferLimits;
-import io.swarmdns.authority.tsig.SignedConversation;
-import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
+import io.swarmdns.authority.tsig.TsigSession;
+import io.swarmdns.authority.tsig.TsigSession.TsigException;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Soa;
@@ -90,7 +90,7 @@ record SoaCheck(DnsClient line) {
   private Optional<Answer> byUdp(PrimaryServer primary, OutboundQuery question, Duration wait)
       throws TransferFailed {
     int id = line.newId();
-    var conversation = primary.key().map(SignedConversation::new);
+    var conversation = primary.key().map(TsigSession::new);
     byte[] plain = question.message(id);
     byte[] query = conversation.map(key -> key.sign(plain, line.nowSeconds())).orElse(plain);
     try (var socket = line.openUdp(primary)) {
@@ -127,14 +127,14 @@ record SoaCheck(DnsClient line) {
       PrimaryServer primary,
       OutboundQuery question,
       int id,
-      Optional<SignedConversation> conversation,
+      Optional<TsigSession> conversation,
       byte[] message)
       throws TransferFailed {
     var reader = new DnsResponseReader();
     try {
       reader.beginResponse(
-          conversation.isEmpty() ? message : conversation.get().open(message, line.nowSeconds()));
-    } catch (BadSignature e) {
+          conversation.isEmpty() ? message : conversation.get().verifyResponse(message, line.nowSeconds()));
+    } catch (TsigException e) {
       return Optional.empty(); // by TCP it is told, and nobody can have made it up
     }
     if (reader.isTruncated()) {

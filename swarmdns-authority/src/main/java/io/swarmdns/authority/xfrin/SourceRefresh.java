@@ -5,7 +5,7 @@ import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.client.XotAuthentication;
 import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.jobs.ZoneLocks;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.xfrin.ZoneRefresh.Outcome;
@@ -88,7 +88,7 @@ record SourceRefresh(
       Runnable received)
       throws InterruptedException {
     var name = Optional.of(source.getKey()).filter(key -> !key.isEmpty()).map(DomainName::parse);
-    var key = name.flatMap(known -> SharedKey.of(swarm, known));
+    var key = name.flatMap(known -> TsigSharedKey.of(swarm, known));
     if (name.isPresent() && key.isEmpty()) {
       return new Outcome.Failed("this cluster has no key " + name.get() + " (any more)");
     }
@@ -109,7 +109,7 @@ record SourceRefresh(
     return contact.hasSerial() ? OptionalInt.of(contact.getSerial()) : OptionalInt.empty();
   }
 
-  private static List<PrimaryServer> primaries(PrimarySource source, Optional<SharedKey> key) {
+  private static List<PrimaryServer> primaries(PrimarySource source, Optional<TsigSharedKey> key) {
     return source.getAddressesList().stream()
         .map(address -> new PrimaryServer(ServerAddress.parse(address), key, XotAuthentication.of(source)))
         .toList();

@@ -1,9 +1,9 @@
 package io.swarmdns.authority.xfrin;
 
 import io.swarmdns.authority.client.PrimaryServer;
-import io.swarmdns.authority.tsig.SharedKey;
-import io.swarmdns.authority.tsig.SignedConversation;
-import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.tsig.TsigSession;
+import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.client.ServerAddress;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -34,7 +34,7 @@ final class ScriptedPrimary implements AutoCloseable {
   }
 
   /// @param key that questions are signed with; empty: they are not
-  ScriptedPrimary(Optional<SharedKey> key, Script script) throws IOException {
+  ScriptedPrimary(Optional<TsigSharedKey> key, Script script) throws IOException {
     listening = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     Thread.ofVirtual()
         .start(() -> {
@@ -48,7 +48,7 @@ final class ScriptedPrimary implements AutoCloseable {
         });
   }
 
-  PrimaryServer as(Optional<SharedKey> key) {
+  PrimaryServer as(Optional<TsigSharedKey> key) {
     return new PrimaryServer(
         new ServerAddress(listening.getInetAddress(), listening.getLocalPort()),
         key,
@@ -59,9 +59,9 @@ final class ScriptedPrimary implements AutoCloseable {
   static final class Answer {
     final Message question;
     private final OutputStream out;
-    private final Optional<SignedConversation> conversation;
+    private final Optional<TsigSession> conversation;
 
-    Answer(Socket socket, Optional<SharedKey> key) throws IOException {
+    Answer(Socket socket, Optional<TsigSharedKey> key) throws IOException {
       var in = new DataInputStream(socket.getInputStream());
       byte[] query = new byte[in.readUnsignedShort()];
       in.readFully(query);
@@ -69,8 +69,8 @@ final class ScriptedPrimary implements AutoCloseable {
       out = socket.getOutputStream();
       long now = System.currentTimeMillis() / 1_000;
       conversation =
-          SignedConversation.receive(query, _ -> key, now) instanceof Received.Signed signed
-              ? Optional.of(signed.conversation())
+          TsigSession.verifyRequest(query, _ -> key, now) instanceof Received.Signed signed
+              ? Optional.of(signed.session())
               : Optional.empty();
     }
 

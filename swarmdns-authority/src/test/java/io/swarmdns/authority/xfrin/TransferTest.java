@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.tsig.KeyAlgorithm;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigAlgorithm;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.xfrin.ScriptedPrimary.Script;
 import io.swarmdns.authority.xfrin.Transfer.Received;
@@ -35,8 +35,8 @@ class TransferTest {
   private static final String NS = "z.example. 60 NS ns.z.example.";
   private static final String WWW = "www.z.example. 60 A 192.0.2.1";
   private static final String OTHER = "other.z.example. 60 A 192.0.2.2";
-  private static final SharedKey KEY =
-      new SharedKey(DomainName.parse("k.example"), KeyAlgorithm.HMAC_SHA256, new byte[32]);
+  private static final TsigSharedKey KEY =
+      new TsigSharedKey(DomainName.parse("k.example"), TsigAlgorithm.HMAC_SHA256, new byte[32]);
 
   /// The machine may be slow, and primaries are.
   private Duration patience = Duration.ofSeconds(60);
@@ -54,7 +54,7 @@ class TransferTest {
   }
 
   /// @param theirs key of the primary
-  private Received.Whole whole(Optional<SharedKey> ours, Optional<SharedKey> theirs, Script script)
+  private Received.Whole whole(Optional<TsigSharedKey> ours, Optional<TsigSharedKey> theirs, Script script)
       throws Exception {
     try (var primary = new ScriptedPrimary(theirs, script)) {
       return transfer().whole(primary.as(ours), ZONE);

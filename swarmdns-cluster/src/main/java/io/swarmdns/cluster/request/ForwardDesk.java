@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.update.ForwardedUpdate;

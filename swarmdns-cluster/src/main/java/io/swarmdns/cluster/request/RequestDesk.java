@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.tsig.SharedKey;
-import io.swarmdns.authority.tsig.SignedConversation;
-import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.authority.tsig.TsigSharedKey;
+import io.swarmdns.authority.tsig.TsigSession;
+import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.state.Settings;
@@ -85,7 +85,7 @@ public record RequestDesk(
   /// @param sink takes the messages of the answer
   public End answer(byte[] message, Client client, AnswerSink sink) throws InterruptedException {
     var now = settings.get();
-    var received = SignedConversation.receive(message, name -> SharedKey.of(now, name), seconds());
+    var received = TsigSession.verifyRequest(message, name -> TsigSharedKey.of(now, name), seconds());
     var forwarded = forwards.answer(message, received, client);
     if (forwarded.isPresent()) {
       sink.send(forwarded.get());
@@ -93,7 +93,7 @@ public record RequestDesk(
     }
     return switch (received) {
       case Received.Malformed _ -> malformed(message, client, sink);
-      case Received.Wrong(byte[] answer, String why) -> {
+      case Received.Rejected(byte[] answer, String why) -> {
         counts.refused();
         WRONG_SIGNATURES.warn(
             "{} is refused{}: {}",
@@ -103,7 +103,7 @@ public record RequestDesk(
         sink.send(answer);
         yield End.ANSWERED;
       }
-      case Received.Plain(byte[] plain) ->
+      case Received.Unsigned(byte[] plain) ->
           answer(message, plain, client, new Requester(client.address(), Optional.empty()), sink);
       case Received.Signed(byte[] plain, var key, var conversation) ->
           answer(
@@ -130,9 +130,9 @@ public record RequestDesk(
   }
 
   /// With a signature an answer may be too large for a datagram.
-  private static byte[] fitted(byte[] answer, byte[] query, Client client, SharedKey key) {
+  private static byte[] fitted(byte[] answer, byte[] query, Client client, TsigSharedKey key) {
     return client.transport() == Transport.UDP
-        ? Request.of(query).map(it -> it.fitted(answer, key.signatureBytes())).orElse(answer)
+        ? Request.of(query).map(it -> it.fitted(answer, key.recordBytes())).orElse(answer)
         : answer;
   }
 

@@ -6,7 +6,7 @@ import io.swarmdns.authority.catalog.CatalogScheduler;
 import io.swarmdns.authority.catalog.CatalogContext;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.jobs.ZoneLocks;
-import io.swarmdns.authority.tsig.SharedKey;
+import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.NotifyClient;
 import io.swarmdns.authority.notify.SecondaryState;
@@ -167,7 +167,7 @@ final class OtherServers {
   private NotifyService secondaries(SwarmParts parts) {
     var line =
         new NotifyClient(
-            key -> SharedKey.of(parts.state().settings(), key),
+            key -> TsigSharedKey.of(parts.state().settings(), key),
             sockets,
             parts.clock(),
             parts.random());

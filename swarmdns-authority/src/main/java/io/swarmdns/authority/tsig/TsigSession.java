@@ -11,10 +11,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// A query and its answers, each signed together with the signature before it (RFC 8945). One side
-/// of it: a server's begins with [#receive], a client's with its key. Not thread-safe.
+/// of it: a server's begins with [#verifyRequest], a client's with its key. Not thread-safe.
 ///
 /// Messages are bytes, since those of a transfer are many and large.
-public final class SignedConversation {
+public final class TsigSession {
   /// How far clocks may differ (RFC 8945 §10).
   private static final int FUDGE_SECONDS = 300;
 
@@ -22,21 +22,21 @@ public final class SignedConversation {
   private static final int UNSIGNED_MAX = 99;
 
   /// Of a signature that was cut.
-  private static final int LEAST_BYTES = 10;
+  private static final int MAC_BYTES_MIN = 10;
 
   private static final int BADSIG = 16;
   private static final int BADKEY = 17;
   private static final int BADTIME = 18;
   private static final int BADTRUNC = 22;
 
-  private final SharedKey key;
+  private final TsigSharedKey key;
   private final Mac mac;
-  private byte[] former = new byte[0];
-  private boolean hasAnswered;
-  private int unsigned;
+  private byte[] previousMac = new byte[0];
+  private boolean hasResponded;
+  private int unsignedCount;
 
   /// A client's side, before its query.
-  public SignedConversation(SharedKey key) {
+  public TsigSession(TsigSharedKey key) {
     this.key = key;
     try {
       mac = Mac.getInstance(key.algorithm().javaName());
@@ -49,17 +49,17 @@ public final class SignedConversation {
   /// What a server has been sent.
   public sealed interface Received {
     /// A message without a signature.
-    record Plain(byte[] message) implements Received {}
+    record Unsigned(byte[] message) implements Received {}
 
     /// A message that the key's owner has signed, here without the signature.
-    record Signed(byte[] message, SharedKey key, SignedConversation conversation)
+    record Signed(byte[] message, TsigSharedKey key, TsigSession session)
         implements Received {}
 
     /// A signature that counts for nothing.
     ///
-    /// @param answer what the client is told
-    /// @param why for the log
-    record Wrong(byte[] answer, String why) implements Received {}
+    /// @param response what the client is told
+    /// @param reason for the log
+    record Rejected(byte[] response, String reason) implements Received {}
 
     /// Not a DNS message, or its signature is none: FORMERR.
     record Malformed() implements Received {}
@@ -68,21 +68,21 @@ public final class SignedConversation {
   /// Reads a query.
   ///
   /// @param keys those that are known here
-  public static Received receive(
-      byte[] message, Function<DomainName, Optional<SharedKey>> keys, long nowSeconds) {
-    Optional<SignatureRecord> found;
+  public static Received verifyRequest(
+      byte[] message, Function<DomainName, Optional<TsigSharedKey>> keys, long nowSeconds) {
+    Optional<TsigRecord> found;
     try {
-      found = SignatureRecord.in(message);
+      found = TsigRecord.find(message);
     } catch (IllegalArgumentException e) {
       return new Received.Malformed();
     }
     if (found.isEmpty()) {
-      return new Received.Plain(message);
+      return new Received.Unsigned(message);
     }
     var signature = found.get();
     var key = keys.apply(signature.key());
     if (key.isEmpty() || !signature.algorithm().equals(key.get().algorithm().wireName())) {
-      String why =
+      String reason =
           key.isEmpty()
               ? "the key " + signature.key() + " is not known here: see swarmctl key list"
               : "the client uses the key "
@@ -90,25 +90,25 @@ public final class SignedConversation {
                   + " with "
                   + signature.algorithm()
                   + ": name the algorithm in its configuration, too";
-      return new Received.Wrong(signature.refusal(message, BADKEY), why);
+      return new Received.Rejected(signature.errorResponse(message, BADKEY), reason);
     }
-    if (!isWhole(signature, key.get())) {
+    if (!hasValidMacLength(signature, key.get())) {
       return new Received.Malformed();
     }
-    var conversation = new SignedConversation(key.get());
-    byte[] plain = signature.without(message);
-    int error = conversation.check(plain, signature, nowSeconds);
+    var tsig = new TsigSession(key.get());
+    byte[] plain = signature.removeFrom(message);
+    int error = tsig.verifyMac(plain, signature, nowSeconds);
     return switch (error) {
-      case 0 -> new Received.Signed(plain, key.get(), conversation);
+      case 0 -> new Received.Signed(plain, key.get(), tsig);
       case BADTIME ->
-          new Received.Wrong(
-              conversation.badTime(signature, plain, nowSeconds),
+          new Received.Rejected(
+              tsig.badTime(signature, plain, nowSeconds),
               "the client's clock is "
-                  + Math.abs(signature.seconds() - nowSeconds)
-                  + (signature.seconds() < nowSeconds ? " s behind" : " s ahead"));
+                  + Math.abs(signature.timeSigned() - nowSeconds)
+                  + (signature.timeSigned() < nowSeconds ? " s behind" : " s ahead"));
       default ->
-          new Received.Wrong(
-              signature.refusal(message, error),
+          new Received.Rejected(
+              signature.errorResponse(message, error),
               "the client has another secret for the key "
                   + key.get()
                   + " than swarmctl key show prints");
@@ -116,40 +116,40 @@ public final class SignedConversation {
   }
 
   /// RFC 8945 §5.2.2.1: whether it has as many bytes as it may. Some are cut, to half at most.
-  private static boolean isWhole(SignatureRecord signature, SharedKey key) {
+  private static boolean hasValidMacLength(TsigRecord signature, TsigSharedKey key) {
     int bytes = signature.mac().length;
-    int most = key.algorithm().bytes();
-    return bytes <= most && bytes >= Math.max(LEAST_BYTES, most / 2);
+    int most = key.algorithm().macBytes();
+    return bytes <= most && bytes >= Math.max(MAC_BYTES_MIN, most / 2);
   }
 
   /// Checks the next message of the other side; 0 when it is good.
-  private int check(byte[] plain, SignatureRecord signature, long nowSeconds) {
-    byte[] said = signature.mac();
-    byte[] expected = Arrays.copyOf(digest(plain, signature), said.length);
-    if (!MessageDigest.isEqual(said, expected)) {
+  private int verifyMac(byte[] plain, TsigRecord signature, long nowSeconds) {
+    byte[] received = signature.mac();
+    byte[] expected = Arrays.copyOf(digest(plain, signature), received.length);
+    if (!MessageDigest.isEqual(received, expected)) {
       return BADSIG;
     }
-    former = said;
-    return Math.abs(signature.seconds() - nowSeconds) > signature.fudge() ? BADTIME : 0;
+    previousMac = received;
+    return Math.abs(signature.timeSigned() - nowSeconds) > signature.fudge() ? BADTIME : 0;
   }
 
   /// RFC 8945 §4.3 and §5.3.1: the signature before, the message with the ID that it had then, and
   /// what the record says; of later answers of many, only its times.
-  private byte[] digest(byte[] plain, SignatureRecord signature) {
-    if (former.length > 0) {
-      updateWithFormer();
+  private byte[] digest(byte[] plain, TsigRecord signature) {
+    if (previousMac.length > 0) {
+      addPreviousMac();
     }
-    mac.update((byte) (signature.id() >> 8));
-    mac.update((byte) signature.id());
+    mac.update((byte) (signature.originalId() >> 8));
+    mac.update((byte) signature.originalId());
     mac.update(plain, 2, plain.length - 2);
-    mac.update(hasAnswered ? signature.times() : signature.variables());
+    mac.update(hasResponded ? signature.timers() : signature.variables());
     return mac.doFinal();
   }
 
-  private void updateWithFormer() {
-    mac.update((byte) (former.length >> 8));
-    mac.update((byte) former.length);
-    mac.update(former);
+  private void addPreviousMac() {
+    mac.update((byte) (previousMac.length >> 8));
+    mac.update((byte) previousMac.length);
+    mac.update(previousMac);
   }
 
   /// Signs the next message of this side.
@@ -162,7 +162,7 @@ public final class SignedConversation {
   private byte[] sign(byte[] message, long nowSeconds, int error, byte[] other) {
     int id = ByteBuffer.wrap(message).getShort() & 0xffff;
     var unsignedRecord =
-        new SignatureRecord(
+        new TsigRecord(
             key.name(),
             key.algorithm().wireName(),
             nowSeconds,
@@ -174,74 +174,74 @@ public final class SignedConversation {
             message.length);
     boolean isQuery = (message[2] & 0x80) == 0;
     byte[] signature = digest(message, unsignedRecord);
-    former = signature;
-    hasAnswered = !isQuery;
-    return unsignedRecord.with(signature).addedTo(message);
+    previousMac = signature;
+    hasResponded = !isQuery;
+    return unsignedRecord.withMac(signature).appendTo(message);
   }
 
   /// RFC 8945 §5.2.3: whose clock is wrong gets a signed answer with this one's time.
-  private byte[] badTime(SignatureRecord asked, byte[] plain, long nowSeconds) {
+  private byte[] badTime(TsigRecord asked, byte[] plain, long nowSeconds) {
     byte[] now = ByteBuffer.allocate(8).putLong(nowSeconds).array();
     return sign(
-        SignatureRecord.notAuth(plain), asked.seconds(), BADTIME, Arrays.copyOfRange(now, 2, 8));
+        TsigRecord.notAuth(plain), asked.timeSigned(), BADTIME, Arrays.copyOfRange(now, 2, 8));
   }
 
   /// Checks the next answer to this client.
   ///
   /// @return the message without its signature
-  /// @throws BadSignature with the reason
-  public byte[] open(byte[] message, long nowSeconds) throws BadSignature {
-    Optional<SignatureRecord> found;
+  /// @throws TsigException with the reason
+  public byte[] verifyResponse(byte[] message, long nowSeconds) throws TsigException {
+    Optional<TsigRecord> found;
     try {
-      found = SignatureRecord.in(message);
+      found = TsigRecord.find(message);
     } catch (IllegalArgumentException e) {
-      throw new BadSignature("a malformed message");
+      throw new TsigException("a malformed message");
     }
     if (found.isEmpty()) {
-      if (!hasAnswered || ++unsigned > UNSIGNED_MAX) {
+      if (!hasResponded || ++unsignedCount > UNSIGNED_MAX) {
         int rcode = message[3] & 0xf;
-        throw new BadSignature(
+        throw new TsigException(
             "an answer that is not signed" + (rcode == 0 ? "" : ", with response code " + rcode));
       }
-      skip(message);
+      addUnsigned(message);
       return message;
     }
     var signature = found.get();
     if (signature.error() != 0 && signature.mac().length == 0) {
-      throw new BadSignature(meaning(signature.error()));
+      throw new TsigException(errorText(signature.error()));
     }
     if (!signature.key().equals(key.name())
         || !signature.algorithm().equals(key.algorithm().wireName())) {
-      throw new BadSignature("an answer signed by another key, " + signature.key());
+      throw new TsigException("an answer signed by another key, " + signature.key());
     }
-    if (!isWhole(signature, key)) {
-      throw new BadSignature("a signature of " + signature.mac().length + " bytes");
+    if (!hasValidMacLength(signature, key)) {
+      throw new TsigException("a signature of " + signature.mac().length + " bytes");
     }
-    byte[] plain = signature.without(message);
-    int error = check(plain, signature, nowSeconds);
+    byte[] plain = signature.removeFrom(message);
+    int error = verifyMac(plain, signature, nowSeconds);
     if (error != 0 || signature.error() != 0) {
-      throw new BadSignature(meaning(error != 0 ? error : signature.error()));
+      throw new TsigException(errorText(error != 0 ? error : signature.error()));
     }
-    hasAnswered = true;
-    unsigned = 0;
+    hasResponded = true;
+    unsignedCount = 0;
     return plain;
   }
 
   /// An unsigned message between two signed ones is part of what the next signature covers.
-  private void skip(byte[] message) {
-    if (unsigned == 1) {
-      updateWithFormer();
-      former = new byte[0];
+  private void addUnsigned(byte[] message) {
+    if (unsignedCount == 1) {
+      addPreviousMac();
+      previousMac = new byte[0];
     }
     mac.update(message);
   }
 
   /// Whether the last answer was signed, as the last of a transfer must be.
   public boolean isComplete() {
-    return unsigned == 0;
+    return unsignedCount == 0;
   }
 
-  private String meaning(int error) {
+  private String errorText(int error) {
     return switch (error) {
       case BADKEY -> "the other side does not know the key " + key;
       case BADSIG -> "the secrets of " + key + " differ";
@@ -252,11 +252,11 @@ public final class SignedConversation {
   }
 
   /// Why an answer cannot be believed.
-  public static final class BadSignature extends Exception {
+  public static final class TsigException extends Exception {
     private static final long serialVersionUID = 1;
 
-    BadSignature(String why) {
-      super(why);
+    TsigException(String reason) {
+      super(reason);
     }
   }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
-import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.authority.tsig.TsigSession.TsigException;
+import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.zone.name.DomainName;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -24,7 +24,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// Whatever is signed comes back as it was, and whatever was changed on its way is not believed.
-final class SignedMessageFuzzTest {
+final class TsigFuzzTest {
   private static final long NOW = 1_800_000_000L;
   private static final int HEADER_BYTES = 12;
 
@@ -33,11 +33,11 @@ final class SignedMessageFuzzTest {
 
   private static final int CASE = 0x20;
 
-  private static final SharedKey KEY =
-      new SharedKey(
-          DomainName.parse("transfer.z.example"), KeyAlgorithm.HMAC_SHA256, new byte[] {1, 2, 3});
+  private static final TsigSharedKey KEY =
+      new TsigSharedKey(
+          DomainName.parse("transfer.z.example"), TsigAlgorithm.HMAC_SHA256, new byte[] {1, 2, 3});
 
-  private static Optional<SharedKey> key(DomainName name) {
+  private static Optional<TsigSharedKey> key(DomainName name) {
     return Optional.of(KEY).filter(key -> key.name().equals(name));
   }
 
@@ -55,7 +55,7 @@ final class SignedMessageFuzzTest {
   }
 
   static Stream<byte[]> signed() {
-    return messages().map(plain -> new SignedConversation(KEY).sign(plain, NOW));
+    return messages().map(plain -> new TsigSession(KEY).sign(plain, NOW));
   }
 
   static Stream<byte[]> changed() {
@@ -72,35 +72,35 @@ final class SignedMessageFuzzTest {
 
   @MethodSource("signed")
   @FuzzTest
-  void aSignatureIsTheSameOnceItWasWritten(byte[] bytes) {
-    Optional<SignatureRecord> found;
+  void aTsigRecordSurvivesARoundTrip(byte[] bytes) {
+    Optional<TsigRecord> found;
     try {
-      found = SignatureRecord.in(bytes);
+      found = TsigRecord.find(bytes);
     } catch (IllegalArgumentException e) {
       assertTrue(
-          SignedConversation.receive(bytes, SignedMessageFuzzTest::key, NOW)
+          TsigSession.verifyRequest(bytes, TsigFuzzTest::key, NOW)
               instanceof Received.Malformed);
       return;
     }
-    switch (SignedConversation.receive(bytes, SignedMessageFuzzTest::key, NOW)) {
-      case Received.Plain(byte[] message) -> {
+    switch (TsigSession.verifyRequest(bytes, TsigFuzzTest::key, NOW)) {
+      case Received.Unsigned(byte[] message) -> {
         assertTrue(found.isEmpty());
         assertArrayEquals(bytes, message);
       }
-      case Received.Wrong(byte[] answer, String why) -> {
-        assertFalse(why.isEmpty());
-        assertEquals(found.orElseThrow().key(), SignatureRecord.in(answer).orElseThrow().key());
+      case Received.Rejected(byte[] answer, String reason) -> {
+        assertFalse(reason.isEmpty());
+        assertEquals(found.orElseThrow().key(), TsigRecord.find(answer).orElseThrow().key());
       }
       case Received.Signed _, Received.Malformed _ -> assertTrue(found.isPresent());
     }
     found.ifPresent(record -> {
-      byte[] plain = record.without(bytes);
-      byte[] again = record.addedTo(plain);
-      var read = SignatureRecord.in(again).orElseThrow();
+      byte[] plain = record.removeFrom(bytes);
+      byte[] again = record.appendTo(plain);
+      var read = TsigRecord.find(again).orElseThrow();
       assertArrayEquals(record.variables(), read.variables());
       assertArrayEquals(record.mac(), read.mac());
-      assertEquals(record.id(), read.id());
-      assertArrayEquals(plain, read.without(again));
+      assertEquals(record.originalId(), read.originalId());
+      assertArrayEquals(plain, read.removeFrom(again));
     });
   }
 
@@ -108,15 +108,15 @@ final class SignedMessageFuzzTest {
   /// this server has made of it, and capital letters in the names of the signature.
   @MethodSource("changed")
   @FuzzTest
-  void aChangedMessageIsNotBelieved(byte[] bytes) {
+  void aModifiedMessageIsRejected(byte[] bytes) {
     if (bytes.length < CHANGE_BYTES + HEADER_BYTES || bytes[2] == 0) {
       return;
     }
     byte[] plain = Arrays.copyOfRange(bytes, CHANGE_BYTES, bytes.length);
     plain[2] &= 0x7f;
-    var client = new SignedConversation(KEY);
+    var client = new TsigSession(KEY);
     byte[] query = client.sign(plain, NOW);
-    if (!(SignedConversation.receive(query, SignedMessageFuzzTest::key, NOW)
+    if (!(TsigSession.verifyRequest(query, TsigFuzzTest::key, NOW)
         instanceof Received.Signed(byte[] message, var _, var server))) {
       return; // what was signed was no message
     }
@@ -125,7 +125,7 @@ final class SignedMessageFuzzTest {
     byte[] changed = changed(query, at, bytes[2]);
     assertEquals(
         isHarmless(query, plain.length, at, bytes[2]),
-        SignedConversation.receive(changed, SignedMessageFuzzTest::key, NOW)
+        TsigSession.verifyRequest(changed, TsigFuzzTest::key, NOW)
             instanceof Received.Signed);
 
     plain[2] |= (byte) 0x80;
@@ -133,7 +133,7 @@ final class SignedMessageFuzzTest {
     at %= answer.length;
     assertEquals(
         isHarmless(answer, plain.length, at, bytes[2]),
-        isBelieved(client, changed(answer, at, bytes[2])));
+        verifies(client, changed(answer, at, bytes[2])));
   }
 
   private static byte[] changed(byte[] message, int at, byte by) {
@@ -159,11 +159,11 @@ final class SignedMessageFuzzTest {
     return at < owner || at >= data && at < data + KEY.algorithm().wireName().wireLength();
   }
 
-  private static boolean isBelieved(SignedConversation client, byte[] answer) {
+  private static boolean verifies(TsigSession client, byte[] answer) {
     try {
-      client.open(answer, NOW);
+      client.verifyResponse(answer, NOW);
       return true;
-    } catch (BadSignature e) {
+    } catch (TsigException e) {
       assertFalse(String.valueOf(e.getMessage()).isEmpty());
       return false;
     }

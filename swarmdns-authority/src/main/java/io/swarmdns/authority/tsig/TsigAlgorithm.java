@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// How messages are signed: what RFC 8945 §6 asks for, without MD5.
-public enum KeyAlgorithm {
+public enum TsigAlgorithm {
   HMAC_SHA1("HmacSHA1", 20),
   HMAC_SHA224("HmacSHA224", 28),
   HMAC_SHA256("HmacSHA256", 32),
@@ -14,15 +14,15 @@ public enum KeyAlgorithm {
   HMAC_SHA512("HmacSHA512", 64);
 
   private final String javaName;
-  private final int bytes;
+  private final int macBytes;
 
-  KeyAlgorithm(String javaName, int bytes) {
+  TsigAlgorithm(String javaName, int macBytes) {
     this.javaName = javaName;
-    this.bytes = bytes;
+    this.macBytes = macBytes;
   }
 
   /// From `hmac-sha256`, in any case, with or without a final dot.
-  public static Optional<KeyAlgorithm> named(String name) {
+  public static Optional<TsigAlgorithm> named(String name) {
     String plain = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
     return Arrays.stream(values()).filter(each -> each.toString().equals(plain)).findFirst();
   }
@@ -33,8 +33,8 @@ public enum KeyAlgorithm {
   }
 
   /// Length of a whole signature, and of a good secret.
-  public int bytes() {
-    return bytes;
+  public int macBytes() {
+    return macBytes;
   }
 
   DomainName wireName() {

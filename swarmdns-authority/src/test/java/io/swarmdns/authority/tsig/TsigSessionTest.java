@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.tsig.SignedConversation.BadSignature;
-import io.swarmdns.authority.tsig.SignedConversation.Received;
+import io.swarmdns.authority.tsig.TsigSession.TsigException;
+import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -36,20 +36,20 @@ import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
 
 /// Talks with dnsjava, which signs and checks by itself.
-class SignedConversationTest {
+class TsigSessionTest {
   private static final long NOW = 1_800_000_000L;
   private static final Name ZONE = Name.fromConstantString("example.org.");
 
   /// Below the zone: dnsjava writes it as a pointer to the question's name.
   private static final Name KEY = Name.fromConstantString("Transfer.example.org.");
 
-  private static SharedKey key(KeyAlgorithm algorithm, int secret) {
-    byte[] bytes = new byte[algorithm.bytes()];
+  private static TsigSharedKey key(TsigAlgorithm algorithm, int secret) {
+    byte[] bytes = new byte[algorithm.macBytes()];
     Arrays.fill(bytes, (byte) secret);
-    return new SharedKey(DomainName.parse("transfer.example.org"), algorithm, bytes);
+    return new TsigSharedKey(DomainName.parse("transfer.example.org"), algorithm, bytes);
   }
 
-  private static TSIG theirs(SharedKey key, long now) {
+  private static TSIG dnsjavaTsig(TsigSharedKey key, long now) {
     return new TSIG(
         Name.fromConstantString(key.algorithm() + "."),
         KEY,
@@ -57,7 +57,7 @@ class SignedConversationTest {
         Clock.fixed(Instant.ofEpochSecond(now), ZoneOffset.UTC));
   }
 
-  private static Function<DomainName, Optional<SharedKey>> known(SharedKey key) {
+  private static Function<DomainName, Optional<TsigSharedKey>> keyring(TsigSharedKey key) {
     return name -> Optional.of(key).filter(known -> known.name().equals(name));
   }
 
@@ -85,34 +85,34 @@ class SignedConversationTest {
 
   @ParameterizedTest
   @EnumSource
-  void aServerTalksWithDnsjava(KeyAlgorithm algorithm) throws IOException {
+  void theServerInteroperatesWithDnsjava(TsigAlgorithm algorithm) throws IOException {
     var key = key(algorithm, 1);
-    var theirs = theirs(key, NOW);
+    var theirs = dnsjavaTsig(key, NOW);
     var query = query();
     byte[] plain = query.toWire();
     byte[] asked = signed(query, theirs);
 
     var received =
         assertInstanceOf(
-            Received.Signed.class, SignedConversation.receive(asked, known(key), NOW + 299));
+            Received.Signed.class, TsigSession.verifyRequest(asked, keyring(key), NOW + 299));
 
     assertArrayEquals(plain, received.message());
     assertEquals(key.name(), received.key().name());
     var verifier = new TSIG.StreamVerifier(theirs, signature(asked));
     for (int i = 0; i < 300; i++) {
-      byte[] answer = received.conversation().sign(answer(query, i).toWire(), NOW);
+      byte[] answer = received.session().sign(answer(query, i).toWire(), NOW);
       assertEquals(Rcode.NOERROR, verifier.verify(new Message(answer), answer), "answer " + i);
     }
   }
 
   @ParameterizedTest
   @EnumSource
-  void aClientTalksWithDnsjava(KeyAlgorithm algorithm) throws Exception {
+  void theClientInteroperatesWithDnsjava(TsigAlgorithm algorithm) throws Exception {
     var key = key(algorithm, 1);
-    var theirs = theirs(key, NOW);
-    var conversation = new SignedConversation(key);
+    var theirs = dnsjavaTsig(key, NOW);
+    var tsig = new TsigSession(key);
     var query = query();
-    byte[] asked = conversation.sign(query.toWire(), NOW);
+    byte[] asked = tsig.sign(query.toWire(), NOW);
     assertEquals(Rcode.NOERROR, theirs.verify(new Message(asked), asked, null));
 
     var generator = new TSIG.StreamGenerator(theirs, signature(asked));
@@ -120,8 +120,8 @@ class SignedConversationTest {
       var answer = answer(query, i);
       byte[] plain = answer.toWire();
       generator.generate(answer);
-      assertArrayEquals(plain, conversation.open(answer.toWire(65_535), NOW), "answer " + i);
-      assertTrue(conversation.isComplete());
+      assertArrayEquals(plain, tsig.verifyResponse(answer.toWire(65_535), NOW), "answer " + i);
+      assertTrue(tsig.isComplete());
     }
   }
 
@@ -144,29 +144,29 @@ class SignedConversationTest {
   }
 
   @Test
-  void aClientTakesUnsignedAnswersBetweenSignedOnes() throws Exception {
-    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
-    var conversation = new SignedConversation(key);
+  void unsignedIntermediateMessagesAreAccepted() throws Exception {
+    var key = key(TsigAlgorithm.HMAC_SHA256, 1);
+    var tsig = new TsigSession(key);
     var query = query();
-    var asked = signature(conversation.sign(query.toWire(), NOW));
-    var generator = SparseSigner.of(100, theirs(key, NOW), asked);
+    var asked = signature(tsig.sign(query.toWire(), NOW));
+    var generator = SparseSigner.of(100, dnsjavaTsig(key, NOW), asked);
     int unsigned = 0;
     for (int i = 0; i < 301; i++) {
       var answer = answer(query, i);
       byte[] plain = answer.toWire();
-      assertArrayEquals(plain, conversation.open(generator.answer(answer), NOW), "answer " + i);
-      unsigned += conversation.isComplete() ? 0 : 1;
+      assertArrayEquals(plain, tsig.verifyResponse(generator.answer(answer), NOW), "answer " + i);
+      unsigned += tsig.isComplete() ? 0 : 1;
     }
     assertTrue(unsigned > 290, unsigned + " were not signed");
   }
 
   @Test
-  void anUnsignedAnswerThatWasChangedShowsAtTheNextSignature() throws Exception {
-    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
-    var conversation = new SignedConversation(key);
+  void aModifiedUnsignedMessageFailsTheNextMac() throws Exception {
+    var key = key(TsigAlgorithm.HMAC_SHA256, 1);
+    var tsig = new TsigSession(key);
     var query = query();
-    var asked = signature(conversation.sign(query.toWire(), NOW));
-    var generator = SparseSigner.of(3, theirs(key, NOW), asked);
+    var asked = signature(tsig.sign(query.toWire(), NOW));
+    var generator = SparseSigner.of(3, dnsjavaTsig(key, NOW), asked);
     boolean isRefused = false;
     for (int i = 0; i < 7 && !isRefused; i++) {
       var answer = answer(query, i);
@@ -175,8 +175,8 @@ class SignedConversationTest {
         bytes[bytes.length - 1] ^= 1;
       }
       try {
-        conversation.open(bytes, NOW);
-      } catch (BadSignature e) {
+        tsig.verifyResponse(bytes, NOW);
+      } catch (TsigException e) {
         isRefused = signature(bytes) != null;
       }
     }
@@ -184,41 +184,41 @@ class SignedConversationTest {
   }
 
   @Test
-  void aClientTakesNoMoreUnsignedAnswersThanMayBe() throws Exception {
-    var conversation = new SignedConversation(key(KeyAlgorithm.HMAC_SHA256, 1));
+  void atMost99UnsignedMessagesAreAccepted() throws Exception {
+    var tsig = new TsigSession(key(TsigAlgorithm.HMAC_SHA256, 1));
     var query = query();
-    var asked = signature(conversation.sign(query.toWire(), NOW));
+    var asked = signature(tsig.sign(query.toWire(), NOW));
     byte[] plain = answer(query, 1).toWire();
-    assertThrows(BadSignature.class, () -> conversation.open(plain, NOW), "the first is signed");
+    assertThrows(TsigException.class, () -> tsig.verifyResponse(plain, NOW), "the first is signed");
 
     var first = answer(query, 0);
-    theirs(key(KeyAlgorithm.HMAC_SHA256, 1), NOW).apply(first, asked);
-    conversation.open(first.toWire(65_535), NOW);
+    dnsjavaTsig(key(TsigAlgorithm.HMAC_SHA256, 1), NOW).apply(first, asked);
+    tsig.verifyResponse(first.toWire(65_535), NOW);
     for (int i = 0; i < 99; i++) {
-      conversation.open(plain, NOW);
-      assertFalse(conversation.isComplete());
+      tsig.verifyResponse(plain, NOW);
+      assertFalse(tsig.isComplete());
     }
-    assertThrows(BadSignature.class, () -> conversation.open(plain, NOW));
+    assertThrows(TsigException.class, () -> tsig.verifyResponse(plain, NOW));
   }
 
-  private static String reason(SignedConversation at, byte[] answer) {
+  private static String reason(TsigSession at, byte[] answer) {
     return String.valueOf(
-        assertThrows(BadSignature.class, () -> at.open(answer, NOW)).getMessage());
+        assertThrows(TsigException.class, () -> at.verifyResponse(answer, NOW)).getMessage());
   }
 
   @Test
-  void aWrongSecretIsToldToBothSides() throws IOException {
-    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
-    var client = new SignedConversation(key);
+  void aWrongSecretCausesBadsig() throws IOException {
+    var key = key(TsigAlgorithm.HMAC_SHA256, 1);
+    var client = new TsigSession(key);
     byte[] asked = client.sign(query().toWire(), NOW);
 
     var wrong =
         assertInstanceOf(
-            Received.Wrong.class,
-            SignedConversation.receive(asked, known(key(KeyAlgorithm.HMAC_SHA256, 2)), NOW));
+            Received.Rejected.class,
+            TsigSession.verifyRequest(asked, keyring(key(TsigAlgorithm.HMAC_SHA256, 2)), NOW));
 
-    assertTrue(wrong.why().contains("transfer.example.org."), wrong.why());
-    var answer = new Message(wrong.answer());
+    assertTrue(wrong.reason().contains("transfer.example.org."), wrong.reason());
+    var answer = new Message(wrong.response());
     assertEquals(Rcode.NOTAUTH, answer.getRcode());
     assertEquals(new Message(asked).getHeader().getID(), answer.getHeader().getID());
     assertEquals(ZONE, answer.getQuestion().getName());
@@ -226,50 +226,50 @@ class SignedConversationTest {
     assertEquals(0, answer.getTSIG().getSignature().length);
     assertEquals(
         "the secrets of transfer.example.org. (hmac-sha256) differ",
-        reason(client, wrong.answer()));
+        reason(client, wrong.response()));
   }
 
   @Test
-  void anUnknownKeyIsToldToBothSides() throws IOException {
-    var client = new SignedConversation(key(KeyAlgorithm.HMAC_SHA256, 1));
+  void anUnknownKeyCausesBadkey() throws IOException {
+    var client = new TsigSession(key(TsigAlgorithm.HMAC_SHA256, 1));
     byte[] asked = client.sign(query().toWire(), NOW);
 
     var wrong =
         assertInstanceOf(
-            Received.Wrong.class, SignedConversation.receive(asked, _ -> Optional.empty(), NOW));
-    assertEquals(Rcode.BADKEY, new Message(wrong.answer()).getTSIG().getError());
-    assertTrue(reason(client, wrong.answer()).contains("does not know the key"));
+            Received.Rejected.class, TsigSession.verifyRequest(asked, _ -> Optional.empty(), NOW));
+    assertEquals(Rcode.BADKEY, new Message(wrong.response()).getTSIG().getError());
+    assertTrue(reason(client, wrong.response()).contains("does not know the key"));
 
-    var another = known(key(KeyAlgorithm.HMAC_SHA512, 1));
-    assertInstanceOf(Received.Wrong.class, SignedConversation.receive(asked, another, NOW));
+    var another = keyring(key(TsigAlgorithm.HMAC_SHA512, 1));
+    assertInstanceOf(Received.Rejected.class, TsigSession.verifyRequest(asked, another, NOW));
   }
 
   @Test
-  void aWrongClockIsToldWithTheServersTime() throws IOException {
-    var key = key(KeyAlgorithm.HMAC_SHA384, 1);
+  void clockSkewCausesBadtimeWithTheServerTime() throws IOException {
+    var key = key(TsigAlgorithm.HMAC_SHA384, 1);
     var query = query();
-    byte[] asked = signed(query, theirs(key, NOW));
+    byte[] asked = signed(query, dnsjavaTsig(key, NOW));
 
     var wrong =
         assertInstanceOf(
-            Received.Wrong.class, SignedConversation.receive(asked, known(key), NOW + 400));
+            Received.Rejected.class, TsigSession.verifyRequest(asked, keyring(key), NOW + 400));
 
-    assertTrue(wrong.why().contains("400 s"), wrong.why());
-    var answer = new Message(wrong.answer());
+    assertTrue(wrong.reason().contains("400 s"), wrong.reason());
+    var answer = new Message(wrong.response());
     assertEquals(Rcode.BADTIME, answer.getTSIG().getError());
     assertEquals(6, answer.getTSIG().getOther().length);
     // It is signed, at the client's time.
-    var verified = theirs(key, NOW).verify(answer, wrong.answer(), signature(asked));
+    var verified = dnsjavaTsig(key, NOW).verify(answer, wrong.response(), signature(asked));
     assertEquals(Rcode.NOERROR, verified);
 
-    var client = new SignedConversation(key);
+    var client = new TsigSession(key);
     var late =
-        (Received.Wrong)
-            SignedConversation.receive(client.sign(query().toWire(), NOW), known(key), NOW + 400);
-    assertTrue(reason(client, late.answer()).contains("clock"));
+        (Received.Rejected)
+            TsigSession.verifyRequest(client.sign(query().toWire(), NOW), keyring(key), NOW + 400);
+    assertTrue(reason(client, late.response()).contains("clock"));
   }
 
-  private static byte[] cut(byte[] message, int macBytes) throws IOException {
+  private static byte[] truncateMac(byte[] message, int macBytes) throws IOException {
     var parsed = new Message(message);
     var whole = parsed.getTSIG();
     parsed.removeRecord(whole, Section.ADDITIONAL);
@@ -290,46 +290,46 @@ class SignedConversationTest {
   }
 
   @Test
-  void aSignatureMayBeCutToItsHalf() throws IOException {
-    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
-    byte[] asked = new SignedConversation(key).sign(query().toWire(), NOW);
+  void aMacMayBeTruncatedToHalfItsLength() throws IOException {
+    var key = key(TsigAlgorithm.HMAC_SHA256, 1);
+    byte[] asked = new TsigSession(key).sign(query().toWire(), NOW);
 
     assertInstanceOf(
-        Received.Signed.class, SignedConversation.receive(cut(asked, 16), known(key), NOW));
+        Received.Signed.class, TsigSession.verifyRequest(truncateMac(asked, 16), keyring(key), NOW));
     for (int bytes : new int[] {0, 1, 15, 33}) {
       assertInstanceOf(
           Received.Malformed.class,
-          SignedConversation.receive(cut(asked, bytes), known(key), NOW),
+          TsigSession.verifyRequest(truncateMac(asked, bytes), keyring(key), NOW),
           bytes + " bytes");
     }
   }
 
   @Test
-  void anAnswerHasTheIdThatTheQueryCameWith() throws IOException {
-    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
-    byte[] asked = signed(query(), theirs(key, NOW));
+  void aForwardedQueryKeepsItsMessageId() throws IOException {
+    var key = key(TsigAlgorithm.HMAC_SHA256, 1);
+    byte[] asked = signed(query(), dnsjavaTsig(key, NOW));
     asked[0] ^= 5; // as those do who hand queries on
 
     var received =
-        assertInstanceOf(Received.Signed.class, SignedConversation.receive(asked, known(key), NOW));
+        assertInstanceOf(Received.Signed.class, TsigSession.verifyRequest(asked, keyring(key), NOW));
 
     assertEquals(asked[0], received.message()[0]);
   }
 
   @Test
-  void everyMessageThatWasChangedOrCutIsRefused() throws IOException {
-    var key = key(KeyAlgorithm.HMAC_SHA256, 1);
-    byte[] asked = signed(query(), theirs(key, NOW));
+  void modifiedOrTruncatedMessagesAreRejected() throws IOException {
+    var key = key(TsigAlgorithm.HMAC_SHA256, 1);
+    byte[] asked = signed(query(), dnsjavaTsig(key, NOW));
     assertInstanceOf(
-        Received.Plain.class, SignedConversation.receive(query().toWire(), known(key), NOW));
+        Received.Unsigned.class, TsigSession.verifyRequest(query().toWire(), keyring(key), NOW));
     for (int i = 2; i < asked.length; i++) {
       byte[] changed = asked.clone();
       changed[i] ^= 0x11;
       boolean isTaken =
-          SignedConversation.receive(changed, known(key), NOW) instanceof Received.Signed;
+          TsigSession.verifyRequest(changed, keyring(key), NOW) instanceof Received.Signed;
       assertFalse(isTaken && !isUnsignedPart(asked, i), "byte " + i);
       assertFalse(
-          SignedConversation.receive(Arrays.copyOf(asked, i), known(key), NOW)
+          TsigSession.verifyRequest(Arrays.copyOf(asked, i), keyring(key), NOW)
               instanceof Received.Signed,
           "cut after " + i);
     }

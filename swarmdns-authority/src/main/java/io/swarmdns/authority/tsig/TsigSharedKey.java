@@ -11,9 +11,9 @@ import java.util.Optional;
 ///
 /// @param secret shared, must not be changed
 @SuppressWarnings("ArrayRecordComponent") // nobody compares keys
-public record SharedKey(DomainName name, KeyAlgorithm algorithm, byte[] secret) {
+public record TsigSharedKey(DomainName name, TsigAlgorithm algorithm, byte[] secret) {
   /// The key of this name in the swarm's settings.
-  public static Optional<SharedKey> of(Settings settings, DomainName name) {
+  public static Optional<TsigSharedKey> of(Settings settings, DomainName name) {
     return settings
         .get(Kind.TSIG_KEY, name.toString())
         .map(Setting::getTsigKey)
@@ -22,14 +22,14 @@ public record SharedKey(DomainName name, KeyAlgorithm algorithm, byte[] secret) 
   }
 
   /// Empty when this version does not know the algorithm.
-  private static Optional<SharedKey> of(DomainName name, TsigKey key) {
-    return KeyAlgorithm.named(key.getAlgorithm())
-        .map(algorithm -> new SharedKey(name, algorithm, key.getSecret().toByteArray()));
+  private static Optional<TsigSharedKey> of(DomainName name, TsigKey key) {
+    return TsigAlgorithm.named(key.getAlgorithm())
+        .map(algorithm -> new TsigSharedKey(name, algorithm, key.getSecret().toByteArray()));
   }
 
   /// Length of what a signature adds to a message.
-  public int signatureBytes() {
-    return name.wireLength() + 26 + algorithm.wireName().wireLength() + algorithm.bytes();
+  public int recordBytes() {
+    return name.wireLength() + 26 + algorithm.wireName().wireLength() + algorithm.macBytes();
   }
 
   @Override

@@ -12,21 +12,21 @@ import java.util.Optional;
 
 /// The TSIG record at the end of a message (RFC 8945 §4.2).
 ///
-/// @param seconds when it was signed, since 1970
+/// @param timeSigned when it was signed, since 1970
 /// @param fudge seconds that clocks may differ
-/// @param id of the message when it was signed
-/// @param at where the record begins in the message
+/// @param originalId of the message when it was signed
+/// @param offset where the record begins in the message
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-record SignatureRecord(
+record TsigRecord(
     DomainName key,
     DomainName algorithm,
-    long seconds,
+    long timeSigned,
     int fudge,
     byte[] mac,
-    int id,
+    int originalId,
     int error,
-    byte[] other,
-    int at) {
+    byte[] otherData,
+    int offset) {
   private static final int HEADER_BYTES = 12;
   private static final int CLASS_ANY = 255;
 
@@ -37,7 +37,7 @@ record SignatureRecord(
   ///
   /// @return empty when the message has none
   /// @throws IllegalArgumentException for a malformed message
-  static Optional<SignatureRecord> in(byte[] message) {
+  static Optional<TsigRecord> find(byte[] message) {
     try {
       return read(message, ByteBuffer.wrap(message));
     } catch (BufferUnderflowException e) {
@@ -45,7 +45,7 @@ record SignatureRecord(
     }
   }
 
-  private static Optional<SignatureRecord> read(byte[] message, ByteBuffer in) {
+  private static Optional<TsigRecord> read(byte[] message, ByteBuffer in) {
     in.position(4);
     int questions = in.getShort() & 0xffff;
     int records = (in.getShort() & 0xffff) + (in.getShort() & 0xffff);
@@ -73,7 +73,7 @@ record SignatureRecord(
         if (left > 1 || end != in.limit()) {
           throw new IllegalArgumentException("a signature that is not at the end");
         }
-        return Optional.of(fields(message, in, at));
+        return Optional.of(readRdata(message, in, at));
       }
       skip(in, end - in.position());
     }
@@ -81,7 +81,7 @@ record SignatureRecord(
   }
 
   /// Reads what stands behind the length of the data.
-  private static SignatureRecord fields(byte[] message, ByteBuffer in, int at) {
+  private static TsigRecord readRdata(byte[] message, ByteBuffer in, int at) {
     var key = owner(message, at, in.position() - OWNER_TO_DATA_BYTES);
     var algorithm = name(message, in);
     long seconds = (long) (in.getShort() & 0xffff) << 32 | in.getInt() & 0xffffffffL;
@@ -93,7 +93,7 @@ record SignatureRecord(
     if (in.hasRemaining()) {
       throw new IllegalArgumentException("bytes behind the signature");
     }
-    return new SignatureRecord(key, algorithm, seconds, fudge, mac, id, error, other, at);
+    return new TsigRecord(key, algorithm, seconds, fudge, mac, id, error, other, at);
   }
 
   private static byte[] bytes(ByteBuffer in) {
@@ -135,15 +135,15 @@ record SignatureRecord(
 
   /// The message without this record. It keeps its own ID, which somebody may have changed on its
   /// way: the answer must have that.
-  byte[] without(byte[] message) {
-    byte[] plain = Arrays.copyOf(message, at);
+  byte[] removeFrom(byte[] message) {
+    byte[] plain = Arrays.copyOf(message, offset);
     var header = ByteBuffer.wrap(plain);
     header.putShort(10, (short) (header.getShort(10) - 1));
     return plain;
   }
 
-  SignatureRecord with(byte[] signature) {
-    return new SignatureRecord(key, algorithm, seconds, fudge, signature, id, error, other, at);
+  TsigRecord withMac(byte[] signature) {
+    return new TsigRecord(key, algorithm, timeSigned, fudge, signature, originalId, error, otherData, offset);
   }
 
   /// What the first signature of each side covers beside the message (RFC 8945 §4.3.3).
@@ -152,17 +152,17 @@ record SignatureRecord(
     out.writeBytes(key.wire());
     out.writeBytes(ByteBuffer.allocate(6).putShort((short) CLASS_ANY).array());
     out.writeBytes(algorithm.wire());
-    out.writeBytes(times());
+    out.writeBytes(timers());
     out.writeBytes(ByteBuffer.allocate(2).putShort((short) error).array());
-    out.writeBytes(withLength(other));
+    out.writeBytes(withLength(otherData));
     return out.toByteArray();
   }
 
   /// What later signatures cover of it (RFC 8945 §5.3.1).
-  byte[] times() {
+  byte[] timers() {
     return ByteBuffer.allocate(8)
-        .putShort((short) (seconds >> 32))
-        .putInt((int) seconds)
+        .putShort((short) (timeSigned >> 32))
+        .putInt((int) timeSigned)
         .putShort((short) fudge)
         .array();
   }
@@ -172,13 +172,13 @@ record SignatureRecord(
   }
 
   /// The message with this record behind it.
-  byte[] addedTo(byte[] message) {
+  byte[] appendTo(byte[] message) {
     var data = new ByteArrayOutputStream();
     data.writeBytes(algorithm.wire());
-    data.writeBytes(times());
+    data.writeBytes(timers());
     data.writeBytes(withLength(mac));
-    data.writeBytes(ByteBuffer.allocate(4).putShort((short) id).putShort((short) error).array());
-    data.writeBytes(withLength(other));
+    data.writeBytes(ByteBuffer.allocate(4).putShort((short) originalId).putShort((short) error).array());
+    data.writeBytes(withLength(otherData));
     byte[] name = key.wire();
     var out = ByteBuffer.allocate(message.length + name.length + 10 + data.size());
     out.put(message).put(name);
@@ -189,11 +189,11 @@ record SignatureRecord(
   }
 
   /// The answer to a query whose signature counts for nothing, itself unsigned (RFC 8945 §5.2).
-  byte[] refusal(byte[] query, int why) {
+  byte[] errorResponse(byte[] query, int reason) {
     byte[] none = new byte[0];
     int queryId = ByteBuffer.wrap(query).getShort() & 0xffff;
-    return new SignatureRecord(key, algorithm, seconds, fudge, none, queryId, why, none, at)
-        .addedTo(notAuth(query));
+    return new TsigRecord(key, algorithm, timeSigned, fudge, none, queryId, reason, none, offset)
+        .appendTo(notAuth(query));
   }
 
   /// An answer that says no more than NOTAUTH.
