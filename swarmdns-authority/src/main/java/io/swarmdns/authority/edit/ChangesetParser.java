@@ -132,8 +132,8 @@ public final class ChangesetParser {
           changeset,
           author,
           scope,
-          read.preconditions(),
-          List.of(new ZoneEditRequest.DnsUpdate(read.zone(), read.steps())));
+          read.prerequisites(),
+          List.of(new ZoneEditRequest.DnsUpdate(read.zone(), read.operations())));
     } catch (UpdateRefused e) {
       throw malformed("", String.valueOf(e.getMessage()));
     }

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.update;
 
-import io.swarmdns.authority.update.UpdateReader.Said;
+import io.swarmdns.authority.update.UpdateReader.UpdateRecord;
 import io.swarmdns.zone.message.RecordReader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /// An update (RFC 2136) in the terms of the zone store.
 ///
-/// @param preconditions what must hold for any of it to be made
-/// @param steps made one after the other
+/// @param prerequisites what must hold for any of it to be made
+/// @param operations made one after the other
 public record UpdateMessage(
-    DomainName zone, List<Precondition> preconditions, List<EditOperation> steps) {
+    DomainName zone, List<Precondition> prerequisites, List<EditOperation> operations) {
   private static final int CLASS_IN = RecordReader.CLASS_IN;
   private static final int CLASS_NONE = 254;
   private static final int CLASS_ANY = 255;
@@ -29,8 +29,8 @@ public record UpdateMessage(
   private static final int UPDATES = 2;
 
   public UpdateMessage {
-    preconditions = List.copyOf(preconditions);
-    steps = List.copyOf(steps);
+    prerequisites = List.copyOf(prerequisites);
+    operations = List.copyOf(operations);
   }
 
   /// @param message without a signature
@@ -41,93 +41,93 @@ public record UpdateMessage(
       throw UpdateReader.malformed(reader.count(0) + " zones in an update; one is meant");
     }
     var zone = reader.zone();
-    var preconditions = new Conditions(zone);
+    var preconditions = new PrerequisiteSection(zone);
     for (int left = reader.count(PREREQUISITES); left > 0; left--) {
-      preconditions.add(inside(zone, reader.next()));
+      preconditions.add(requireInZone(zone, reader.next()));
     }
-    var steps = new Steps(zone);
+    var steps = new UpdateSection(zone);
     for (int left = reader.count(UPDATES); left > 0; left--) {
-      steps.add(inside(zone, reader.next()));
+      steps.add(requireInZone(zone, reader.next()));
     }
     return new UpdateMessage(zone, preconditions.all(), steps.all());
   }
 
-  private static Said inside(DomainName zone, Said said) throws UpdateRefused {
-    if (!said.owner().isAtOrBelow(zone)) {
-      throw new UpdateRefused(Rcode.NOTZONE, said.owner() + " is not in zone " + zone);
+  private static UpdateRecord requireInZone(DomainName zone, UpdateRecord rr) throws UpdateRefused {
+    if (!rr.owner().isAtOrBelow(zone)) {
+      throw new UpdateRefused(Rcode.NOTZONE, rr.owner() + " is not in zone " + zone);
     }
-    return said;
+    return rr;
   }
 
-  private static void empty(Said said) throws UpdateRefused {
-    if (said.data().length > 0) {
-      throw UpdateReader.malformed(said + " has data where none belongs");
+  private static void requireNoRdata(UpdateRecord rr) throws UpdateRefused {
+    if (rr.data().length > 0) {
+      throw UpdateReader.malformed(rr + " has data where none belongs");
     }
   }
 
-  private static UpdateRefused otherClass(DomainName zone, Said said) {
+  private static UpdateRefused wrongClass(DomainName zone, UpdateRecord rr) {
     return UpdateReader.malformed(
-        said + " is of class " + said.rrClass() + ", and zone " + zone + " of class IN");
+        rr + " is of class " + rr.rrClass() + ", and zone " + zone + " of class IN");
   }
 
   /// What is to change (RFC 2136 §2.5). Records of one RRset that come in a row are one step:
   /// thousands would else be sorted anew for each.
-  private static final class Steps {
+  private static final class UpdateSection {
     private final DomainName zone;
-    private final List<EditOperation> steps = new ArrayList<>();
+    private final List<EditOperation> operations = new ArrayList<>();
     private final List<byte[]> records = new ArrayList<>();
-    private @Nullable Said first;
+    private @Nullable UpdateRecord first;
 
-    Steps(DomainName zone) {
+    UpdateSection(DomainName zone) {
       this.zone = zone;
     }
 
-    void add(Said said) throws UpdateRefused {
-      boolean isWhole = said.rrClass() == CLASS_ANY && said.type() == RrType.ANY;
-      if (!isWhole && RecordTypes.isMeta(said.type())) {
-        throw UpdateReader.malformed(said + ": no zone has such records");
+    void add(UpdateRecord rr) throws UpdateRefused {
+      boolean isWhole = rr.rrClass() == CLASS_ANY && rr.type() == RrType.ANY;
+      if (!isWhole && RecordTypes.isMeta(rr.type())) {
+        throw UpdateReader.malformed(rr + ": no zone has such records");
       }
-      if (said.rrClass() != CLASS_IN && said.ttlSeconds() != 0) {
-        throw UpdateReader.malformed("the deletion of " + said + " has a TTL");
+      if (rr.rrClass() != CLASS_IN && rr.ttlSeconds() != 0) {
+        throw UpdateReader.malformed("the deletion of " + rr + " has a TTL");
       }
-      switch (said.rrClass()) {
-        case CLASS_IN, CLASS_NONE -> addRecord(said);
+      switch (rr.rrClass()) {
+        case CLASS_IN, CLASS_NONE -> addRecord(rr);
         case CLASS_ANY -> {
-          empty(said);
-          endRow();
-          steps.add(
+          requireNoRdata(rr);
+          flush();
+          operations.add(
               isWhole
-                  ? new EditOperation.DeleteName(said.owner())
-                  : new EditOperation.DeleteRRset(said.owner(), said.type()));
+                  ? new EditOperation.DeleteName(rr.owner())
+                  : new EditOperation.DeleteRRset(rr.owner(), rr.type()));
         }
-        default -> throw otherClass(zone, said);
+        default -> throw wrongClass(zone, rr);
       }
     }
 
-    private void addRecord(Said said) throws UpdateRefused {
-      if (!RecordTable.form(said.type()).fits(said.data(), said.data().length)) {
-        throw UpdateReader.malformed(said + " has no data"); // where the class allows that
+    private void addRecord(UpdateRecord rr) throws UpdateRefused {
+      if (!RecordTable.form(rr.type()).fits(rr.data(), rr.data().length)) {
+        throw UpdateReader.malformed(rr + " has no data"); // where the class allows that
       }
-      if (first == null || !said.continues(first) || isAlone(said)) {
-        endRow();
-        first = said;
+      if (first == null || !rr.isSameRRset(first) || needsOwnOperation(rr)) {
+        flush();
+        first = rr;
       }
-      records.add(said.data());
+      records.add(rr.data());
     }
 
     /// Whether each record counts: of some an RRset has one, and the last name server stays.
-    private boolean isAlone(Said said) {
-      return switch (said.type()) {
+    private boolean needsOwnOperation(UpdateRecord rr) {
+      return switch (rr.type()) {
         case RrType.SOA, RrType.CNAME, RrType.DNAME -> true;
-        case RrType.NS -> said.owner().equals(zone);
+        case RrType.NS -> rr.owner().equals(zone);
         default -> false;
       };
     }
 
-    private void endRow() {
+    private void flush() {
       var row = first;
       if (row != null) {
-        steps.add(
+        operations.add(
             row.rrClass() == CLASS_IN
                 ? new EditOperation.AddRecords(row.owner(), row.type(), row.ttlSeconds(), records)
                 : new EditOperation.RemoveRecords(row.owner(), row.type(), records));
@@ -137,60 +137,60 @@ public record UpdateMessage(
     }
 
     List<EditOperation> all() {
-      endRow();
-      return steps;
+      flush();
+      return operations;
     }
   }
 
   /// The prerequisites (RFC 2136 §2.4); records of class IN are compared RRset by RRset.
-  private static final class Conditions {
+  private static final class PrerequisiteSection {
     private record Key(DomainName owner, int type) {}
 
     private final DomainName zone;
-    private final List<Precondition> single = new ArrayList<>();
-    private final Map<Key, List<byte[]>> contents = new LinkedHashMap<>();
+    private final List<Precondition> valueIndependent = new ArrayList<>();
+    private final Map<Key, List<byte[]>> valueDependent = new LinkedHashMap<>();
 
-    Conditions(DomainName zone) {
+    PrerequisiteSection(DomainName zone) {
       this.zone = zone;
     }
 
-    void add(Said said) throws UpdateRefused {
-      if (said.ttlSeconds() != 0) {
-        throw UpdateReader.malformed("the prerequisite " + said + " has a TTL");
+    void add(UpdateRecord rr) throws UpdateRefused {
+      if (rr.ttlSeconds() != 0) {
+        throw UpdateReader.malformed("the prerequisite " + rr + " has a TTL");
       }
-      var owner = said.owner();
-      int type = said.type();
-      boolean isName = type == RrType.ANY && said.rrClass() != CLASS_IN;
+      var owner = rr.owner();
+      int type = rr.type();
+      boolean isName = type == RrType.ANY && rr.rrClass() != CLASS_IN;
       if (!isName && RecordTypes.isMeta(type)) {
-        throw UpdateReader.malformed("the prerequisite " + said + ": no zone has such records");
+        throw UpdateReader.malformed("the prerequisite " + rr + ": no zone has such records");
       }
-      switch (said.rrClass()) {
+      switch (rr.rrClass()) {
         case CLASS_IN ->
-            contents.computeIfAbsent(new Key(owner, type), _ -> new ArrayList<>()).add(said.data());
+            valueDependent.computeIfAbsent(new Key(owner, type), _ -> new ArrayList<>()).add(rr.data());
         case CLASS_ANY -> {
-          empty(said);
-          single.add(
+          requireNoRdata(rr);
+          valueIndependent.add(
               isName
                   ? new Precondition.NameExists(zone, owner)
                   : new Precondition.RRsetExists(zone, owner, type));
         }
         case CLASS_NONE -> {
-          empty(said);
-          single.add(
+          requireNoRdata(rr);
+          valueIndependent.add(
               isName
                   ? new Precondition.NameAbsent(zone, owner)
                   : new Precondition.RRsetAbsent(zone, owner, type));
         }
-        default -> throw otherClass(zone, said);
+        default -> throw wrongClass(zone, rr);
       }
     }
 
     List<Precondition> all() {
-      contents.forEach((key, records) ->
-          single.add(
+      valueDependent.forEach((key, records) ->
+          valueIndependent.add(
               new Precondition.RRsetEquals(
                   zone, key.owner, key.type, Precondition.RRsetEquals.ANY_TTL, records)));
-      return single;
+      return valueIndependent;
     }
   }
 }

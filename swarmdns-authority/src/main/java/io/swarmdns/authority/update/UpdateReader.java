@@ -14,9 +14,9 @@ final class UpdateReader {
   ///
   /// @param data none where the class allows it
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  record Said(DomainName owner, int type, int rrClass, int ttlSeconds, byte[] data) {
+  record UpdateRecord(DomainName owner, int type, int rrClass, int ttlSeconds, byte[] data) {
     /// Whether it says of another record of the same RRset what that one says.
-    boolean continues(Said former) {
+    boolean isSameRRset(UpdateRecord former) {
       return rrClass == former.rrClass
           && type == former.type
           && ttlSeconds == former.ttlSeconds
@@ -42,8 +42,8 @@ final class UpdateReader {
     return in.number(4 + 2 * section);
   }
 
-  static UpdateRefused malformed(String why) {
-    return new UpdateRefused(Rcode.FORMERR, why);
+  static UpdateRefused malformed(String reason) {
+    return new UpdateRefused(Rcode.FORMERR, reason);
   }
 
   private static UpdateRefused malformed(RecordReader.Malformed e) {
@@ -63,12 +63,12 @@ final class UpdateReader {
     return in.ownerName();
   }
 
-  Said next() throws UpdateRefused {
+  UpdateRecord next() throws UpdateRefused {
     try {
       in.record();
     } catch (RecordReader.Malformed e) {
       throw malformed(e);
     }
-    return new Said(in.ownerName(), in.type(), in.rrClass(), in.ttlSeconds(), in.dataCopy());
+    return new UpdateRecord(in.ownerName(), in.type(), in.rrClass(), in.ttlSeconds(), in.dataCopy());
   }
 }

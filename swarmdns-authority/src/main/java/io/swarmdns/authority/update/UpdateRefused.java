@@ -7,9 +7,9 @@ public final class UpdateRefused extends Exception {
   private final int rcode;
 
   /// @param rcode what the client is told
-  /// @param why for the log
-  public UpdateRefused(int rcode, String why) {
-    super(why);
+  /// @param reason for the log
+  public UpdateRefused(int rcode, String reason) {
+    super(reason);
     this.rcode = rcode;
   }
 

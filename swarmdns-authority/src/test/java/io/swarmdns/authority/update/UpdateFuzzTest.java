@@ -41,7 +41,7 @@ class UpdateFuzzTest {
     byte[] message = Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX));
     try {
       var update = UpdateMessage.of(message);
-      for (var step : update.steps()) {
+      for (var step : update.operations()) {
         assertTrue(step.owner().isAtOrBelow(update.zone()));
         switch (step) {
           case EditOperation.AddRecords add -> fits(add.type(), add.records());

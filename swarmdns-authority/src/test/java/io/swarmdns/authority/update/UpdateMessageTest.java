@@ -26,14 +26,14 @@ class UpdateMessageTest {
   private final Update update = new Update(ZONE);
 
   @Test
-  void readsEachKindOfStep() throws Exception {
+  void readsEachKindOfUpdate() throws Exception {
     update.add(WWW, Type.A, 60, "192.0.2.1");
     update.add(WWW, Type.A, 60, "192.0.2.2");
     update.add(WWW, Type.MX, 60, "10 mail.example.org.");
     update.delete(WWW, Type.TXT);
     update.delete(WWW);
     update.delete(WWW, Type.A, "192.0.2.1");
-    var steps = UpdateMessage.of(update.toWire()).steps();
+    var steps = UpdateMessage.of(update.toWire()).operations();
     assertEquals(5, steps.size());
     var addresses = assertInstanceOf(EditOperation.AddRecords.class, steps.getFirst());
     assertEquals(2, addresses.records().size());
@@ -54,7 +54,7 @@ class UpdateMessageTest {
     update.present(WWW, Type.A, "192.0.2.2");
     update.absent(WWW);
     update.absent(WWW, Type.TXT);
-    var read = UpdateMessage.of(update.toWire()).preconditions();
+    var read = UpdateMessage.of(update.toWire()).prerequisites();
     assertEquals(
         List.of(
             Precondition.NameExists.class,
@@ -67,7 +67,7 @@ class UpdateMessageTest {
   }
 
   @Test
-  void refusesWhatIsMalformedOrElsewhere() throws Exception {
+  void rejectsMalformedAndOutOfZoneRecords() throws Exception {
     update.add(Name.fromConstantString("www.example.net."), Type.A, 60, "192.0.2.1");
     assertEquals(Rcode.NOTZONE, refused(update.toWire()).rcode());
 
@@ -81,7 +81,7 @@ class UpdateMessageTest {
   }
 
   @Test
-  void refusesFalseCounts() throws Exception {
+  void rejectsWrongSectionCounts() throws Exception {
     update.add(WWW, Type.A, 60, "192.0.2.1");
     byte[] message = update.toWire();
     message[9] = 2;

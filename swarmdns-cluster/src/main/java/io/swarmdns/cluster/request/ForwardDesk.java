@@ -3,7 +3,7 @@ package io.swarmdns.cluster.request;
 import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.update.ForwardedUpdate;
+import io.swarmdns.authority.update.UpdateForwarder;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
 import io.swarmdns.transport.core.Client;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// @param settings the swarm's
 /// @param here knows the rights
 public record ForwardDesk(
-    Supplier<Settings> settings, UpdateDesk here, ForwardedUpdate way, RequestCounts counts) {
+    Supplier<Settings> settings, UpdateDesk here, UpdateForwarder way, RequestCounts counts) {
   private static final Logger LOG = LoggerFactory.getLogger(ForwardDesk.class);
 
   /// @param message as it came
@@ -42,7 +42,7 @@ public record ForwardDesk(
     } catch (UpdateRefused e) {
       return Optional.empty(); // it is refused like any other
     }
-    var answer = way.send(source.get(), message);
+    var answer = way.forward(source.get(), message);
     counts.forwarded();
     LOG.info(
         "update of zone {} from {} handed on to its primary {}: {}",

@@ -153,7 +153,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
 
   /// For the history.
   private static String comment(UpdateMessage update) {
-    var names = update.steps().stream().map(EditOperation::owner).distinct().toList();
+    var names = update.operations().stream().map(EditOperation::owner).distinct().toList();
     var text =
         names.stream()
             .limit(NAMES_SHOWN)

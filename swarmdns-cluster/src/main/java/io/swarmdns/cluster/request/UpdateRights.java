@@ -21,10 +21,10 @@ record UpdateRights(Settings settings, Function<DomainName, List<Integer>> types
   void check(UpdateMessage update, Requester asker) throws UpdateRefused {
     var rights = new Acl(settings);
     var zone = update.zone();
-    for (var step : update.steps()) {
+    for (var step : update.operations()) {
       check(decide(rights, zone, asker, step));
     }
-    if (update.steps().isEmpty()) {
+    if (update.operations().isEmpty()) {
       // Prerequisites alone ask what there is, at any name.
       check(rights.decideUpdate(zone, asker, zone, RrType.ANY));
     }

@@ -20,7 +20,7 @@ import io.swarmdns.authority.xfrout.DifferenceSource;
 import io.swarmdns.authority.xfrout.ZoneTransfers;
 import io.swarmdns.authority.xfrin.AutoPrimaries;
 import io.swarmdns.authority.client.RRsetClient;
-import io.swarmdns.authority.update.ForwardedUpdate;
+import io.swarmdns.authority.update.UpdateForwarder;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.xfrin.PrimaryNews;
 import io.swarmdns.authority.xfrin.PrimaryWatch;
@@ -138,7 +138,7 @@ final class OtherServers {
             (zone, asker) -> asked.notified(zone, asker) || unknown.notified(zone, asker),
             updates,
             new ForwardDesk(
-                this::settings, updates, new ForwardedUpdate(line(parts)), queries.requestCounts()),
+                this::settings, updates, new UpdateForwarder(line(parts)), queries.requestCounts()),
             queries.requestCounts(),
             parts.clock());
     desk = made;
