@@ -6,7 +6,7 @@ import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.Setting;
@@ -46,10 +46,10 @@ final class SecondaryTestNodes {
   }
 
   /// What asks them; not started.
-  static PrimaryWatch refreshScheduler(TestNode node) {
+  static RefreshScheduler refreshScheduler(TestNode node) {
     var context = node.context;
-    return new PrimaryWatch(
-        new PrimaryWatch.Surroundings(
+    return new RefreshScheduler(
+        new RefreshScheduler.RefreshContext(
             context.node(),
             context.rootGroup(),
             context.groups(),

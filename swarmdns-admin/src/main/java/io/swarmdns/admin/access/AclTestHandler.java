@@ -6,7 +6,7 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.acl.Acl.Decision;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.RightDecision;
 import io.swarmdns.proto.RightRequest;
@@ -36,7 +36,7 @@ record AclTestHandler(Settings settings, ZoneLocator places) {
 
   private RightDecision testZone(RightRequest request, Requester requester) {
     var zone = Arguments.origin(request.getZone());
-    if (request.getVerb() == Verb.NOTIFY && PrimaryWatch.isPrimary(settings, zone, requester.address())) {
+    if (request.getVerb() == Verb.NOTIFY && RefreshScheduler.isPrimary(settings, zone, requester.address())) {
       return reply(new Decision(true, "it is a primary of " + zone), List.of());
     }
     var acl = new Acl(settings);

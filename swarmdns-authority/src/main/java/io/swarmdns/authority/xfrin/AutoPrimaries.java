@@ -26,29 +26,29 @@ import org.slf4j.LoggerFactory;
 /// Makes a zone come from a server that tells of it by NOTIFY, where that server may do so and has
 /// the agreed name server among the zone's. It is asked by TCP, so a forged NOTIFY brings nothing
 /// that it does not have. Blocks.
-public record AutoPrimaries(SettingsWriter settings, ZoneLocator places, RRsetClient servers) {
+public record AutoPrimaries(SettingsWriter settings, ZoneLocator locator, RRsetClient servers) {
 
   private static final Logger LOG = LoggerFactory.getLogger(AutoPrimaries.class);
 
   /// @return whether the zone comes from the asker from now on
-  public boolean notified(DomainName zone, Requester asker) throws InterruptedException {
+  public boolean onNotify(DomainName zone, Requester requester) throws InterruptedException {
     var now = settings.state().settings();
-    if (places.groupOf(zone).isPresent() || now.primarySource(zone).isPresent()) {
+    if (locator.groupOf(zone).isPresent() || now.primarySource(zone).isPresent()) {
       return false;
     }
     for (var setting : now.all(SettingKey.Kind.AUTO_PRIMARY)) {
       var primary = setting.getAutoPrimary();
-      if (ServerAddress.parse(primary.getAddress()).ip().equals(asker.address())
-          && namesUs(primary, zone)) {
+      if (ServerAddress.parse(primary.getAddress()).ip().equals(requester.address())
+          && listsOurNameServer(primary, zone)) {
         var author = "autoprimary " + primary.getAddress();
-        return settings.tryChange(author, _ -> Optional.of(source(primary, zone, asker)))
+        return settings.tryChange(author, _ -> Optional.of(source(primary, zone, requester)))
             instanceof SettingsWriter.Outcome.Committed;
       }
     }
     return false;
   }
 
-  private boolean namesUs(AutoPrimary primary, DomainName zone) {
+  private boolean listsOurNameServer(AutoPrimary primary, DomainName zone) {
     try {
       return servers
           .query(ServerAddress.parse(primary.getAddress()), Optional.empty(), zone, RrType.NS)
@@ -66,13 +66,13 @@ public record AutoPrimaries(SettingsWriter settings, ZoneLocator places, RRsetCl
     }
   }
 
-  private SettingsChange.Builder source(AutoPrimary primary, DomainName zone, Requester asker) {
+  private SettingsChange.Builder source(AutoPrimary primary, DomainName zone, Requester requester) {
     var key = Settings.key(SettingKey.Kind.PRIMARY_SOURCE, zone.toString());
     var source =
         PrimarySource.newBuilder()
             .addAddresses(primary.getAddress())
-            .setKey(asker.key().map(DomainName::toString).orElse(""))
-            .setGroup(places.groupForNew(zone.toString(), OptionalInt.empty()))
+            .setKey(requester.key().map(DomainName::toString).orElse(""))
+            .setGroup(locator.groupForNew(zone.toString(), OptionalInt.empty()))
             .setAsked(1)
             .setGiven(1);
     return SettingsChange.newBuilder()

@@ -6,7 +6,7 @@ import io.swarmdns.authority.client.TransferFailed;
 import io.swarmdns.authority.submit.TransferSubmitter;
 import io.swarmdns.authority.submit.Refusals;
 import io.swarmdns.authority.edit.EditOutcome;
-import io.swarmdns.authority.xfrin.Transfer.Received;
+import io.swarmdns.authority.xfrin.XfrClient.Received;
 import io.swarmdns.zone.canonical.ZonemdCheck;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
 /// Asks a zone's primaries, one after the other, whether they have something newer, and makes the
 /// zone that. Blocks.
 ///
-/// @param silent are not asked
+/// @param reachability are not asked
 /// @param transfers permits to fetch a zone
-record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Semaphore transfers) {
+record ZoneRefresh(PrimaryProxies proxies, XfrClient transfer, PrimaryReachability reachability, Semaphore transfers) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneRefresh.class);
 
   /// What came of it.
@@ -35,42 +35,42 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     ///
     /// @param warning what is odd about it; empty: nothing is known
     /// @param serial that the primary has for it
-    record Current(PrimaryServer by, int serial, Fetched fetched, String warning) implements Outcome {}
+    record Current(PrimaryServer primary, int serial, RefreshResult result, String warning) implements Outcome {}
 
     /// No primary could be asked, or none had anything that could be taken.
-    record Failed(String why) implements Outcome {}
+    record Failed(String reason) implements Outcome {}
   }
 
   /// A zone and where it comes from.
   ///
   /// @param primaries the one to ask first in front
-  /// @param anyVersion whether the primaries' version counts though its serial is not above
-  /// @param needsDigest whether only a zone counts that is what its ZONEMD record says
-  /// @param own how the zone's serials are its own here; empty: they are the primaries'
-  /// @param received run when the zone has come and no primary is needed any more
-  record Order(
+  /// @param forced whether the primaries' version counts though its serial is not above
+  /// @param requiresZonemd whether only a zone counts that is what its ZONEMD record says
+  /// @param inlineSigned how the zone's serials are its own here; empty: they are the primaries'
+  /// @param onReceived run when the zone has come and no primary is needed any more
+  record Job(
       DomainName origin,
       List<PrimaryServer> primaries,
-      boolean anyVersion,
-      boolean needsDigest,
-      TransferSubmitter door,
-      Optional<OwnSerials> own,
-      Runnable received) {
+      boolean forced,
+      boolean requiresZonemd,
+      TransferSubmitter submitter,
+      Optional<InlineSignedZone> inlineSigned,
+      Runnable onReceived) {
     /// The serial that primaries have for what is here; empty when nobody knows, or it is all the
     /// same.
-    private OptionalInt taken(Optional<ZoneVersion> here) {
-      if (here.isEmpty() || anyVersion) {
+    private OptionalInt knownSerial(Optional<ZoneVersion> local) {
+      if (local.isEmpty() || forced) {
         return OptionalInt.empty();
       }
-      return own.map(OwnSerials::taken).orElse(OptionalInt.of(here.get().serial()));
+      return inlineSigned.map(InlineSignedZone::primarySerial).orElse(OptionalInt.of(local.get().serial()));
     }
   }
 
-  Outcome run(Order order) throws InterruptedException {
-    var first = firstAnswer(order, order.primaries());
-    if (first instanceof Outcome.Current current && current.fetched() == Fetched.NOTHING_NEW) {
-      var ahead = aheadOf(current, order);
-      if (!ahead.isEmpty() && firstAnswer(order, ahead) instanceof Outcome.Current newer) {
+  Outcome run(Job job) throws InterruptedException {
+    var first = tryPrimaries(job, job.primaries());
+    if (first instanceof Outcome.Current current && current.result() == RefreshResult.UP_TO_DATE) {
+      var ahead = newerPrimaries(current, job);
+      if (!ahead.isEmpty() && tryPrimaries(job, ahead) instanceof Outcome.Current newer) {
         return newer;
       }
     }
@@ -78,38 +78,38 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
   }
 
   /// A primary that has nothing new may lag behind those that come after it.
-  private List<PrimaryServer> aheadOf(Outcome.Current current, Order order) {
-    return order.primaries().stream()
-        .dropWhile(primary -> !primary.address().equals(current.by().address()))
+  private List<PrimaryServer> newerPrimaries(Outcome.Current current, Job job) {
+    return job.primaries().stream()
+        .dropWhile(primary -> !primary.address().equals(current.primary().address()))
         .skip(1)
-        .filter(primary -> !silent.isPassedOver(primary.address()))
-        .filter(primary -> isAhead(primary, order.origin(), current.serial()))
+        .filter(primary -> !reachability.isSkipped(primary.address()))
+        .filter(primary -> isAhead(primary, job.origin(), current.serial()))
         .toList();
   }
 
-  private boolean isAhead(PrimaryServer primary, DomainName origin, int taken) {
+  private boolean isAhead(PrimaryServer primary, DomainName origin, int knownSerial) {
     try {
-      int there = new SoaCheck(transfer.line()).askOnce(ways.usual(primary), origin).serial();
-      return SerialArithmetic.isAbove(there, taken);
+      int remote = new SoaQuery(transfer.client()).queryOnce(proxies.withLastRoute(primary), origin).serial();
+      return SerialArithmetic.isAbove(remote, knownSerial);
     } catch (NoResponseException _) {
-      silent.passOver(primary.address());
+      reachability.skip(primary.address());
       return false;
     } catch (TransferFailed _) {
       return false;
     }
   }
 
-  private Outcome firstAnswer(Order order, List<PrimaryServer> primaries) throws InterruptedException {
+  private Outcome tryPrimaries(Job job, List<PrimaryServer> primaries) throws InterruptedException {
     var failures = new ArrayList<String>();
     for (var primary : primaries) {
-      var silence = silent.silence(primary.address());
+      var silence = reachability.holdDownReason(primary.address());
       if (silence.isPresent()) {
         failures.add(silence.get());
         continue;
       }
-      var lease = order.door().group().store().lease(order.origin());
+      var lease = job.submitter().group().store().lease(job.origin());
       try {
-        return ask(order, primary, lease.map(Lease::get));
+        return refreshFrom(job, primary, lease.map(Lease::get));
       } catch (TransferFailed e) {
         failures.add(e.reason());
       } finally {
@@ -119,159 +119,159 @@ record ZoneRefresh(Detours ways, Transfer transfer, SilentPrimaries silent, Sema
     return new Outcome.Failed(String.join("; ", failures));
   }
 
-  private Outcome ask(Order order, PrimaryServer primary, Optional<ZoneVersion> here)
+  private Outcome refreshFrom(Job job, PrimaryServer primary, Optional<ZoneVersion> local)
       throws TransferFailed, InterruptedException {
-    var reached = version(order, primary);
-    var there = reached.answer();
-    var taken = order.taken(here);
-    if (taken.isPresent()) {
-      refuseOlder(order, primary, there.serial(), taken.getAsInt());
+    var reached = querySoa(job, primary);
+    var remote = reached.answer();
+    var knownSerial = job.knownSerial(local);
+    if (knownSerial.isPresent()) {
+      rejectOlder(job, primary, remote.serial(), knownSerial.getAsInt());
       boolean isRenewed =
-          order.own().isEmpty() && SoaSigning.of(here.orElseThrow()).isRenewedBy(there.signing());
-      if (there.serial() == taken.getAsInt() && !isRenewed) {
-        return new Outcome.Current(primary, there.serial(), Fetched.NOTHING_NEW, "");
+          job.inlineSigned().isEmpty() && SoaRrsigs.of(local.orElseThrow()).isRenewedBy(remote.signing());
+      if (remote.serial() == knownSerial.getAsInt() && !isRenewed) {
+        return new Outcome.Current(primary, remote.serial(), RefreshResult.UP_TO_DATE, "");
       }
     }
     transfers.acquire();
     try {
-      return fetch(order, reached.primary(), here, there.serial());
+      return fetch(job, reached.primary(), local, remote.serial());
     } finally {
       transfers.release();
     }
   }
 
-  private Outcome fetch(Order order, PrimaryServer primary, Optional<ZoneVersion> here, int serial)
+  private Outcome fetch(Job job, PrimaryServer primary, Optional<ZoneVersion> local, int serial)
       throws TransferFailed, InterruptedException {
-    var taken = order.taken(here);
-    boolean isDigestOfOther = order.needsDigest() && order.own().isPresent();
-    if (taken.isPresent() && taken.getAsInt() != serial && !isDigestOfOther) {
-      var changed = since(order, primary, here.orElseThrow(), taken.getAsInt());
+    var knownSerial = job.knownSerial(local);
+    boolean isDigestOfOther = job.requiresZonemd() && job.inlineSigned().isPresent();
+    if (knownSerial.isPresent() && knownSerial.getAsInt() != serial && !isDigestOfOther) {
+      var changed = tryIxfr(job, primary, local.orElseThrow(), knownSerial.getAsInt());
       if (changed.isPresent()) {
         return changed.get();
       }
     }
-    var whole = transfer.whole(primary, order.origin());
-    order.received().run();
-    return replace(order, primary, here, whole);
+    var whole = transfer.axfr(primary, job.origin());
+    job.onReceived().run();
+    return applyAxfr(job, primary, local, whole);
   }
 
-  private Detours.Reached version(Order order, PrimaryServer primary)
+  private PrimaryProxies.RoutedAnswer querySoa(Job job, PrimaryServer primary)
       throws TransferFailed, InterruptedException {
     try {
-      var answer = ways.ask(primary, order.origin());
-      silent.heard(primary.address());
+      var answer = proxies.querySoa(primary, job.origin());
+      reachability.markReachable(primary.address());
       return answer;
     } catch (NoResponseException e) {
-      silent.silent(primary.address(), e.reason());
+      reachability.unreachable(primary.address(), e.reason());
       throw e;
     } catch (TransferFailed e) {
-      silent.heard(primary.address());
+      reachability.markReachable(primary.address());
       throw e;
     }
   }
 
-  private static void refuseOlder(Order order, PrimaryServer primary, int serial, int taken)
+  private static void rejectOlder(Job job, PrimaryServer primary, int serial, int knownSerial)
       throws TransferFailed {
-    if (serial != taken && !SerialArithmetic.isAbove(serial, taken)) {
-      throw older(order.origin(), primary, serial, taken);
+    if (serial != knownSerial && !SerialArithmetic.isAbove(serial, knownSerial)) {
+      throw olderSerialError(job.origin(), primary, serial, knownSerial);
     }
   }
 
-  private static TransferFailed older(DomainName origin, PrimaryServer primary, int serial, int taken) {
+  private static TransferFailed olderSerialError(DomainName origin, PrimaryServer primary, int serial, int knownSerial) {
     return new TransferFailed(
         primary
             + " has serial "
             + Integer.toUnsignedString(serial)
             + ", which is older than "
-            + Integer.toUnsignedString(taken)
+            + Integer.toUnsignedString(knownSerial)
             + " here, and is not taken; if it should be: swarmctl zone transfer "
             + origin);
   }
 
   /// Empty when the whole zone has to be asked for.
-  private Optional<Outcome> since(Order order, PrimaryServer primary, ZoneVersion here, int taken)
+  private Optional<Outcome> tryIxfr(Job job, PrimaryServer primary, ZoneVersion local, int knownSerial)
       throws TransferFailed, InterruptedException {
     Received received;
     try {
-      received = transfer.since(primary, here, taken);
+      received = transfer.ixfr(primary, local, knownSerial);
     } catch (TransferFailed e) {
-      LOG.debug("{}: the whole zone is asked for: {}", order.origin(), e.reason());
+      LOG.debug("{}: the whole zone is asked for: {}", job.origin(), e.reason());
       return Optional.empty();
     }
     return switch (received) {
-      case Received.Nothing _ -> Optional.empty();
-      case Received.Whole whole -> Optional.of(replace(order, primary, Optional.of(here), whole));
-      case Received.Changes(var theirs, int serial) -> {
-        var problem = digestProblem(order, here, theirs);
+      case Received.UpToDate _ -> Optional.empty();
+      case Received.Axfr whole -> Optional.of(applyAxfr(job, primary, Optional.of(local), whole));
+      case Received.Ixfr(var theirs, int serial) -> {
+        var problem = zonemdProblem(job, local, theirs);
         if (problem.isPresent()) {
-          LOG.warn("{}: the whole zone is asked for: with IXFR, {}", order.origin(), problem.get());
+          LOG.warn("{}: the whole zone is asked for: with IXFR, {}", job.origin(), problem.get());
           yield Optional.empty();
         }
         var by = author(primary);
         var outcome =
-            order.own().isPresent()
-                ? order.own().get().change(order.door(), by, here, theirs)
-                : order.door().change(by, "IXFR", here, theirs);
+            job.inlineSigned().isPresent()
+                ? job.inlineSigned().get().change(job.submitter(), by, local, theirs)
+                : job.submitter().change(by, "IXFR", local, theirs);
         yield outcome.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                made(outcome.get(), new Outcome.Current(primary, serial, Fetched.DIFFERENCES, "")));
+                requireCommitted(outcome.get(), new Outcome.Current(primary, serial, RefreshResult.IXFR, "")));
       }
     };
   }
 
-  private static Outcome replace(
-      Order order, PrimaryServer primary, Optional<ZoneVersion> here, Received.Whole whole)
+  private static Outcome applyAxfr(
+      Job job, PrimaryServer primary, Optional<ZoneVersion> local, Received.Axfr whole)
       throws TransferFailed, InterruptedException {
     var next = whole.version();
     int serial = next.serial();
     try {
-      var problem = digestProblem(order, next, List.of());
+      var problem = zonemdProblem(job, next, List.of());
       if (problem.isPresent()) {
         throw new TransferFailed("the zone of " + primary + " is not taken: " + problem.get());
       }
-      var taken = order.taken(here);
-      if (taken.isPresent()) {
-        refuseOlder(order, primary, serial, taken.getAsInt());
+      var knownSerial = job.knownSerial(local);
+      if (knownSerial.isPresent()) {
+        rejectOlder(job, primary, serial, knownSerial.getAsInt());
       }
-      if (here.isPresent() && isSame(order, here.get(), next)) {
-        return new Outcome.Current(primary, serial, Fetched.NOTHING_NEW, "");
+      if (local.isPresent() && isSame(job, local.get(), next)) {
+        return new Outcome.Current(primary, serial, RefreshResult.UP_TO_DATE, "");
       }
       var outcome =
-          here.isPresent() && order.own().isPresent()
-              ? order.own().get().replace(order.door(), author(primary), here.get(), next)
-              : order.door().replace(author(primary), "AXFR", here, next);
-      return made(
-          outcome, new Outcome.Current(primary, serial, Fetched.WHOLE_ZONE, whole.warning()));
+          local.isPresent() && job.inlineSigned().isPresent()
+              ? job.inlineSigned().get().replace(job.submitter(), author(primary), local.get(), next)
+              : job.submitter().replace(author(primary), "AXFR", local, next);
+      return requireCommitted(
+          outcome, new Outcome.Current(primary, serial, RefreshResult.AXFR, whole.warning()));
     } finally {
       next.release();
     }
   }
 
-  private static Optional<String> digestProblem(
-      Order order, ZoneVersion zone, List<RRsetChange> changes) {
-    return order.needsDigest() ? ZonemdCheck.problem(zone, changes) : Optional.empty();
+  private static Optional<String> zonemdProblem(
+      Job job, ZoneVersion zone, List<RRsetChange> changes) {
+    return job.requiresZonemd() ? ZonemdCheck.problem(zone, changes) : Optional.empty();
   }
 
-  private static boolean isSame(Order order, ZoneVersion here, ZoneVersion next) {
-    return order.own().isPresent()
-        ? OwnSerials.isSame(here, next)
-        : here.serial() == next.serial() && here.digest().equals(next.digest());
+  private static boolean isSame(Job job, ZoneVersion local, ZoneVersion next) {
+    return job.inlineSigned().isPresent()
+        ? InlineSignedZone.hasSameData(local, next)
+        : local.serial() == next.serial() && local.digest().equals(next.digest());
   }
 
   private static String author(PrimaryServer primary) {
     return "primary " + primary;
   }
 
-  private static Outcome made(EditOutcome outcome, Outcome.Current ifCommitted)
+  private static Outcome requireCommitted(EditOutcome outcome, Outcome.Current ifCommitted)
       throws TransferFailed {
     return switch (outcome) {
       case EditOutcome.Committed _ -> ifCommitted;
       case EditOutcome.Rejected(var refused) ->
           throw new TransferFailed("the swarm does not take the zone: " + Refusals.text(refused));
       case EditOutcome.NotLeader _ -> throw new TransferFailed("nobody leads the swarm now");
-      case EditOutcome.Unknown(String why) ->
-          throw new TransferFailed("it is not known whether the swarm has the zone: " + why);
+      case EditOutcome.Unknown(String reason) ->
+          throw new TransferFailed("it is not known whether the swarm has the zone: " + reason);
     };
   }
 }

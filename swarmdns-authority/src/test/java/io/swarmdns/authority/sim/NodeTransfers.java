@@ -18,7 +18,7 @@ import io.swarmdns.authority.notify.NotifyClient;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.xfrout.ZoneTransfers;
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -34,7 +34,7 @@ final class NodeTransfers {
 
   private final SimThreads threads;
   private final SimTimer timer;
-  private final PrimaryWatch primaries;
+  private final RefreshScheduler primaries;
   private final ZoneTransfers responder;
 
   NodeTransfers(
@@ -102,8 +102,8 @@ final class NodeTransfers {
             threads)
         .start();
     primaries =
-        new PrimaryWatch(
-            new PrimaryWatch.Surroundings(
+        new RefreshScheduler(
+            new RefreshScheduler.RefreshContext(
                 node.name(),
                 parts,
                 number -> number == 0 ? Optional.of(parts) : Optional.empty(),
@@ -124,7 +124,7 @@ final class NodeTransfers {
 
   /// A primary tells of a change.
   void onNotify(DomainName origin, ServerAddress by) {
-    primaries.notified(origin, new Requester(by.ip(), Optional.empty()));
+    primaries.onNotify(origin, new Requester(by.ip(), Optional.empty()));
   }
 
   void end() {

@@ -60,7 +60,7 @@ final class AnswerReaderFuzzTest {
       0123456789abcdefghijklmnopqrstuv 60 NSEC3 1 1 5 aabb 2vptu5timamqttgl4luu9kg21e0aor3s A
       """;
 
-  private record Read(String owner, int type, int ttlSeconds, String data) {}
+  private record ParsedRecord(String owner, int type, int ttlSeconds, String data) {}
 
   static Stream<byte[]> answers() {
     return Stream.of(PLAIN, SIGNED)
@@ -103,14 +103,14 @@ final class AnswerReaderFuzzTest {
 
   @MethodSource("answers")
   @FuzzTest
-  void recordsAreTheSameOnceTheyWereWritten(byte[] bytes) {
-    var records = new ArrayList<Read>();
+  void recordsSurviveARoundTrip(byte[] bytes) {
+    var records = new ArrayList<ParsedRecord>();
     try {
       read(bytes, records);
     } catch (TransferFailed e) {
       assertTrue(!String.valueOf(e.getMessage()).isEmpty());
     }
-    var again = new ArrayList<Read>();
+    var again = new ArrayList<ParsedRecord>();
     try {
       read(message(records), again);
     } catch (TransferFailed e) {
@@ -119,18 +119,18 @@ final class AnswerReaderFuzzTest {
     assertEquals(records, again);
   }
 
-  private static void read(byte[] bytes, List<Read> records) throws TransferFailed {
+  private static void read(byte[] bytes, List<ParsedRecord> records) throws TransferFailed {
     var reader = new DnsResponseReader();
     reader.beginResponse(bytes);
     while (reader.next()) {
       var owner = HexFormat.of().formatHex(reader.owner(), 0, reader.ownerLength());
       var data = HexFormat.of().formatHex(reader.dataCopy());
-      records.add(new Read(owner, reader.type(), reader.ttlSeconds(), data));
+      records.add(new ParsedRecord(owner, reader.type(), reader.ttlSeconds(), data));
     }
   }
 
   /// The records in a message, no name compressed.
-  private static byte[] message(List<Read> records) {
+  private static byte[] message(List<ParsedRecord> records) {
     var out = new ByteArrayOutputStream();
     out.writeBytes(
         ByteBuffer.allocate(DnsResponseReader.HEADER_BYTES).putShort(6, (short) records.size()).array());
@@ -151,7 +151,7 @@ final class AnswerReaderFuzzTest {
 
   @MethodSource("answers")
   @FuzzTest
-  void aZoneIsTheSameOnceItWasSentOn(byte[] bytes) {
+  void aZoneSurvivesARetransfer(byte[] bytes) {
     var taken = zone(List.of(Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX))));
     taken.ifPresent(zone -> {
       try {
@@ -172,7 +172,7 @@ final class AnswerReaderFuzzTest {
   /// Empty when the answer does not begin with a SOA, or is refused.
   private static Optional<ZoneVersion> zone(List<byte[]> messages) {
     var reader = new DnsResponseReader();
-    try (var zone = new IncomingZone(ZONE, HASHER, RECORDS_MAX)) {
+    try (var zone = new AxfrReceiver(ZONE, HASHER, RECORDS_MAX)) {
       boolean hasBegun = false;
       for (var message : messages) {
         reader.beginResponse(message);

@@ -59,7 +59,7 @@ final class ScriptedPrimary implements AutoCloseable {
   static final class Answer {
     final Message question;
     private final OutputStream out;
-    private final Optional<TsigSession> conversation;
+    private final Optional<TsigSession> tsig;
 
     Answer(Socket socket, Optional<TsigSharedKey> key) throws IOException {
       var in = new DataInputStream(socket.getInputStream());
@@ -68,7 +68,7 @@ final class ScriptedPrimary implements AutoCloseable {
       question = new Message(query);
       out = socket.getOutputStream();
       long now = System.currentTimeMillis() / 1_000;
-      conversation =
+      tsig =
           TsigSession.verifyRequest(query, _ -> key, now) instanceof Received.Signed signed
               ? Optional.of(signed.session())
               : Optional.empty();
@@ -97,7 +97,7 @@ final class ScriptedPrimary implements AutoCloseable {
     /// @param harm does something to the message once it is signed
     void send(byte[] plain, Consumer<byte[]> harm) throws IOException {
       long now = System.currentTimeMillis() / 1_000;
-      byte[] message = conversation.map(signing -> signing.sign(plain, now)).orElse(plain);
+      byte[] message = tsig.map(signing -> signing.sign(plain, now)).orElse(plain);
       harm.accept(message);
       sendRaw(message);
     }

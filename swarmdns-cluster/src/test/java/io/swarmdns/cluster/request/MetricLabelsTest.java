@@ -2,7 +2,7 @@ package io.swarmdns.cluster.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.authority.xfrin.Fetched;
+import io.swarmdns.authority.xfrin.RefreshResult;
 import io.swarmdns.gossip.membership.DropReason;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ class MetricLabelsTest {
   @Test
   void refreshResultsKeepTheirLabels() {
     assertEquals(
-        "nothing_new differences whole_zone failed", labels(Fetched.values(), Fetched::label));
+        "nothing_new differences whole_zone failed", labels(RefreshResult.values(), RefreshResult::label));
   }
 
   @Test

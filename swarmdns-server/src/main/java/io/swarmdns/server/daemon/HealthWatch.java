@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.backup.Backups;
 import io.swarmdns.cluster.status.Outlook;
@@ -143,7 +143,7 @@ final class HealthWatch implements AutoCloseable {
   private List<UnconfirmedZone> unconfirmed() {
     return mode.tasks()
         .flatMap(tasks -> tasks.servers().primaryWatch())
-        .map(PrimaryWatch::unconfirmed)
+        .map(RefreshScheduler::unconfirmed)
         .orElse(List.of());
   }
 

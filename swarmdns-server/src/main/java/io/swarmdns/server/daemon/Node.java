@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.leader.LeaderClient;
-import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.cluster.backup.Backups;
 import io.swarmdns.server.config.Configuration;
@@ -135,7 +135,7 @@ public final class Node implements AutoCloseable {
         new PrimaryMetrics(() ->
             mode.tasks()
                 .flatMap(tasks -> tasks.servers().primaryWatch())
-                .map(PrimaryWatch::counts)));
+                .map(RefreshScheduler::counts)));
     sources.add(
         new SigningMetrics(
             () ->

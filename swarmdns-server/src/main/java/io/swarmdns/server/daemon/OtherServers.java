@@ -22,8 +22,8 @@ import io.swarmdns.authority.xfrin.AutoPrimaries;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.update.UpdateForwarder;
 import io.swarmdns.authority.client.DnsClient;
-import io.swarmdns.authority.xfrin.PrimaryNews;
-import io.swarmdns.authority.xfrin.PrimaryWatch;
+import io.swarmdns.authority.xfrin.NotifyForwarder;
+import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.gossip.relay.Answering.Outcome;
 import io.swarmdns.gossip.relay.ClientQuery;
@@ -60,7 +60,7 @@ final class OtherServers {
   private final ClientSockets sockets;
   private final ZoneLocks turns = new ZoneLocks();
   private volatile @Nullable RequestDesk desk;
-  private volatile Optional<PrimaryWatch> primaries = Optional.empty();
+  private volatile Optional<RefreshScheduler> primaries = Optional.empty();
   private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
 
@@ -84,7 +84,7 @@ final class OtherServers {
             this::settings,
             new DnsClient(
                 TransferLimits.DEFAULT, sockets, InstantSource.system(), new SecureRandom())),
-        new PrimaryNews(zone -> primaries.ifPresent(watch -> watch.changedAtPrimary(zone))));
+        new NotifyForwarder(zone -> primaries.ifPresent(watch -> watch.requestRefresh(zone))));
   }
 
   /// Begins.
@@ -120,7 +120,7 @@ final class OtherServers {
   /// Takes requests that are more than a question.
   ///
   /// @param asked hears what primaries say of their zones
-  private void open(SwarmParts parts, PrimaryWatch asked) {
+  private void open(SwarmParts parts, RefreshScheduler asked) {
     if (!member.answersQueries()) {
       return;
     }
@@ -135,7 +135,7 @@ final class OtherServers {
             this::settings,
             new ZoneTransfers(served.hasher(), differences(parts)),
             (message, client) -> answer(questions, message, client),
-            (zone, asker) -> asked.notified(zone, asker) || unknown.notified(zone, asker),
+            (zone, asker) -> asked.onNotify(zone, asker) || unknown.onNotify(zone, asker),
             updates,
             new ForwardDesk(
                 this::settings, updates, new UpdateForwarder(line(parts)), queries.requestCounts()),
@@ -182,9 +182,9 @@ final class OtherServers {
   }
 
   /// Keeps the zones that come from other servers.
-  private PrimaryWatch primaries(SwarmParts parts) {
-    return new PrimaryWatch(
-        new PrimaryWatch.Surroundings(
+  private RefreshScheduler primaries(SwarmParts parts) {
+    return new RefreshScheduler(
+        new RefreshScheduler.RefreshContext(
             parts.name(),
             parts.everywhere(),
             parts.groups(),
@@ -241,7 +241,7 @@ final class OtherServers {
   }
 
   /// What asks primaries; empty until the node has its parts.
-  Optional<PrimaryWatch> primaryWatch() {
+  Optional<RefreshScheduler> primaryWatch() {
     return primaries;
   }
 

@@ -3,20 +3,20 @@ package io.swarmdns.server.observe;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.Samples;
-import io.swarmdns.authority.xfrin.Fetched;
+import io.swarmdns.authority.xfrin.RefreshResult;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Shows what comes of asking primaries; nothing on a node that has no log.
-public record PrimaryMetrics(Supplier<Optional<Map<Fetched, Long>>> counts)
+public record PrimaryMetrics(Supplier<Optional<Map<RefreshResult, Long>>> counts)
     implements MetricSource {
   @Override
   public void collect(Samples samples) {
     counts
         .get()
         .ifPresent(now -> {
-          for (var outcome : Fetched.values()) {
+          for (var outcome : RefreshResult.values()) {
             samples.add(Metric.ZONE_REFRESHES, now.getOrDefault(outcome, 0L), outcome.label());
           }
         });

@@ -149,7 +149,7 @@ public final class Troubles {
                 zone.origin()
                     + others(zones.size())
                     + " cannot be had from a primary ("
-                    + quoted(zone.why())
+                    + quoted(zone.reason())
                     + "), and "
                     + zone.expiry()
                         .map(end ->

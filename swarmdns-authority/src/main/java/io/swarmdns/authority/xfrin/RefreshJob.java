@@ -25,20 +25,20 @@ import org.slf4j.LoggerFactory;
 /// Blocks.
 ///
 /// @param counts how often each outcome has come
-record SourceRefresh(
-    DnsClient line,
-    Detours ways,
-    SilentPrimaries silent,
-    ZoneLocks turns,
+record RefreshJob(
+    DnsClient client,
+    PrimaryProxies proxies,
+    PrimaryReachability reachability,
+    ZoneLocks locks,
     Semaphore transfers,
-    Map<Fetched, Long> counts) {
-  private static final Logger LOG = LoggerFactory.getLogger(SourceRefresh.class);
+    Map<RefreshResult, Long> counts) {
+  private static final Logger LOG = LoggerFactory.getLogger(RefreshJob.class);
 
   /// Zones that are on their way at the same time.
   private static final int TRANSFERS_MAX = 32;
 
-  SourceRefresh(DnsClient line, Detours ways, SilentPrimaries silent, ZoneLocks turns) {
-    this(line, ways, silent, turns, new Semaphore(TRANSFERS_MAX), new ConcurrentHashMap<>());
+  RefreshJob(DnsClient client, PrimaryProxies proxies, PrimaryReachability reachability, ZoneLocks locks) {
+    this(client, proxies, reachability, locks, new Semaphore(TRANSFERS_MAX), new ConcurrentHashMap<>());
   }
 
   /// @param before how the zone stood
@@ -47,65 +47,65 @@ record SourceRefresh(
       DomainName origin,
       PrimarySource source,
       PrimaryContact before,
-      Settings swarm,
-      TransferSubmitter door,
+      Settings cluster,
+      TransferSubmitter submitter,
       Runnable received)
       throws InterruptedException {
-    var own = own(origin, source, before, swarm, door);
-    var outcome = outcome(origin, source, before, swarm, door, own, received);
+    var inlineSigned = inlineSigned(origin, source, before, cluster, submitter);
+    var outcome = refresh(origin, source, before, cluster, submitter, inlineSigned, received);
     log(origin, before, outcome);
     counts.merge(
-        outcome instanceof Outcome.Current current ? current.fetched() : Fetched.FAILED,
+        outcome instanceof Outcome.Current current ? current.result() : RefreshResult.FAILED,
         1L,
         Long::sum);
-    return contact(source, before, own.isPresent(), outcome);
+    return contact(source, before, inlineSigned.isPresent(), outcome);
   }
 
-  private static boolean isAnyVersionNew(PrimarySource source, PrimaryContact before) {
+  private static boolean isForced(PrimarySource source, PrimaryContact before) {
     return before.getTaken() < source.getGiven();
   }
 
   /// Who was signed here keeps its serials, or secondaries would wait for the primary's to rise.
-  private Optional<OwnSerials> own(
+  private Optional<InlineSignedZone> inlineSigned(
       DomainName origin,
       PrimarySource source,
       PrimaryContact before,
-      Settings swarm,
-      TransferSubmitter door) {
-    boolean isKept = before.hasSerial() && !isAnyVersionNew(source, before);
-    return swarm.signedZone(origin).isPresent() || isKept
-        ? Optional.of(new OwnSerials(taken(before), door.group(), turns))
+      Settings cluster,
+      TransferSubmitter submitter) {
+    boolean isKept = before.hasSerial() && !isForced(source, before);
+    return cluster.signedZone(origin).isPresent() || isKept
+        ? Optional.of(new InlineSignedZone(primarySerial(before), submitter.group(), locks))
         : Optional.empty();
   }
 
-  private Outcome outcome(
+  private Outcome refresh(
       DomainName origin,
       PrimarySource source,
       PrimaryContact before,
-      Settings swarm,
-      TransferSubmitter door,
-      Optional<OwnSerials> own,
+      Settings cluster,
+      TransferSubmitter submitter,
+      Optional<InlineSignedZone> inlineSigned,
       Runnable received)
       throws InterruptedException {
     var name = Optional.of(source.getKey()).filter(key -> !key.isEmpty()).map(DomainName::parse);
-    var key = name.flatMap(known -> TsigSharedKey.of(swarm, known));
+    var key = name.flatMap(known -> TsigSharedKey.of(cluster, known));
     if (name.isPresent() && key.isEmpty()) {
       return new Outcome.Failed("this cluster has no key " + name.get() + " (any more)");
     }
-    var order =
-        new ZoneRefresh.Order(
+    var job =
+        new ZoneRefresh.Job(
             origin,
             primaries(source, key),
-            isAnyVersionNew(source, before),
+            isForced(source, before),
             source.getZonemd(),
-            door,
-            own,
+            submitter,
+            inlineSigned,
             received);
-    var transfer = new Transfer(door.group().store().hasher(), line);
-    return new ZoneRefresh(ways, transfer, silent, transfers).run(order);
+    var transfer = new XfrClient(submitter.group().store().hasher(), client);
+    return new ZoneRefresh(proxies, transfer, reachability, transfers).run(job);
   }
 
-  private static OptionalInt taken(PrimaryContact contact) {
+  private static OptionalInt primarySerial(PrimaryContact contact) {
     return contact.hasSerial() ? OptionalInt.of(contact.getSerial()) : OptionalInt.empty();
   }
 
@@ -118,20 +118,20 @@ record SourceRefresh(
   private PrimaryContact contact(
       PrimarySource source, PrimaryContact before, boolean hasOwnSerials, Outcome outcome) {
     var after = before.toBuilder().setAnswered(source.getAsked());
-    long now = line.clock().millis();
+    long now = client.clock().millis();
     return switch (outcome) {
       case Outcome.Current(var by, int serial, var fetched, var warning) ->
           (hasOwnSerials ? after.setSerial(serial) : after.clearSerial())
               .setConfirmedMillis(now)
               .setPrimary(by.toString())
               .setTaken(source.getAsked())
-              .setWarning(fetched == Fetched.NOTHING_NEW ? before.getWarning() : warning)
+              .setWarning(fetched == RefreshResult.UP_TO_DATE ? before.getWarning() : warning)
               .clearFailure()
               .clearFailedMillis()
               .build();
-      case Outcome.Failed(var why) ->
+      case Outcome.Failed(var reason) ->
           after
-              .setFailure(why)
+              .setFailure(reason)
               .setFailedMillis(before.getFailure().isEmpty() ? now : before.getFailedMillis())
               .build();
     };
@@ -140,23 +140,23 @@ record SourceRefresh(
   private static void log(DomainName origin, PrimaryContact before, Outcome outcome) {
     switch (outcome) {
       case Outcome.Current(var by, int serial, var fetched, var warning) -> {
-        if (fetched != Fetched.NOTHING_NEW || !before.getFailure().isEmpty()) {
+        if (fetched != RefreshResult.UP_TO_DATE || !before.getFailure().isEmpty()) {
           LOG.info(
               "{} is what its primary {} has, serial {}{}{}",
               origin,
               by,
               Integer.toUnsignedString(serial),
               switch (fetched) {
-                case DIFFERENCES -> ", by IXFR";
-                case WHOLE_ZONE -> ", by AXFR";
-                case NOTHING_NEW, FAILED -> "";
+                case IXFR -> ", by IXFR";
+                case AXFR -> ", by AXFR";
+                case UP_TO_DATE, FAILED -> "";
               },
               warning.isEmpty() ? "" : ": " + warning);
         }
       }
-      case Outcome.Failed(var why) -> {
-        if (!why.equals(before.getFailure())) {
-          LOG.warn("{} cannot be had from its primaries: {}", origin, why);
+      case Outcome.Failed(var reason) -> {
+        if (!reason.equals(before.getFailure())) {
+          LOG.warn("{} cannot be had from its primaries: {}", origin, reason);
         }
       }
     }

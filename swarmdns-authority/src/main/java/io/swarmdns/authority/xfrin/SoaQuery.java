@@ -27,41 +27,41 @@ import org.jspecify.annotations.Nullable;
 
 /// Asks a primary which version of a zone it has: by UDP, and by TCP when that comes to nothing, or
 /// when it must prove who it is. Blocks.
-record SoaCheck(DnsClient line) {
+record SoaQuery(DnsClient client) {
   /// How long to wait for an answer before the question is sent again.
-  private static final List<Duration> WAITS =
+  private static final List<Duration> UDP_TIMEOUTS =
       List.of(Duration.ofMillis(800), Duration.ofMillis(1_600), Duration.ofMillis(3_200));
 
   private static final int DATAGRAM_BYTES_MAX = 4096;
 
   /// What a primary has.
-  record Answer(int serial, SoaSigning signing) {}
+  record Answer(int serial, SoaRrsigs signing) {}
 
   /// Asks for the version at the primary.
-  Answer ask(PrimaryServer primary, DomainName origin) throws TransferFailed {
+  Answer query(PrimaryServer primary, DomainName origin) throws TransferFailed {
     try {
-      return ask(primary, new OutboundQuery.SignedSoa(origin));
+      return query(primary, new OutboundQuery.SignedSoa(origin));
     } catch (NoResponseException e) {
       throw e;
     } catch (TransferFailed e) { // it may not know EDNS (RFC 6891 §7)
-      return ask(primary, new OutboundQuery.Soa(origin));
+      return query(primary, new OutboundQuery.Soa(origin));
     }
   }
 
   /// The same with one short attempt, where another primary has answered already.
-  Answer askOnce(PrimaryServer primary, DomainName origin) throws TransferFailed {
+  Answer queryOnce(PrimaryServer primary, DomainName origin) throws TransferFailed {
     var question = new OutboundQuery.Soa(origin);
     return primary.usesUdp()
-        ? byUdp(primary, question, WAITS.getFirst())
+        ? overUdp(primary, question, UDP_TIMEOUTS.getFirst())
             .orElseThrow(() -> new NoResponseException(primary + " does not answer"))
-        : new SoaCheck(line.withLimits(TransferLimits.SMALL)).byTcp(primary, question);
+        : new SoaQuery(client.withLimits(TransferLimits.SMALL)).overTcp(primary, question);
   }
 
-  private Answer ask(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
+  private Answer query(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
     TransferFailed byUdp = null;
-    for (var wait : primary.usesUdp() ? WAITS : List.<Duration>of()) {
+    for (var wait : primary.usesUdp() ? UDP_TIMEOUTS : List.<Duration>of()) {
       try {
-        var answer = byUdp(primary, question, wait);
+        var answer = overUdp(primary, question, wait);
         if (answer.isPresent()) {
           return answer.get();
         }
@@ -71,15 +71,15 @@ record SoaCheck(DnsClient line) {
       }
     }
     try {
-      return byTcp(primary, question);
+      return overTcp(primary, question);
     } catch (NoResponseException e) {
       throw byUdp == null ? e : byUdp;
     }
   }
 
-  private Answer byTcp(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
+  private Answer overTcp(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
     var reader = new DnsResponseReader();
-    try (var link = new DnsTcpExchange(primary, question, line)) {
+    try (var link = new DnsTcpExchange(primary, question, client)) {
       link.next(reader);
       link.requireSignedEnd();
       return answer(primary, question, reader);
@@ -87,16 +87,16 @@ record SoaCheck(DnsClient line) {
   }
 
   /// Empty when there was no answer, or none that could be used.
-  private Optional<Answer> byUdp(PrimaryServer primary, OutboundQuery question, Duration wait)
+  private Optional<Answer> overUdp(PrimaryServer primary, OutboundQuery question, Duration wait)
       throws TransferFailed {
-    int id = line.newId();
-    var conversation = primary.key().map(TsigSession::new);
+    int id = client.newId();
+    var tsig = primary.key().map(TsigSession::new);
     byte[] plain = question.message(id);
-    byte[] query = conversation.map(key -> key.sign(plain, line.nowSeconds())).orElse(plain);
-    try (var socket = line.openUdp(primary)) {
+    byte[] query = tsig.map(key -> key.sign(plain, client.nowSeconds())).orElse(plain);
+    try (var socket = client.openUdp(primary)) {
       socket.send(new DatagramPacket(query, query.length));
       var answer = answer(socket, id, wait);
-      return answer == null ? Optional.empty() : read(primary, question, id, conversation, answer);
+      return answer == null ? Optional.empty() : read(primary, question, id, tsig, answer);
     } catch (IOException e) {
       return Optional.empty(); // a closed port says so: TCP may be open
     }
@@ -127,13 +127,13 @@ record SoaCheck(DnsClient line) {
       PrimaryServer primary,
       OutboundQuery question,
       int id,
-      Optional<TsigSession> conversation,
+      Optional<TsigSession> tsig,
       byte[] message)
       throws TransferFailed {
     var reader = new DnsResponseReader();
     try {
       reader.beginResponse(
-          conversation.isEmpty() ? message : conversation.get().verifyResponse(message, line.nowSeconds()));
+          tsig.isEmpty() ? message : tsig.get().verifyResponse(message, client.nowSeconds()));
     } catch (TsigException e) {
       return Optional.empty(); // by TCP it is told, and nobody can have made it up
     }
@@ -158,6 +158,6 @@ record SoaCheck(DnsClient line) {
     if (serial.isEmpty()) {
       throw new TransferFailed(primary + " does not have the zone: it answers without its SOA");
     }
-    return new Answer(serial.getAsInt(), SoaSigning.of(signatures));
+    return new Answer(serial.getAsInt(), SoaRrsigs.of(signatures));
   }
 }

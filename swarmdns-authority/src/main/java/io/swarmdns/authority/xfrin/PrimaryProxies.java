@@ -21,34 +21,34 @@ import org.slf4j.LoggerFactory;
 
 /// Finds a way to a primary: this node's own, or through another node where that is silent. Blocks;
 /// thread-safe.
-final class Detours {
-  private static final Logger LOG = LoggerFactory.getLogger(Detours.class);
+final class PrimaryProxies {
+  private static final Logger LOG = LoggerFactory.getLogger(PrimaryProxies.class);
 
   /// After this the node's own way is tried again, which may take a quarter of a minute.
-  private static final long KEPT_MILLIS = Duration.ofHours(1).toMillis();
+  private static final long PROXY_TTL_MILLIS = Duration.ofHours(1).toMillis();
 
   /// @param primary with the way on which it has answered
-  record Reached(PrimaryServer primary, SoaCheck.Answer answer) {}
+  record RoutedAnswer(PrimaryServer primary, SoaQuery.Answer answer) {}
 
-  private record Detour(String node, long untilMillis) {}
+  private record Proxy(String node, long untilMillis) {}
 
   private final Supplier<Map<String, Channel>> nodes;
   private final ExecutorService workers;
-  private final DnsClient line;
-  private final Map<ServerAddress, Detour> taken = new ConcurrentHashMap<>();
+  private final DnsClient client;
+  private final Map<ServerAddress, Proxy> proxies = new ConcurrentHashMap<>();
 
   /// @param nodes the other living nodes that may ask, by name
-  Detours(Supplier<Map<String, Channel>> nodes, ExecutorService workers, DnsClient line) {
+  PrimaryProxies(Supplier<Map<String, Channel>> nodes, ExecutorService workers, DnsClient client) {
     this.nodes = nodes;
     this.workers = workers;
-    this.line = line;
+    this.client = client;
   }
 
   /// The primary with the way that has led to it last.
-  PrimaryServer usual(PrimaryServer primary) {
-    return Optional.ofNullable(taken.get(primary.address()))
-        .filter(detour -> line.clock().millis() < detour.untilMillis())
-        .map(detour -> nodes.get().get(detour.node()))
+  PrimaryServer withLastRoute(PrimaryServer primary) {
+    return Optional.ofNullable(proxies.get(primary.address()))
+        .filter(proxy -> client.clock().millis() < proxy.untilMillis())
+        .map(proxy -> nodes.get().get(proxy.node()))
         .map(primary::via)
         .orElse(primary);
   }
@@ -56,36 +56,36 @@ final class Detours {
   /// Asks which version of a zone the primary has.
   ///
   /// @throws NoResponseException when no node gets an answer
-  Reached ask(PrimaryServer primary, DomainName origin) throws TransferFailed, InterruptedException {
-    var usual = usual(primary);
+  RoutedAnswer querySoa(PrimaryServer primary, DomainName origin) throws TransferFailed, InterruptedException {
+    var usual = withLastRoute(primary);
     try {
-      return reach(usual, origin);
+      return tryRoute(usual, origin);
     } catch (NoResponseException e) {
-      taken.remove(primary.address());
-      return usual.proxy().isPresent() ? ask(primary, origin) : search(primary, origin, e);
+      proxies.remove(primary.address());
+      return usual.proxy().isPresent() ? querySoa(primary, origin) : findProxy(primary, origin, e);
     }
   }
 
-  private Reached reach(PrimaryServer primary, DomainName origin) throws TransferFailed {
-    return new Reached(primary, new SoaCheck(line).ask(primary, origin));
+  private RoutedAnswer tryRoute(PrimaryServer primary, DomainName origin) throws TransferFailed {
+    return new RoutedAnswer(primary, new SoaQuery(client).query(primary, origin));
   }
 
   /// All at once: a primary that is down keeps each of them waiting.
-  private Reached search(PrimaryServer primary, DomainName origin, NoResponseException silence)
+  private RoutedAnswer findProxy(PrimaryServer primary, DomainName origin, NoResponseException silence)
       throws NoResponseException, InterruptedException {
-    var attempts = new ArrayList<Callable<Map.Entry<String, Reached>>>();
+    var attempts = new ArrayList<Callable<Map.Entry<String, RoutedAnswer>>>();
     nodes
         .get()
         .forEach((node, channel) ->
-            attempts.add(() -> Map.entry(node, reach(primary.via(channel), origin))));
+            attempts.add(() -> Map.entry(node, tryRoute(primary.via(channel), origin))));
     if (attempts.isEmpty()) {
       throw silence;
     }
     try {
       var first = workers.invokeAny(attempts);
-      var detour = new Detour(first.getKey(), line.clock().millis() + KEPT_MILLIS);
-      if (taken.put(primary.address(), detour) == null) {
-        LOG.warn("{}; {} reaches it, and asks for this node", silence.reason(), detour.node());
+      var proxy = new Proxy(first.getKey(), client.clock().millis() + PROXY_TTL_MILLIS);
+      if (proxies.put(primary.address(), proxy) == null) {
+        LOG.warn("{}; {} reaches it, and asks for this node", silence.reason(), proxy.node());
       }
       return first.getValue();
     } catch (ExecutionException _) {

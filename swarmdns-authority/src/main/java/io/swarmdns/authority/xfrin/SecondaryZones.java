@@ -18,57 +18,57 @@ import java.util.function.Supplier;
 /// and when these are to be asked again. Thread-safe.
 ///
 /// @param groups the placement groups that the node holds, by number
-record SourcedZones(
-    Supplier<Settings> swarm,
-    ZoneLocator places,
+record SecondaryZones(
+    Supplier<Settings> cluster,
+    ZoneLocator locator,
     IntFunction<Optional<GroupContext>> groups,
-    DnsClient line) {
+    DnsClient client) {
   /// How often it is written down, at most, that nothing is new; in any case before a quarter of
   /// the zone's EXPIRE is over.
-  private static final Duration TELL = Duration.ofMinutes(10);
+  private static final Duration SAVE_INTERVAL = Duration.ofMinutes(10);
 
   Optional<Integer> group(DomainName origin) {
-    return swarm
+    return cluster
         .get()
         .primarySource(origin)
         .filter(source -> !source.getMember().getLeaving())
-        .map(source -> places.groupOf(origin).orElseGet(() -> groupForNew(source)));
+        .map(source -> locator.groupOf(origin).orElseGet(() -> groupForNew(source)));
   }
 
   /// After a restore the group may be gone that was meant.
   private int groupForNew(PrimarySource source) {
-    return swarm.get().groups().containsKey(source.getGroup()) ? source.getGroup() : 0;
+    return cluster.get().groups().containsKey(source.getGroup()) ? source.getGroup() : 0;
   }
 
   /// When the primaries are to be asked again.
-  long dueAfter(DomainName origin, PrimaryContact contact) {
-    var times = times(origin);
+  long nextRefreshMillis(DomainName origin, PrimaryContact contact) {
+    var times = timers(origin);
     return contact.getFailure().isEmpty()
-        ? contact.getConfirmedMillis() + RefreshTimes.jittered(times.refresh(), line.random())
-        : line.clock().millis() + RefreshTimes.jittered(times.retry(), line.random());
+        ? contact.getConfirmedMillis() + SoaTimers.jittered(times.refresh(), client.random())
+        : client.clock().millis() + SoaTimers.jittered(times.retry(), client.random());
   }
 
-  private RefreshTimes times(DomainName origin) {
+  private SoaTimers timers(DomainName origin) {
     var lease =
         group(origin)
             .flatMap(number -> groups.apply(number))
             .flatMap(group -> group.store().lease(origin));
     if (lease.isEmpty()) {
-      return RefreshTimes.FIRST;
+      return SoaTimers.INITIAL;
     }
     try (var zone = lease.get()) {
-      return RefreshTimes.of(zone.get());
+      return SoaTimers.of(zone.get());
     }
   }
 
-  boolean isWorthTelling(DomainName origin, PrimaryContact before, PrimaryContact after) {
-    long silence = Math.min(TELL.toMillis(), times(origin).expire().toMillis() / 4);
+  boolean needsSaving(DomainName origin, PrimaryContact before, PrimaryContact after) {
+    long silence = Math.min(SAVE_INTERVAL.toMillis(), timers(origin).expire().toMillis() / 4);
     return after.getConfirmedMillis() - before.getConfirmedMillis() > silence
         || !after.equals(before.toBuilder().setConfirmedMillis(after.getConfirmedMillis()).build());
   }
 
   List<ServerAddress> addresses(DomainName origin) {
-    return swarm.get().primarySource(origin).stream()
+    return cluster.get().primarySource(origin).stream()
         .flatMap(source -> source.getAddressesList().stream())
         .map(ServerAddress::parse)
         .toList();

@@ -14,26 +14,26 @@ import java.util.Optional;
 
 /// Tells the swarm how zones stand with their primaries, those of many zones in one entry of the
 /// log. Thread-safe.
-final class ContactBook {
+final class PrimaryContactTracker {
   /// Zones in one change of settings.
-  private static final int TOGETHER_MAX = 500;
+  private static final int BATCH_MAX = 500;
 
   private final String author;
   private final SettingsWriter settings;
-  private final Map<DomainName, PrimaryContact> untold = new HashMap<>();
+  private final Map<DomainName, PrimaryContact> unsaved = new HashMap<>();
 
-  ContactBook(String author, SettingsWriter settings) {
+  PrimaryContactTracker(String author, SettingsWriter settings) {
     this.author = author;
     this.settings = settings;
   }
 
-  synchronized void note(DomainName origin, PrimaryContact contact) {
-    untold.put(origin, contact);
+  synchronized void record(DomainName origin, PrimaryContact contact) {
+    unsaved.put(origin, contact);
   }
 
   /// What is known of a zone, be it told or not.
   synchronized PrimaryContact contact(DomainName origin) {
-    var noted = untold.get(origin);
+    var noted = unsaved.get(origin);
     return noted != null
         ? noted
         : settings
@@ -44,34 +44,34 @@ final class ContactBook {
   }
 
   synchronized boolean isEmpty() {
-    return untold.isEmpty();
+    return unsaved.isEmpty();
   }
 
-  private synchronized List<Map.Entry<DomainName, PrimaryContact>> some() {
-    return untold.entrySet().stream().limit(TOGETHER_MAX).map(Map.Entry::copyOf).toList();
+  private synchronized List<Map.Entry<DomainName, PrimaryContact>> nextBatch() {
+    return unsaved.entrySet().stream().limit(BATCH_MAX).map(Map.Entry::copyOf).toList();
   }
 
   /// Tells all of it. Where the swarm takes no changes, it is told the next time. Blocks.
-  void tell() throws InterruptedException {
-    for (var batch = some(); !batch.isEmpty(); batch = some()) {
+  void flush() throws InterruptedException {
+    for (var batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
       var now = batch;
-      if (settings.tryChange(author, swarm -> change(swarm, now))
+      if (settings.tryChange(author, cluster -> change(cluster, now))
           instanceof SettingsWriter.Outcome.Failed) {
         return;
       }
       synchronized (this) {
-        now.forEach(told -> untold.remove(told.getKey(), told.getValue()));
+        now.forEach(told -> unsaved.remove(told.getKey(), told.getValue()));
       }
     }
   }
 
   /// Nothing of zones that were released meanwhile.
   private static Optional<SettingsChange.Builder> change(
-      Settings swarm, List<Map.Entry<DomainName, PrimaryContact>> contacts) {
+      Settings cluster, List<Map.Entry<DomainName, PrimaryContact>> contacts) {
     var change = SettingsChange.newBuilder();
     for (var contact : contacts) {
       var name = contact.getKey().toString();
-      swarm
+      cluster
           .get(Kind.PRIMARY_SOURCE, name)
           .ifPresent(source ->
               change

@@ -24,16 +24,16 @@ import org.slf4j.LoggerFactory;
 /// Ends the answers for zones whose primaries have not confirmed them for as long as the SOA's
 /// EXPIRE says (RFC 1035 §3.3.13), and begins them again. Every node does so by the swarm's
 /// settings, and thus after a restart, too. Not thread-safe.
-final class PrimaryExpiry {
-  private static final Logger LOG = LoggerFactory.getLogger(PrimaryExpiry.class);
+final class SoaExpiryMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(SoaExpiryMonitor.class);
 
   /// An edit can give a zone another EXPIRE, and a placement group can come to this node, or come
   /// back: it is looked at again after this.
-  private static final long LOOK_MILLIS = Duration.ofMinutes(5).toMillis();
+  private static final long POLL_MILLIS = Duration.ofMinutes(5).toMillis();
 
-  private static final long ABSENT_MILLIS = Duration.ofSeconds(10).toMillis();
+  private static final long MISSING_ZONE_RETRY_MILLIS = Duration.ofSeconds(10).toMillis();
 
-  private final ZoneLocator places;
+  private final ZoneLocator locator;
   private final IntFunction<Optional<GroupContext>> groups;
   private final ZoneDeadlineQueue due = new ZoneDeadlineQueue();
 
@@ -42,8 +42,8 @@ final class PrimaryExpiry {
 
   private final Map<DomainName, UnconfirmedZone> unconfirmed = new ConcurrentHashMap<>();
 
-  PrimaryExpiry(ZoneLocator places, IntFunction<Optional<GroupContext>> groups) {
-    this.places = places;
+  SoaExpiryMonitor(ZoneLocator locator, IntFunction<Optional<GroupContext>> groups) {
+    this.locator = locator;
     this.groups = groups;
   }
 
@@ -57,17 +57,17 @@ final class PrimaryExpiry {
     due.put(origin, 0);
   }
 
-  void look(Settings swarm, long nowMillis) {
+  void check(Settings cluster, long nowMillis) {
     var touched = new HashSet<Integer>();
     for (var next = due.next(nowMillis); next.isPresent(); next = due.next(nowMillis)) {
-      look(next.get(), swarm, nowMillis, touched);
+      check(next.get(), cluster, nowMillis, touched);
     }
     for (int group : touched) {
-      groups.apply(group).ifPresent(parts -> parts.store().expire(of(group)));
+      groups.apply(group).ifPresent(parts -> parts.store().expire(expiredIn(group)));
     }
   }
 
-  private Set<DomainName> of(int group) {
+  private Set<DomainName> expiredIn(int group) {
     var zones = new HashSet<DomainName>();
     expired.forEach((origin, number) -> {
       if (number == group) {
@@ -77,28 +77,28 @@ final class PrimaryExpiry {
     return zones;
   }
 
-  private void look(DomainName origin, Settings swarm, long nowMillis, Set<Integer> touched) {
+  private void check(DomainName origin, Settings cluster, long nowMillis, Set<Integer> touched) {
     var before = Optional.ofNullable(expired.remove(origin));
     before.ifPresent(touched::add);
-    var contact = swarm.primarySource(origin).flatMap(_ -> swarm.primaryContact(origin));
-    var group = places.groupOf(origin);
-    var why = contact.map(PrimaryContact::getFailure).orElse("");
+    var contact = cluster.primarySource(origin).flatMap(_ -> cluster.primaryContact(origin));
+    var group = locator.groupOf(origin);
+    var reason = contact.map(PrimaryContact::getFailure).orElse("");
     if (contact.isEmpty() || group.isEmpty() || contact.get().getConfirmedMillis() == 0) {
-      note(origin, why, Optional.empty());
+      recordStatus(origin, reason, Optional.empty());
       return;
     }
     var zone = groups.apply(group.getAsInt()).flatMap(parts -> parts.store().lease(origin));
     if (zone.isEmpty()) {
       unconfirmed.remove(origin);
-      due.put(origin, nowMillis + ABSENT_MILLIS);
+      due.put(origin, nowMillis + MISSING_ZONE_RETRY_MILLIS);
       return;
     }
-    long end = end(zone.get(), contact.get());
+    long end = expiryMillis(zone.get(), contact.get());
     long wait = end - nowMillis;
     var expiry = Optional.of(Instant.ofEpochMilli(end));
-    boolean isUnexplained = wait <= 0 && why.isEmpty();
-    note(origin, isUnexplained ? "none was asked in time, by this node's clock" : why, expiry);
-    due.put(origin, nowMillis + (wait > 0 ? Math.min(wait, LOOK_MILLIS) : LOOK_MILLIS));
+    boolean isUnexplained = wait <= 0 && reason.isEmpty();
+    recordStatus(origin, isUnexplained ? "none was asked in time, by this node's clock" : reason, expiry);
+    due.put(origin, nowMillis + (wait > 0 ? Math.min(wait, POLL_MILLIS) : POLL_MILLIS));
     if (wait > 0) {
       return;
     }
@@ -113,18 +113,18 @@ final class PrimaryExpiry {
     }
   }
 
-  /// @param why empty: the zone is confirmed
-  private void note(DomainName origin, String why, Optional<Instant> expiry) {
-    if (why.isEmpty()) {
+  /// @param reason empty: the zone is confirmed
+  private void recordStatus(DomainName origin, String reason, Optional<Instant> expiry) {
+    if (reason.isEmpty()) {
       unconfirmed.remove(origin);
     } else {
-      unconfirmed.put(origin, new UnconfirmedZone(origin, why, expiry));
+      unconfirmed.put(origin, new UnconfirmedZone(origin, reason, expiry));
     }
   }
 
-  private static long end(Lease<ZoneVersion> zone, PrimaryContact contact) {
+  private static long expiryMillis(Lease<ZoneVersion> zone, PrimaryContact contact) {
     try (zone) {
-      return contact.getConfirmedMillis() + RefreshTimes.of(zone.get()).expire().toMillis();
+      return contact.getConfirmedMillis() + SoaTimers.of(zone.get()).expire().toMillis();
     }
   }
 }

@@ -18,7 +18,7 @@ import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
-class SoaCheckTest {
+class SoaQueryTest {
   private static final DomainName ZONE = DomainName.parse("example.");
 
   /// As Knot does with catalogs, whose addresses may be anybody's by UDP.
@@ -39,7 +39,7 @@ class SoaCheckTest {
   }
 
   @Test
-  void whatIsRefusedByUdpIsAskedForByTcp() throws Exception {
+  void aQueryRefusedOverUdpIsRetriedOverTcp() throws Exception {
     try (var primary =
         new ScriptedPrimary(
             Optional.empty(), answer -> answer.send("example. 60 IN SOA . . 7 1 1 1 1"))) {
@@ -52,7 +52,7 @@ class SoaCheckTest {
               new Random(1));
       try (var socket = new DatagramSocket(asked.address().port(), asked.address().ip())) {
         Thread.ofVirtual().start(() -> refuse(socket));
-        assertEquals(7, new SoaCheck(line).ask(asked, ZONE).serial());
+        assertEquals(7, new SoaQuery(line).query(asked, ZONE).serial());
       }
     }
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What has changed in a zone at its primary (IXFR), record by record. What is removed must be
 /// there: otherwise this node's zone is not the one that the primary means.
-final class IncomingChanges {
+final class IxfrReceiver {
   private final ZoneVersion base;
   private final int serial;
   private final OwnerLookup lookup;
@@ -31,7 +31,7 @@ final class IncomingChanges {
 
   /// @param base what is there, held by a lease meanwhile
   /// @param serial that the primary has for it
-  IncomingChanges(ZoneVersion base, int serial, NameHash hasher) {
+  IxfrReceiver(ZoneVersion base, int serial, NameHash hasher) {
     this.base = base;
     this.serial = serial;
     lookup = new OwnerLookup(hasher);

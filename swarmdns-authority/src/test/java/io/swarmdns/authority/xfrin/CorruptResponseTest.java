@@ -18,7 +18,7 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Section;
 
 /// Whatever is in an answer, it is read or refused, and what was read makes a zone or is refused.
-class DamagedAnswerTest {
+class CorruptResponseTest {
   private static final int ANSWERS = 20_000;
   private static final DomainName ZONE = DomainName.parse("z.example");
 
@@ -40,7 +40,7 @@ class DamagedAnswerTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void everyAnswerIsReadOrRefused(long seed) throws Exception {
+  void everyResponseIsParsedOrRejected(long seed) throws Exception {
     var random = new Random(seed);
     byte[] whole = answer();
     int read = 0;
@@ -71,7 +71,7 @@ class DamagedAnswerTest {
 
   private static boolean isRead(byte[] bytes) {
     var reader = new DnsResponseReader();
-    try (var zone = new IncomingZone(ZONE, new NameHash(3), 1_000)) {
+    try (var zone = new AxfrReceiver(ZONE, new NameHash(3), 1_000)) {
       reader.beginResponse(bytes);
       while (reader.next()) {
         zone.add(reader);

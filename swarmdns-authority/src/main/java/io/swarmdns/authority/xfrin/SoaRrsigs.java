@@ -14,23 +14,23 @@ import java.util.Set;
 /// since some algorithms give other ones each time.
 ///
 /// @param keys algorithm and tag of each (RFC 4034 §3.1)
-/// @param beginSeconds of the signature that lasts longest, modulo 2^32
-/// @param endSeconds of that signature
-record SoaSigning(Set<Integer> keys, int beginSeconds, int endSeconds) {
-  static final SoaSigning NONE = new SoaSigning(Set.of(), 0, 0);
+/// @param inception of the signature that lasts longest, modulo 2^32
+/// @param expiration of that signature
+record SoaRrsigs(Set<Integer> keys, int inception, int expiration) {
+  static final SoaRrsigs NONE = new SoaRrsigs(Set.of(), 0, 0);
 
   /// Some primaries sign for each answer: their signatures are always newer. Nothing is lost while
   /// most of the time is left that ours are valid for.
-  private static final int PARTS = 8;
+  private static final int VALIDITY_DIVISOR = 8;
 
   private static final int ALGORITHM_AT = 2;
-  private static final int END_AT = 8;
-  private static final int BEGIN_AT = 12;
+  private static final int EXPIRATION_AT = 8;
+  private static final int INCEPTION_AT = 12;
   private static final int KEY_TAG_AT = 16;
   private static final int BYTES_MIN = 18;
 
   /// @param zone held meanwhile
-  static SoaSigning of(ZoneVersion zone) {
+  static SoaRrsigs of(ZoneVersion zone) {
     var apex = new NodeRRsets(zone.origin());
     apex.read(zone.apex());
     var signatures = apex.ofType(RrType.RRSIG);
@@ -38,7 +38,7 @@ record SoaSigning(Set<Integer> keys, int beginSeconds, int endSeconds) {
   }
 
   /// @param signatures the data of the records at the apex, some of which may cover other types
-  static SoaSigning of(List<byte[]> signatures) {
+  static SoaRrsigs of(List<byte[]> signatures) {
     var signing = NONE;
     for (byte[] data : signatures) {
       if (data.length >= BYTES_MIN && RRsetData.covered(data) == RrType.SOA) {
@@ -48,24 +48,24 @@ record SoaSigning(Set<Integer> keys, int beginSeconds, int endSeconds) {
     return signing;
   }
 
-  private SoaSigning with(ByteBuffer data) {
+  private SoaRrsigs with(ByteBuffer data) {
     var all = new HashSet<>(keys);
     all.add(data.get(ALGORITHM_AT) << 16 | data.getShort(KEY_TAG_AT) & 0xffff);
-    int end = data.getInt(END_AT);
+    int end = data.getInt(EXPIRATION_AT);
     // RFC 4034 §3.1.5: times are compared as serials are.
-    return keys.isEmpty() || end - endSeconds > 0
-        ? new SoaSigning(Set.copyOf(all), data.getInt(BEGIN_AT), end)
-        : new SoaSigning(Set.copyOf(all), beginSeconds, endSeconds);
+    return keys.isEmpty() || end - expiration > 0
+        ? new SoaRrsigs(Set.copyOf(all), data.getInt(INCEPTION_AT), end)
+        : new SoaRrsigs(Set.copyOf(all), inception, expiration);
   }
 
   /// Whether the zone is to be fetched for the signatures alone.
   ///
-  /// @param there how the primary has signed the same serial
-  boolean isRenewedBy(SoaSigning there) {
-    if (there.keys.isEmpty() || !there.keys.equals(keys)) {
-      return !there.keys.isEmpty();
+  /// @param remote how the primary has signed the same serial
+  boolean isRenewedBy(SoaRrsigs remote) {
+    if (remote.keys.isEmpty() || !remote.keys.equals(keys)) {
+      return !remote.keys.isEmpty();
     }
-    int renewed = there.endSeconds - endSeconds;
-    return renewed > 0 && renewed >= (there.endSeconds - there.beginSeconds) / PARTS;
+    int renewed = remote.expiration - expiration;
+    return renewed > 0 && renewed >= (remote.expiration - remote.inception) / VALIDITY_DIVISOR;
   }
 }

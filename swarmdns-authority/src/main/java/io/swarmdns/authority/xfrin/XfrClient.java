@@ -16,28 +16,28 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Gets a zone from a primary, or what has changed in it. Blocks.
-record Transfer(NameHash hasher, DnsClient line) {
+record XfrClient(NameHash hasher, DnsClient client) {
 
   /// What a primary has sent.
   sealed interface Received {
     /// There is nothing newer.
-    record Nothing() implements Received {}
+    record UpToDate() implements Received {}
 
     /// The whole zone.
     ///
     /// @param version one count of which is the receiver's
     /// @param warning what is odd about it; empty: nothing
-    record Whole(ZoneVersion version, String warning) implements Received {}
+    record Axfr(ZoneVersion version, String warning) implements Received {}
 
     /// What makes the zone out of the one that is there.
-    record Changes(List<RRsetChange> changes, int serial) implements Received {}
+    record Ixfr(List<RRsetChange> changes, int serial) implements Received {}
   }
 
   /// Asks for the whole zone (RFC 5936).
-  Received.Whole whole(PrimaryServer primary, DomainName origin) throws TransferFailed {
+  Received.Axfr axfr(PrimaryServer primary, DomainName origin) throws TransferFailed {
     try (var records = new Records(primary, new OutboundQuery.Axfr(origin))) {
       records.advance();
-      return records.whole();
+      return records.readAxfr();
     }
   }
 
@@ -45,15 +45,15 @@ record Transfer(NameHash hasher, DnsClient line) {
   ///
   /// @param base what is there, held by a lease meanwhile
   /// @param serial that the primary has for it
-  Received since(PrimaryServer primary, ZoneVersion base, int serial) throws TransferFailed {
+  Received ixfr(PrimaryServer primary, ZoneVersion base, int serial) throws TransferFailed {
     try (var records = new Records(primary, new OutboundQuery.Ixfr(base.origin(), serial))) {
       if (!SerialArithmetic.isAbove(records.serial(), serial)) {
-        return new Received.Nothing();
+        return new Received.UpToDate();
       }
       records.advance();
       return records.isSoa() && records.serial() == serial
-          ? records.changes(new IncomingChanges(base, serial, hasher))
-          : records.whole();
+          ? records.readIxfr(new IxfrReceiver(base, serial, hasher))
+          : records.readAxfr();
     }
   }
 
@@ -62,13 +62,13 @@ record Transfer(NameHash hasher, DnsClient line) {
   private final class Records implements AutoCloseable {
     private final DomainName origin;
     private final DnsResponseReader reader = new DnsResponseReader();
-    private final DnsTcpExchange link;
+    private final DnsTcpExchange exchange;
     private final byte[] soa;
     private final int ttlOfSoa;
 
     Records(PrimaryServer primary, OutboundQuery question) throws TransferFailed {
       origin = question.origin();
-      link = new DnsTcpExchange(primary, question, line);
+      exchange = new DnsTcpExchange(primary, question, client);
       try {
         advance();
         if (!isSoa()) {
@@ -76,7 +76,7 @@ record Transfer(NameHash hasher, DnsClient line) {
               primary + " begins with " + reader.text() + ", not with the SOA of " + origin);
         }
       } catch (TransferFailed e) {
-        link.close();
+        exchange.close();
         throw e;
       }
       soa = reader.dataCopy();
@@ -86,7 +86,7 @@ record Transfer(NameHash hasher, DnsClient line) {
     /// Goes on to the next record, in this message or one that is yet to come.
     void advance() throws TransferFailed {
       while (!reader.next()) {
-        link.next(reader);
+        exchange.next(reader);
       }
     }
 
@@ -103,20 +103,20 @@ record Transfer(NameHash hasher, DnsClient line) {
     }
 
     /// The reader stands behind the first SOA.
-    Received.Whole whole() throws TransferFailed {
-      try (var zone = new IncomingZone(origin, hasher, line.limits().records())) {
+    Received.Axfr readAxfr() throws TransferFailed {
+      try (var zone = new AxfrReceiver(origin, hasher, client.limits().records())) {
         zone.begin(soa, ttlOfSoa);
         for (; !isSoa(); advance()) {
           zone.add(reader);
         }
         end();
-        return new Received.Whole(zone.build(), zone.warning());
+        return new Received.Axfr(zone.build(), zone.warning());
       }
     }
 
     /// The reader stands behind the first SOA, and sees sequences of what is removed and what is
     /// added, each with its SOA in front.
-    Received.Changes changes(IncomingChanges changes) throws TransferFailed {
+    Received.Ixfr readIxfr(IxfrReceiver changes) throws TransferFailed {
       while (!isLast()) {
         changes.remove(reader);
         for (advance(); !isSoa(); advance()) {
@@ -128,7 +128,7 @@ record Transfer(NameHash hasher, DnsClient line) {
         }
       }
       end();
-      return new Received.Changes(changes.changes(), Soa.serial(soa, soa.length));
+      return new Received.Ixfr(changes.changes(), Soa.serial(soa, soa.length));
     }
 
     private void end() throws TransferFailed {
@@ -138,12 +138,12 @@ record Transfer(NameHash hasher, DnsClient line) {
       if (reader.next()) {
         throw new TransferFailed("the answer goes on behind the end of the zone");
       }
-      link.requireSignedEnd();
+      exchange.requireSignedEnd();
     }
 
     @Override
     public void close() {
-      link.close();
+      exchange.close();
     }
   }
 }

@@ -12,7 +12,7 @@ import io.swarmdns.authority.tsig.TsigAlgorithm;
 import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.xfrin.ScriptedPrimary.Script;
-import io.swarmdns.authority.xfrin.Transfer.Received;
+import io.swarmdns.authority.xfrin.XfrClient.Received;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ZoneVersion;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Message;
 
 /// Zones from a primary that does not keep to the rules: each is refused with what is wrong.
-class TransferTest {
+class XfrClientTest {
   private static final DomainName ZONE = DomainName.parse("z.example");
   private static final NameHash HASHER = new NameHash(3);
   private static final String SOA = "z.example. 60 SOA ns.z.example. m.z.example. 7 60 60 600 60";
@@ -39,34 +39,34 @@ class TransferTest {
       new TsigSharedKey(DomainName.parse("k.example"), TsigAlgorithm.HMAC_SHA256, new byte[32]);
 
   /// The machine may be slow, and primaries are.
-  private Duration patience = Duration.ofSeconds(60);
+  private Duration timeout = Duration.ofSeconds(60);
 
-  private Transfer transfer() {
-    var limits = new TransferLimits(100, 100_000, patience, patience.multipliedBy(2));
-    return new Transfer(
+  private XfrClient transfer() {
+    var limits = new TransferLimits(100, 100_000, timeout, timeout.multipliedBy(2));
+    return new XfrClient(
         HASHER,
         new DnsClient(
             limits, new SystemSockets(List.of()), InstantSource.system(), new Random(1)));
   }
 
-  private Received.Whole whole(Script script) throws Exception {
-    return whole(Optional.empty(), Optional.empty(), script);
+  private Received.Axfr axfr(Script script) throws Exception {
+    return axfr(Optional.empty(), Optional.empty(), script);
   }
 
   /// @param theirs key of the primary
-  private Received.Whole whole(Optional<TsigSharedKey> ours, Optional<TsigSharedKey> theirs, Script script)
+  private Received.Axfr axfr(Optional<TsigSharedKey> ours, Optional<TsigSharedKey> theirs, Script script)
       throws Exception {
     try (var primary = new ScriptedPrimary(theirs, script)) {
-      return transfer().whole(primary.as(ours), ZONE);
+      return transfer().axfr(primary.as(ours), ZONE);
     }
   }
 
-  private void assertRefused(String why, Script script) {
-    var failure = assertThrows(TransferFailed.class, () -> whole(script));
-    assertTrue(failure.reason().contains(why), failure.reason());
+  private void assertRefused(String reason, Script script) {
+    var failure = assertThrows(TransferFailed.class, () -> axfr(script));
+    assertTrue(failure.reason().contains(reason), failure.reason());
   }
 
-  private static int records(Received.Whole received) {
+  private static int records(Received.Axfr received) {
     try {
       return received.version().recordCount();
     } finally {
@@ -77,7 +77,7 @@ class TransferTest {
   @Test
   void aZoneComesInAnyNumberOfMessages() throws Exception {
     var received =
-        whole(answer -> {
+        axfr(answer -> {
           answer.send(SOA);
           answer.send(NS, WWW);
           answer.send();
@@ -89,9 +89,9 @@ class TransferTest {
   }
 
   @Test
-  void whatIsOddIsServedAndSaid() throws Exception {
+  void anIrregularZoneIsAcceptedWithAWarning() throws Exception {
     var received =
-        whole(answer -> answer.send(SOA, WWW, "www.elsewhere.example. 60 A 192.0.2.1", SOA));
+        axfr(answer -> answer.send(SOA, WWW, "www.elsewhere.example. 60 A 192.0.2.1", SOA));
     assertEquals(
         "1 records are not of this zone, and are left out; it has no NS records at its apex",
         received.warning());
@@ -99,7 +99,7 @@ class TransferTest {
   }
 
   @Test
-  void whatIsNoAnswerIsRefused() {
+  void invalidResponsesAreRejected() {
     assertRefused(
         "answers another question",
         answer -> {
@@ -147,9 +147,9 @@ class TransferTest {
   }
 
   @Test
-  void aPrimaryThatIsSilentOrSlowIsLeft() {
+  void aSilentOrSlowPrimaryTimesOut() {
     assertRefused("closed the connection too early", answer -> answer.send(SOA, WWW));
-    patience = Duration.ofSeconds(1);
+    timeout = Duration.ofSeconds(1);
     assertRefused("silent for 1000 ms", answer -> Thread.sleep(5_000));
     assertRefused(
         "silent for 1000 ms",
@@ -159,7 +159,7 @@ class TransferTest {
             Thread.sleep(50);
           }
         });
-    patience = Duration.ofSeconds(3); // a busy machine may pause for more than one
+    timeout = Duration.ofSeconds(3); // a busy machine may pause for more than one
     assertRefused(
         "not sent the whole zone within 6000 ms",
         answer -> {
@@ -172,7 +172,7 @@ class TransferTest {
   }
 
   @Test
-  void anEndlessZoneIsLeft() {
+  void anEndlessTransferIsAborted() {
     assertRefused(
         "more than 100 records",
         answer -> {
@@ -192,19 +192,19 @@ class TransferTest {
   }
 
   @Test
-  void theEndIsWhereItBelongs() {
+  void aTransferMustEndWithItsOpeningSoa() {
     assertRefused("goes on behind the end", answer -> answer.send(SOA, NS, SOA, WWW));
     assertRefused("changed at its primary while", answer -> answer.send(SOA, NS, OLD_SOA));
   }
 
   @Test
-  void everySignatureCounts() throws Exception {
+  void everyTsigIsVerified() throws Exception {
     var key = Optional.of(KEY);
-    assertEquals(3, records(whole(key, key, answer -> signed(answer, -1))));
+    assertEquals(3, records(axfr(key, key, answer -> signed(answer, -1))));
     for (int wrong : new int[] {0, 49, 99}) {
       var failure =
           assertThrows(
-              TransferFailed.class, () -> whole(key, key, answer -> signed(answer, wrong)));
+              TransferFailed.class, () -> axfr(key, key, answer -> signed(answer, wrong)));
       assertTrue(failure.reason().contains("secrets of"), failure.reason());
     }
   }
@@ -221,13 +221,13 @@ class TransferTest {
   }
 
   @Test
-  void theEndHasToBeSigned() {
+  void theLastMessageMustBeSigned() {
     var key = Optional.of(KEY);
     var failure =
         assertThrows(
             TransferFailed.class,
             () ->
-                whole(
+                axfr(
                     key,
                     key,
                     answer -> {
@@ -238,45 +238,45 @@ class TransferTest {
     var unsigned =
         assertThrows(
             TransferFailed.class,
-            () -> whole(key, Optional.empty(), answer -> answer.send(SOA, NS, SOA)));
+            () -> axfr(key, Optional.empty(), answer -> answer.send(SOA, NS, SOA)));
     assertTrue(unsigned.reason().contains("not signed"), unsigned.reason());
   }
 
-  private Received since(Script script) throws Exception {
-    var base = whole(answer -> answer.send(OLD_SOA, NS, WWW, OLD_SOA)).version();
+  private Received ixfr(Script script) throws Exception {
+    var base = axfr(answer -> answer.send(OLD_SOA, NS, WWW, OLD_SOA)).version();
     try (var primary = new ScriptedPrimary(Optional.empty(), script)) {
-      return transfer().since(primary.as(Optional.empty()), base, base.serial());
+      return transfer().ixfr(primary.as(Optional.empty()), base, base.serial());
     } finally {
       base.release();
     }
   }
 
   @Test
-  void changesAreMadeOfWhatIsThere() throws Exception {
+  void ixfrAppliesToTheLocalVersion() throws Exception {
     var received =
         assertInstanceOf(
-            Received.Changes.class,
-            since(answer -> answer.send(SOA, OLD_SOA, WWW, SOA, OTHER, SOA)));
+            Received.Ixfr.class,
+            ixfr(answer -> answer.send(SOA, OLD_SOA, WWW, SOA, OTHER, SOA)));
     assertEquals(7, received.serial());
     assertEquals(
         List.of("z.example.", "www.z.example.", "other.z.example."),
         received.changes().stream().map(change -> change.owner().toString()).toList());
     assertThrows(
         TransferFailed.class,
-        () -> since(answer -> answer.send(SOA, OLD_SOA, OTHER, SOA, WWW, SOA)),
+        () -> ixfr(answer -> answer.send(SOA, OLD_SOA, OTHER, SOA, WWW, SOA)),
         "what is removed was not there");
   }
 
   @Test
-  void aPrimaryMaySendAllOrNothingInstead() throws Exception {
-    assertInstanceOf(Received.Nothing.class, since(answer -> answer.send(OLD_SOA)));
-    var whole = assertInstanceOf(Received.Whole.class, since(answer -> answer.send(SOA, NS, SOA)));
+  void ixfrMayBeAnsweredWithAxfrOrASoa() throws Exception {
+    assertInstanceOf(Received.UpToDate.class, ixfr(answer -> answer.send(OLD_SOA)));
+    var whole = assertInstanceOf(Received.Axfr.class, ixfr(answer -> answer.send(SOA, NS, SOA)));
     assertEquals(2, records(whole));
   }
 
   @Test
-  void aZoneWithoutAnythingButItsSoaIsAZone() throws Exception {
-    ZoneVersion version = whole(answer -> answer.send(SOA, SOA)).version();
+  void aZoneWithOnlyASoaIsAccepted() throws Exception {
+    ZoneVersion version = axfr(answer -> answer.send(SOA, SOA)).version();
     assertEquals(1, version.recordCount());
     version.release();
   }

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SoaSigningTest {
+class SoaRrsigsTest {
   private static final int DAY = 86_400;
   private static final int WEEK = 7 * DAY;
 
@@ -28,12 +28,12 @@ class SoaSigningTest {
         .array();
   }
 
-  private static SoaSigning signed(int key, int begin, int end) {
-    return SoaSigning.of(List.of(signature(RrType.SOA, key, begin, end)));
+  private static SoaRrsigs signed(int key, int begin, int end) {
+    return SoaRrsigs.of(List.of(signature(RrType.SOA, key, begin, end)));
   }
 
   @Test
-  void signaturesOfTheNextWeekAreNew() {
+  void laterSignaturesCountAsRenewed() {
     var ours = signed(1, NOW, NOW + 3 * WEEK);
     assertFalse(ours.isRenewedBy(ours));
     assertTrue(ours.isRenewedBy(signed(1, NOW + WEEK, NOW + 4 * WEEK)));
@@ -41,19 +41,19 @@ class SoaSigningTest {
   }
 
   @Test
-  void whoSignsForEachAnswerIsFollowedNowAndThen() {
+  void anOnlineSignerIsRefetchedOnlyPeriodically() {
     var ours = signed(1, NOW, NOW + 8 * DAY);
     assertFalse(ours.isRenewedBy(signed(1, NOW + 60, NOW + 8 * DAY + 60)));
     assertTrue(ours.isRenewedBy(signed(1, NOW + DAY, NOW + 9 * DAY)));
   }
 
   @Test
-  void otherKeysAreNewAndNoneAreNot() {
+  void newKeysCountAsRenewedButUnsignedDoesNot() {
     var ours = signed(1, NOW, NOW + WEEK);
     assertTrue(ours.isRenewedBy(signed(2, NOW, NOW + WEEK)));
-    assertTrue(SoaSigning.NONE.isRenewedBy(ours));
-    assertFalse(ours.isRenewedBy(SoaSigning.NONE));
-    assertFalse(SoaSigning.NONE.isRenewedBy(SoaSigning.NONE));
+    assertTrue(SoaRrsigs.NONE.isRenewedBy(ours));
+    assertFalse(ours.isRenewedBy(SoaRrsigs.NONE));
+    assertFalse(SoaRrsigs.NONE.isRenewedBy(SoaRrsigs.NONE));
   }
 
   @Test
@@ -61,8 +61,8 @@ class SoaSigningTest {
     var soa = signature(RrType.SOA, 1, NOW, NOW + WEEK);
     var longer = signature(RrType.SOA, 2, NOW, NOW + 2 * WEEK);
     var other = signature(RrType.NS, 3, NOW, NOW + 3 * WEEK);
-    var signing = SoaSigning.of(List.of(other, longer, soa, new byte[5]));
+    var signing = SoaRrsigs.of(List.of(other, longer, soa, new byte[5]));
     assertEquals(2, signing.keys().size());
-    assertEquals(NOW + 2 * WEEK, signing.endSeconds());
+    assertEquals(NOW + 2 * WEEK, signing.expiration());
   }
 }

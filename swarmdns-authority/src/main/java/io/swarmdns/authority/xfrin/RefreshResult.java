@@ -1,16 +1,16 @@
 package io.swarmdns.authority.xfrin;
 
 /// What came of asking a zone's primaries.
-public enum Fetched {
-  NOTHING_NEW("nothing_new"),
+public enum RefreshResult {
+  UP_TO_DATE("nothing_new"),
 
-  DIFFERENCES("differences"),
-  WHOLE_ZONE("whole_zone"),
+  IXFR("differences"),
+  AXFR("whole_zone"),
   FAILED("failed");
 
   private final String label;
 
-  Fetched(String label) {
+  RefreshResult(String label) {
     this.label = label;
   }
 

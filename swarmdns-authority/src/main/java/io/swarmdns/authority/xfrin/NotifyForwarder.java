@@ -19,16 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What primaries have told of zones (NOTIFY), on its way to the node that asks them.
-public final class PrimaryNews extends PrimaryNewsGrpc.PrimaryNewsImplBase {
-  private static final Logger LOG = LoggerFactory.getLogger(PrimaryNews.class);
+public final class NotifyForwarder extends PrimaryNewsGrpc.PrimaryNewsImplBase {
+  private static final Logger LOG = LoggerFactory.getLogger(NotifyForwarder.class);
   private static final int ZONES_MAX = 1_000;
-  private static final int ANSWER_MAX_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
-  private final Consumer<DomainName> taker;
+  private final Consumer<DomainName> listener;
 
-  /// @param taker has the zone's primaries asked
-  public PrimaryNews(Consumer<DomainName> taker) {
-    this.taker = taker;
+  /// @param listener has the zone's primaries asked
+  public NotifyForwarder(Consumer<DomainName> listener) {
+    this.listener = listener;
   }
 
   @Override
@@ -38,7 +38,7 @@ public final class PrimaryNews extends PrimaryNewsGrpc.PrimaryNewsImplBase {
       return;
     }
     try {
-      zones.getOriginsList().stream().limit(ZONES_MAX).map(DomainName::parse).forEach(taker);
+      zones.getOriginsList().stream().limit(ZONES_MAX).map(DomainName::parse).forEach(listener);
       observer.onNext(TakenNews.getDefaultInstance());
       observer.onCompleted();
     } catch (IllegalArgumentException e) {
@@ -48,16 +48,16 @@ public final class PrimaryNews extends PrimaryNewsGrpc.PrimaryNewsImplBase {
 
   /// Tells another node. What gets lost is asked for when the SOA says so. Blocks.
   static void send(Channel node, Collection<DomainName> zones) {
-    zones.stream().gather(Gatherers.windowFixed(ZONES_MAX)).forEach(some -> sendAtOnce(node, some));
+    zones.stream().gather(Gatherers.windowFixed(ZONES_MAX)).forEach(some -> sendBatch(node, some));
   }
 
-  private static void sendAtOnce(Channel node, List<DomainName> zones) {
+  private static void sendBatch(Channel node, List<DomainName> zones) {
     var message = ChangedZones.newBuilder();
     zones.forEach(zone -> message.addOrigins(zone.toString()));
     try {
       var _ =
           PrimaryNewsGrpc.newBlockingStub(node)
-              .withDeadlineAfter(ANSWER_MAX_SECONDS, TimeUnit.SECONDS)
+              .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
               .tell(message.build());
     } catch (StatusRuntimeException e) {
       LOG.info(

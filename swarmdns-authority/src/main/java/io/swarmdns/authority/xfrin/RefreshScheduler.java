@@ -47,82 +47,82 @@ import org.slf4j.LoggerFactory;
 /// asks, if need be through another node: when the SOA says so, when a primary tells of a change,
 /// when somebody wants it, and when it has just begun to lead. What came of it is in the swarm's
 /// settings, so that the next leader goes on. Thread-safe.
-public final class PrimaryWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(PrimaryWatch.class);
+public final class RefreshScheduler {
+  private static final Logger LOG = LoggerFactory.getLogger(RefreshScheduler.class);
 
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  private final Surroundings around;
-  private final DnsClient line;
+  private final RefreshContext context;
+  private final DnsClient client;
   private final SettingsWriter settings;
-  private final SourcedZones zones;
-  private final ContactBook book;
+  private final SecondaryZones zones;
+  private final PrimaryContactTracker contacts;
 
   /// Zones whose settings have changed.
   private final Set<DomainName> changed = ConcurrentHashMap.newKeySet();
 
   /// Zones that have changed at their primary, as that says.
-  private final Set<DomainName> told = ConcurrentHashMap.newKeySet();
+  private final Set<DomainName> notified = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
-  private final ZoneDeadlineQueue plan = new ZoneDeadlineQueue();
-  private final AskingTurns turns;
+  private final ZoneDeadlineQueue schedule = new ZoneDeadlineQueue();
+  private final SoaQueryLimiter limiter;
 
   /// Those that were due once more while their primaries were asked.
-  private final Set<DomainName> again = new HashSet<>();
+  private final Set<DomainName> rerun = new HashSet<>();
 
   /// Those that this node leads now and has not asked for. What their primaries told the leader
   /// before may have been lost with it.
   private final Set<DomainName> inherited = new HashSet<>();
 
-  private final SourceRefresh refresh;
-  private final SilentPrimaries silent;
-  private final AtomicBoolean hasBegun = new AtomicBoolean();
-  private final PrimaryExpiry expiry;
-  private Set<Integer> led = Set.of();
-  private boolean telling;
+  private final RefreshJob refresh;
+  private final PrimaryReachability reachability;
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final SoaExpiryMonitor expiry;
+  private Set<Integer> ledGroups = Set.of();
+  private boolean flushing;
 
   /// The node that this is for.
   ///
-  /// @param everywhere group 0, which has the swarm's settings
+  /// @param rootGroup group 0, which has the swarm's settings
   /// @param groups the placement groups that the node holds, by number
   /// @param nodes ways to other nodes, by name
   /// @param workers run what blocks, a virtual thread each
   /// @param timer for delays; nothing that blocks runs there
-  public record Surroundings(
+  public record RefreshContext(
       String node,
-      GroupContext everywhere,
+      GroupContext rootGroup,
       IntFunction<Optional<GroupContext>> groups,
       Function<String, Optional<Channel>> nodes,
       ExecutorService workers,
       ScheduledExecutorService timer) {}
 
   /// @param settings changes the swarm's
-  /// @param zoneTurns with others who edit zones by themselves
-  public PrimaryWatch(
-      Surroundings around, SettingsWriter settings, DnsClient line, ZoneLocks zoneTurns) {
-    this.around = around;
+  /// @param locks with others who edit zones by themselves
+  public RefreshScheduler(
+      RefreshContext context, SettingsWriter settings, DnsClient client, ZoneLocks locks) {
+    this.context = context;
     this.settings = settings;
-    this.line = line;
-    var everywhere = around.everywhere();
-    var places = new ZoneLocator(everywhere.state()::settings, everywhere.store());
-    zones = new SourcedZones(this::swarm, places, around.groups(), line);
-    expiry = new PrimaryExpiry(places, around.groups());
-    book = new ContactBook("node " + around.node(), settings);
-    silent = new SilentPrimaries(line.clock());
-    turns = new AskingTurns(silent::isQuick);
-    var ways = new Detours(this::otherAskers, around.workers(), line);
-    refresh = new SourceRefresh(line, ways, silent, zoneTurns);
+    this.client = client;
+    var rootGroup = context.rootGroup();
+    var places = new ZoneLocator(rootGroup.state()::settings, rootGroup.store());
+    zones = new SecondaryZones(this::cluster, places, context.groups(), client);
+    expiry = new SoaExpiryMonitor(places, context.groups());
+    contacts = new PrimaryContactTracker("node " + context.node(), settings);
+    reachability = new PrimaryReachability(client.clock());
+    limiter = new SoaQueryLimiter(reachability::isFast);
+    var proxies = new PrimaryProxies(this::proxyCandidates, context.workers(), client);
+    refresh = new RefreshJob(client, proxies, reachability, locks);
   }
 
   /// Witnesses and backup nodes are not trusted with what a zone is to be.
-  private Map<String, Channel> otherAskers() {
+  private Map<String, Channel> proxyCandidates() {
     var others = new TreeMap<String, Channel>();
-    swarm()
+    cluster()
         .nodes()
         .forEach((name, node) -> {
-          if (node.getRole() == Role.PRIMARY && !name.equals(around.node())) {
-            around.nodes().apply(name).ifPresent(channel -> others.put(name, channel));
+          if (node.getRole() == Role.PRIMARY && !name.equals(context.node())) {
+            context.nodes().apply(name).ifPresent(channel -> others.put(name, channel));
           }
         });
     return others;
@@ -134,31 +134,31 @@ public final class PrimaryWatch {
   }
 
   /// How often this node has asked primaries, by outcome.
-  public Map<Fetched, Long> counts() {
+  public Map<RefreshResult, Long> counts() {
     return Map.copyOf(refresh.counts());
   }
 
   /// Begins, and ends with the timer. Until a zone has a primary no thread is woken.
   public void start() {
-    around.everywhere().state().subscribeSettings((_, keys) -> hear(keys));
+    context.rootGroup().state().subscribeSettings((_, keys) -> onSettingsChanged(keys));
   }
 
-  private void lookFromNowOn() {
-    long millis = LOOK.toMillis();
+  private void startPolling() {
+    long millis = POLL_INTERVAL.toMillis();
     try {
       var _ =
-          around.timer().scheduleWithFixedDelay(this::look, millis, millis, TimeUnit.MILLISECONDS);
+          context.timer().scheduleWithFixedDelay(this::poll, millis, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       LOG.debug("the node is closing");
     }
   }
 
-  private void hear(Set<SettingKey> keys) {
+  private void onSettingsChanged(Set<SettingKey> keys) {
     boolean concerns = keys.stream().anyMatch(key -> key.getKind() == Kind.PRIMARY_SOURCE);
-    if (concerns && !hasBegun.getAndSet(true)) {
-      lookFromNowOn();
+    if (concerns && !started.getAndSet(true)) {
+      startPolling();
     }
-    if (!hasBegun.get()) {
+    if (!started.get()) {
       return;
     }
     for (var key : keys) {
@@ -169,7 +169,7 @@ public final class PrimaryWatch {
       }
     }
     if (concerns) {
-      soon();
+      schedulePoll();
     }
   }
 
@@ -177,14 +177,14 @@ public final class PrimaryWatch {
   /// whom a grant lets.
   ///
   /// @return whether it counts
-  public boolean notified(DomainName origin, Requester asker) {
-    var now = swarm();
+  public boolean onNotify(DomainName origin, Requester requester) {
+    var now = cluster();
     if (now.primarySource(origin).isEmpty()
-        || !isPrimary(now, origin, asker.address())
-            && !new Acl(now).decide(Verb.NOTIFY, origin, asker).allowed()) {
+        || !isPrimary(now, origin, requester.address())
+            && !new Acl(now).decide(Verb.NOTIFY, origin, requester).allowed()) {
       return false;
     }
-    changedAtPrimary(origin);
+    requestRefresh(origin);
     return true;
   }
 
@@ -196,69 +196,69 @@ public final class PrimaryWatch {
   }
 
   /// Has a zone's primaries asked at once, by this node or by the one that leads the zone's group.
-  public void changedAtPrimary(DomainName origin) {
-    if (told.add(origin)) {
-      soon();
+  public void requestRefresh(DomainName origin) {
+    if (notified.add(origin)) {
+      schedulePoll();
     }
   }
 
-  private void soon() {
+  private void schedulePoll() {
     try {
-      around.timer().execute(this::look);
+      context.timer().execute(this::poll);
     } catch (RejectedExecutionException e) {
       LOG.debug("the node is closing");
     }
   }
 
-  private Settings swarm() {
-    return around.everywhere().state().settings();
+  private Settings cluster() {
+    return context.rootGroup().state().settings();
   }
 
   private long now() {
-    return line.clock().millis();
+    return client.clock().millis();
   }
 
   /// Has the primaries asked that are due.
-  private synchronized void look() {
+  private synchronized void poll() {
     try {
-      lead();
+      checkLeadership();
       for (var origin : List.copyOf(changed)) {
         changed.remove(origin);
-        plan(origin);
+        schedule(origin);
         expiry.changed(origin);
       }
-      expiry.look(swarm(), now());
-      takeWord();
-      welcomeBack();
-      for (var due = plan.next(now()); due.isPresent(); due = plan.next(now())) {
-        queue(due.get());
+      expiry.check(cluster(), now());
+      processNotifies();
+      retryRecovered();
+      for (var due = schedule.next(now()); due.isPresent(); due = schedule.next(now())) {
+        enqueue(due.get());
       }
-      for (var next = turns.next(); next.isPresent(); next = turns.next()) {
-        begin(next.get());
+      for (var next = limiter.next(); next.isPresent(); next = limiter.next()) {
+        startRefresh(next.get());
       }
-      writeDown();
+      flushContacts();
     } catch (RuntimeException e) {
       LOG.error("primaries are not asked at this moment", e); // and again in a second
     }
   }
 
   /// Whoever begins to lead a group plans for all of its zones.
-  private void lead() {
+  private void checkLeadership() {
     var leading = new TreeSet<Integer>();
-    var numbers = new ArrayList<>(swarm().groups().keySet());
+    var numbers = new ArrayList<>(cluster().groups().keySet());
     numbers.add(0);
     for (int number : numbers) {
-      around
+      context
           .groups()
           .apply(number)
           .filter(group -> group.log().status().leads())
           .ifPresent(_ -> leading.add(number));
     }
-    if (!leading.equals(led)) {
-      led = leading;
-      plan.clear();
-      turns.clear();
-      swarm()
+    if (!leading.equals(ledGroups)) {
+      ledGroups = leading;
+      schedule.clear();
+      limiter.clear();
+      cluster()
           .all(Kind.PRIMARY_SOURCE)
           .forEach(source -> inherit(DomainName.parse(source.getKey().getName())));
     }
@@ -269,109 +269,109 @@ public final class PrimaryWatch {
     changed.add(origin);
   }
 
-  private void plan(DomainName origin) {
-    if (!turns.isUnderWay(origin)) {
-      plan(origin, book.contact(origin));
+  private void schedule(DomainName origin) {
+    if (!limiter.isInFlight(origin)) {
+      schedule(origin, contacts.contact(origin));
     }
   }
 
-  private void plan(DomainName origin, PrimaryContact contact) {
+  private void schedule(DomainName origin, PrimaryContact contact) {
     boolean isInherited = inherited.remove(origin);
-    if (zones.group(origin).filter(led::contains).isEmpty()) {
-      plan.remove(origin);
+    if (zones.group(origin).filter(ledGroups::contains).isEmpty()) {
+      schedule.remove(origin);
       return;
     }
     boolean isAsked =
-        swarm().primarySource(origin).map(PrimarySource::getAsked).orElse(0L)
+        cluster().primarySource(origin).map(PrimarySource::getAsked).orElse(0L)
             != contact.getAnswered();
-    plan.put(origin, isAsked ? 0 : isInherited ? now() : zones.dueAfter(origin, contact));
+    schedule.put(origin, isAsked ? 0 : isInherited ? now() : zones.nextRefreshMillis(origin, contact));
   }
 
   /// What primaries have said leads to a question at once, by the node that leads the zone's group.
-  private void takeWord() {
+  private void processNotifies() {
     var ofOthers = new HashMap<String, List<DomainName>>();
-    for (var origin : List.copyOf(told)) {
-      told.remove(origin);
-      if (zones.group(origin).filter(led::contains).isPresent()) {
-        zones.addresses(origin).forEach(silent::doubt);
-        plan.put(origin, 0);
+    for (var origin : List.copyOf(notified)) {
+      notified.remove(origin);
+      if (zones.group(origin).filter(ledGroups::contains).isPresent()) {
+        zones.addresses(origin).forEach(reachability::clearHoldDown);
+        schedule.put(origin, 0);
       } else {
         leader(origin)
             .ifPresent(node -> ofOthers.computeIfAbsent(node, _ -> new ArrayList<>()).add(origin));
       }
     }
     ofOthers.forEach((node, some) ->
-        around
+        context
             .nodes()
             .apply(node)
-            .ifPresent(way -> around.workers().execute(() -> PrimaryNews.send(way, some))));
+            .ifPresent(way -> context.workers().execute(() -> NotifyForwarder.send(way, some))));
   }
 
   private Optional<String> leader(DomainName origin) {
     return zones
         .group(origin)
-        .flatMap(number -> around.groups().apply(number))
+        .flatMap(number -> context.groups().apply(number))
         .flatMap(group -> group.log().leader())
         .map(PeerIds::node)
-        .filter(node -> !node.equals(around.node()));
+        .filter(node -> !node.equals(context.node()));
   }
 
   /// Where a primary answers again, all of its zones are asked for that it had failed.
-  private void welcomeBack() {
-    var returned = silent.takeReturned();
+  private void retryRecovered() {
+    var returned = reachability.takeRecovered();
     if (returned.isEmpty()) {
       return;
     }
-    for (var source : swarm().all(Kind.PRIMARY_SOURCE)) {
+    for (var source : cluster().all(Kind.PRIMARY_SOURCE)) {
       var origin = DomainName.parse(source.getKey().getName());
-      if (zones.group(origin).filter(led::contains).isPresent()
-          && !book.contact(origin).getFailure().isEmpty()
+      if (zones.group(origin).filter(ledGroups::contains).isPresent()
+          && !contacts.contact(origin).getFailure().isEmpty()
           && zones.addresses(origin).stream().anyMatch(returned::contains)) {
-        plan.put(origin, 0);
+        schedule.put(origin, 0);
       }
     }
   }
 
   /// A zone is due.
-  private void queue(DomainName origin) {
+  private void enqueue(DomainName origin) {
     var servers = zones.addresses(origin);
     if (servers.isEmpty()) {
       return;
     }
-    if (turns.isUnderWay(origin)) {
-      again.add(origin);
+    if (limiter.isInFlight(origin)) {
+      rerun.add(origin);
       return;
     }
-    var contact = book.contact(origin);
+    var contact = contacts.contact(origin);
     var first =
         servers.stream()
-            .filter(server -> silent.silence(server).isEmpty())
+            .filter(server -> reachability.holdDownReason(server).isEmpty())
             .findFirst()
             .orElse(servers.getFirst());
-    boolean isDoubtful = contact.getConfirmedMillis() == 0 || !contact.getFailure().isEmpty();
-    turns.add(origin, new AskingTurns.Line(first, isDoubtful));
+    boolean isUnconfirmed = contact.getConfirmedMillis() == 0 || !contact.getFailure().isEmpty();
+    limiter.add(origin, new SoaQueryLimiter.QueueKey(first, isUnconfirmed));
   }
 
-  private void begin(DomainName origin) {
-    var source = swarm().primarySource(origin);
-    var group = zones.group(origin).flatMap(number -> around.groups().apply(number));
+  private void startRefresh(DomainName origin) {
+    var source = cluster().primarySource(origin);
+    var group = zones.group(origin).flatMap(number -> context.groups().apply(number));
     if (source.isEmpty() || group.isEmpty()) {
-      turns.end(origin);
+      limiter.end(origin);
       return;
     }
-    around.workers().execute(() -> run(origin, source.get(), group.get()));
+    context.workers().execute(() -> run(origin, source.get(), group.get()));
   }
 
   private void run(DomainName origin, PrimarySource source, GroupContext group) {
-    var before = book.contact(origin);
+    var before = contacts.contact(origin);
     var after = before;
     try {
-      var names = new ZoneNameRegistry(group, around.everywhere(), settings);
-      var door = new TransferSubmitter(group, names, line.random());
+      var names = new ZoneNameRegistry(group, context.rootGroup(), settings);
+      var submitter = new TransferSubmitter(group, names, client.random());
       if (before.getAnswered() > 0 && before.getAnswered() != source.getAsked()) {
-        zones.addresses(origin).forEach(silent::doubt); // somebody wants to know
+        zones.addresses(origin).forEach(reachability::clearHoldDown); // somebody wants to know
       }
-      after = refresh.run(origin, source, before, swarm(), door, () -> received(origin));
+      after = refresh.run(origin, source, before, cluster(), submitter, () -> onReceived(origin));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the node is closing
       return;
@@ -379,46 +379,46 @@ public final class PrimaryWatch {
       LOG.error("{}: its primaries could not be asked", origin, e);
       after = before.toBuilder().setFailure(e.toString()).setAnswered(source.getAsked()).build();
     }
-    if (zones.isWorthTelling(origin, before, after)) {
-      book.note(origin, after);
+    if (zones.needsSaving(origin, before, after)) {
+      contacts.record(origin, after);
     }
-    end(origin, after);
+    onRefreshDone(origin, after);
   }
 
-  private synchronized void received(DomainName origin) {
-    turns.leaveServer(origin);
-    soon();
+  private synchronized void onReceived(DomainName origin) {
+    limiter.releaseServer(origin);
+    schedulePoll();
   }
 
-  private synchronized void end(DomainName origin, PrimaryContact after) {
-    turns.end(origin);
-    plan(origin, after);
-    if (again.remove(origin)) {
-      told.add(origin);
+  private synchronized void onRefreshDone(DomainName origin, PrimaryContact after) {
+    limiter.end(origin);
+    schedule(origin, after);
+    if (rerun.remove(origin)) {
+      notified.add(origin);
     }
-    soon();
+    schedulePoll();
   }
 
   /// Writes down what is new, one change at a time.
-  private void writeDown() {
-    if (telling || book.isEmpty()) {
+  private void flushContacts() {
+    if (flushing || contacts.isEmpty()) {
       return;
     }
-    telling = true;
-    around
+    flushing = true;
+    context
         .workers()
         .execute(() -> {
           try {
-            book.tell();
+            contacts.flush();
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           } finally {
-            endWriting();
+            endFlush();
           }
         });
   }
 
-  private synchronized void endWriting() {
-    telling = false;
+  private synchronized void endFlush() {
+    flushing = false;
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// A whole zone on its way from a primary (AXFR). The primary answers for its content: what cannot
 /// be in a zone is left out with a warning, and only what cannot be served refuses it.
-final class IncomingZone implements AutoCloseable {
+final class AxfrReceiver implements AutoCloseable {
   /// As with zones of files: each hash of a negative answer costs as many rounds.
   private static final int NSEC3_ITERATIONS_MAX = 500;
 
@@ -26,7 +26,7 @@ final class IncomingZone implements AutoCloseable {
   private long records;
   private boolean hasNameServers;
 
-  IncomingZone(DomainName origin, NameHash hasher, long recordsMax) {
+  AxfrReceiver(DomainName origin, NameHash hasher, long recordsMax) {
     this.origin = origin;
     this.recordsMax = recordsMax;
     builder = new ZoneBuilder(origin, hasher);

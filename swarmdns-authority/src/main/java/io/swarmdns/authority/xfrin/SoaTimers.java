@@ -13,22 +13,22 @@ import java.util.random.RandomGenerator;
 /// @param refresh between two questions
 /// @param retry after a question that came to nothing
 /// @param expire after the last answer
-record RefreshTimes(Duration refresh, Duration retry, Duration expire) {
+record SoaTimers(Duration refresh, Duration retry, Duration expire) {
   /// However small the numbers of the SOA are, or large.
-  private static final Duration LEAST = Duration.ofSeconds(5);
+  private static final Duration MIN = Duration.ofSeconds(5);
 
-  private static final Duration MOST = Duration.ofDays(7);
+  private static final Duration MAX = Duration.ofDays(7);
 
   /// For a zone that is not there yet.
-  static final RefreshTimes FIRST =
-      new RefreshTimes(Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofDays(7));
+  static final SoaTimers INITIAL =
+      new SoaTimers(Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofDays(7));
 
   /// @param zone held meanwhile
-  static RefreshTimes of(ZoneVersion zone) {
+  static SoaTimers of(ZoneVersion zone) {
     long soa = OwnerNode.rrset(zone.apex(), RrType.SOA);
     return soa == 0
-        ? FIRST
-        : new RefreshTimes(
+        ? INITIAL
+        : new SoaTimers(
             bounded(Soa.refreshSeconds(soa)),
             bounded(Soa.retrySeconds(soa)),
             Duration.ofSeconds(Soa.expireSeconds(soa) & 0xffffffffL));
@@ -36,7 +36,7 @@ record RefreshTimes(Duration refresh, Duration retry, Duration expire) {
 
   private static Duration bounded(int seconds) {
     var said = Duration.ofSeconds(seconds & 0xffffffffL);
-    return said.compareTo(LEAST) < 0 ? LEAST : said.compareTo(MOST) > 0 ? MOST : said;
+    return said.compareTo(MIN) < 0 ? MIN : said.compareTo(MAX) > 0 ? MAX : said;
   }
 
   /// A time up to a tenth shorter, so that zones which came together do not stay together.
