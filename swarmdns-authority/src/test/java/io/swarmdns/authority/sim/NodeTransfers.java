@@ -16,7 +16,7 @@ import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.notify.NotifyClient;
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.xfrout.ZoneTransfers;
+import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.client.TransferLimits;
@@ -35,7 +35,7 @@ final class NodeTransfers {
   private final SimThreads threads;
   private final SimTimer timer;
   private final RefreshScheduler primaries;
-  private final ZoneTransfers responder;
+  private final XfrResponder responder;
 
   NodeTransfers(
       SimNode node,
@@ -114,11 +114,11 @@ final class NodeTransfers {
             new DnsClient(TransferLimits.DEFAULT, sockets, clock, random),
             new ZoneLocks());
     primaries.start();
-    responder = new ZoneTransfers(hasher, state::changesBetween);
+    responder = new XfrResponder(hasher, state::changesBetween);
   }
 
   /// Gives zones to secondaries.
-  ZoneTransfers responder() {
+  XfrResponder responder() {
     return responder;
   }
 

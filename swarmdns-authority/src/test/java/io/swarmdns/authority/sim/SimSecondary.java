@@ -1,7 +1,7 @@
 package io.swarmdns.authority.sim;
 
 import io.swarmdns.authority.client.ServerAddress;
-import io.swarmdns.authority.xfrout.TransferQuery;
+import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.zone.memory.Lease;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -222,7 +222,7 @@ final class SimSecondary implements ExternalServer {
             .orElseThrow()
             .responder()
             .send(
-                new TransferQuery(query.toWire(), zone.origin(), serial, byDatagram, bytesMax),
+                new XfrRequest(query.toWire(), zone.origin(), serial, byDatagram, bytesMax),
                 zone,
                 message -> messages.size() < messagesMax && messages.add(message));
     return sent.complete() ? records(messages) : List.of();

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.swarmdns.authority.xfrout.DifferenceSource;
-import io.swarmdns.authority.xfrout.TransferQuery;
-import io.swarmdns.authority.xfrout.ZoneTransfers;
+import io.swarmdns.authority.xfrout.IxfrSource;
+import io.swarmdns.authority.xfrout.XfrRequest;
+import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -86,7 +86,7 @@ final class AnswerReaderFuzzTest {
   /// What this server sends to whoever asks for the zone.
   private static List<byte[]> sent(ZoneVersion zone) {
     var query =
-        new TransferQuery(
+        new XfrRequest(
             new OutboundQuery.Axfr(ZONE).message(1),
             ZONE,
             OptionalInt.empty(),
@@ -94,7 +94,7 @@ final class AnswerReaderFuzzTest {
             MESSAGE_BYTES_MAX);
     var messages = new ArrayList<byte[]>();
     try {
-      new ZoneTransfers(HASHER, DifferenceSource.NONE).send(query, zone, messages::add);
+      new XfrResponder(HASHER, IxfrSource.NONE).send(query, zone, messages::add);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

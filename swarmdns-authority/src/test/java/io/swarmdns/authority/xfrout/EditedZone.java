@@ -42,7 +42,7 @@ final class EditedZone {
   private final ZoneStore leader = new ZoneStore(HASHER, ZoneValidator.NONE);
   private ZoneStore store = new ZoneStore(HASHER, ZoneValidator.NONE);
   private GroupState state = new GroupState(store, new ProposedVersions(store));
-  private Optional<Path> earlierSteps = Optional.empty();
+  private Optional<Path> ixfrJournal = Optional.empty();
   private long index;
 
   /// @param before what happened to it in another placement group, the oldest step first
@@ -51,14 +51,14 @@ final class EditedZone {
     replace(text, before);
   }
 
-  void keepEarlierStepsIn(Path file) {
-    earlierSteps = Optional.of(file);
+  void setIxfrJournalFile(Path file) {
+    ixfrJournal = Optional.of(file);
     state.setIxfrJournalFile(file);
   }
 
   /// What happens while the node is down.
   @FunctionalInterface
-  interface Meanwhile {
+  interface WhileDown {
     void run() throws IOException;
   }
 
@@ -67,7 +67,7 @@ final class EditedZone {
   }
 
   /// Has the node begin again with its snapshot.
-  void restart(Meanwhile meanwhile) throws IOException {
+  void restart(WhileDown meanwhile) throws IOException {
     var snapshot = new ByteArrayOutputStream();
     try (var frozen = state.snapshot().orElseThrow()) {
       frozen.writeTo(snapshot);
@@ -76,7 +76,7 @@ final class EditedZone {
     meanwhile.run();
     store = new ZoneStore(HASHER, ZoneValidator.NONE);
     state = new GroupState(store, new ProposedVersions(store));
-    earlierSteps.ifPresent(state::setIxfrJournalFile);
+    ixfrJournal.ifPresent(state::setIxfrJournalFile);
     state.restore(new ByteArrayInputStream(snapshot.toByteArray()), index, 1);
   }
 
@@ -89,12 +89,12 @@ final class EditedZone {
         .orElseThrow();
   }
 
-  ZoneTransfers transfers() {
-    return transfers(state::changesBetween);
+  XfrResponder responder() {
+    return responder(state::changesBetween);
   }
 
-  ZoneTransfers transfers(DifferenceSource differences) {
-    return new ZoneTransfers(HASHER, differences);
+  XfrResponder responder(IxfrSource differences) {
+    return new XfrResponder(HASHER, differences);
   }
 
   Optional<List<RRsetChange>> changes(int fromSerial, int toSerial) throws InterruptedException {
@@ -118,14 +118,14 @@ final class EditedZone {
 
   /// Makes it another zone as a whole.
   void replace(String text, List<HistoryRecord> before) {
-    make(new ZoneChange.Replace(load(origin, text)), before);
+    apply(new ZoneChange.Replace(load(origin, text)), before);
   }
 
   void edit(List<RRsetEdit> edits) {
-    make(new ZoneChange.Edit(origin, edits), List.of());
+    apply(new ZoneChange.Edit(origin, edits), List.of());
   }
 
-  private void make(ZoneChange change, List<HistoryRecord> before) {
+  private void apply(ZoneChange change, List<HistoryRecord> before) {
     var proposed = leader.propose(List.of(change), List.of());
     var proposal = assertInstanceOf(Proposal.class, proposed);
     for (var result : proposal.results()) {

@@ -6,7 +6,7 @@ import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.swarmdns.authority.xfrout.AnswerSink;
+import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.transport.core.Client;
@@ -46,7 +46,7 @@ public record OtherDesks(ServedZones zones, IntFunction<List<Channel>> holders) 
   /// Has a node answer. Blocks.
   ///
   /// @return empty when it has not said anything, and another one can be asked
-  static Optional<End> ask(Channel node, byte[] message, Client client, AnswerSink sink)
+  static Optional<End> ask(Channel node, byte[] message, Client client, XfrSink sink)
       throws InterruptedException {
     var query =
         RelayedQuery.newBuilder()

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.xfrout.SentAnswer;
+import io.swarmdns.authority.xfrout.XfrResult;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.Samples;
@@ -42,13 +42,13 @@ public final class RequestCounts implements MetricSource {
   private final Map<Outcome, LongAdder> counts =
       Collections.synchronizedMap(new EnumMap<>(Outcome.class));
 
-  void sent(SentAnswer answer) {
+  void sent(XfrResult answer) {
     add(
         answer.complete()
             ? switch (answer.kind()) {
-              case WHOLE_ZONE -> Outcome.WHOLE_ZONE;
-              case DIFFERENCES -> Outcome.DIFFERENCES;
-              case SERIAL -> Outcome.SERIAL;
+              case AXFR -> Outcome.WHOLE_ZONE;
+              case IXFR -> Outcome.DIFFERENCES;
+              case SOA_ONLY -> Outcome.SERIAL;
             }
             : Outcome.CUT_OFF);
   }

@@ -6,9 +6,9 @@ import io.swarmdns.authority.tsig.TsigSession.Received;
 import io.swarmdns.authority.acl.Requester;
 import io.swarmdns.authority.acl.Acl;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.xfrout.AnswerSink;
-import io.swarmdns.authority.xfrout.TransferQuery;
-import io.swarmdns.authority.xfrout.ZoneTransfers;
+import io.swarmdns.authority.xfrout.XfrSink;
+import io.swarmdns.authority.xfrout.XfrRequest;
+import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.transport.core.Client;
 import io.swarmdns.system.RateLimitedLogger;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public record RequestDesk(
     ServedZones zones,
     Supplier<Settings> settings,
-    ZoneTransfers transfers,
+    XfrResponder transfers,
     Questions questions,
     News news,
     UpdateDesk updates,
@@ -83,7 +83,7 @@ public record RequestDesk(
   ///
   /// @param message as it came
   /// @param sink takes the messages of the answer
-  public End answer(byte[] message, Client client, AnswerSink sink) throws InterruptedException {
+  public End answer(byte[] message, Client client, XfrSink sink) throws InterruptedException {
     var now = settings.get();
     var received = TsigSession.verifyRequest(message, name -> TsigSharedKey.of(now, name), seconds());
     var forwarded = forwards.answer(message, received, client);
@@ -116,7 +116,7 @@ public record RequestDesk(
   }
 
   /// The engine answers malformed questions. Updates it would have sent again.
-  private End malformed(byte[] message, Client client, AnswerSink sink)
+  private End malformed(byte[] message, Client client, XfrSink sink)
       throws InterruptedException {
     if (!Request.isUpdate(message)) {
       return End.FAILED;
@@ -140,7 +140,7 @@ public record RequestDesk(
     return clock.millis() / 1_000;
   }
 
-  private End answer(byte[] message, byte[] plain, Client client, Requester asker, AnswerSink sink)
+  private End answer(byte[] message, byte[] plain, Client client, Requester asker, XfrSink sink)
       throws InterruptedException {
     var read = Request.of(plain);
     if (read.isEmpty()) {
@@ -210,7 +210,7 @@ public record RequestDesk(
         .orElse(true);
   }
 
-  private End transfer(Request request, Client client, Requester asker, AnswerSink sink)
+  private End transfer(Request request, Client client, Requester asker, XfrSink sink)
       throws InterruptedException {
     boolean single = client.transport() == Transport.UDP;
     if (single && request.kind() == Request.Kind.ZONE) {
@@ -241,11 +241,11 @@ public record RequestDesk(
   }
 
   private void transfer(
-      Request request, ZoneVersion version, Requester asker, boolean single, AnswerSink sink)
+      Request request, ZoneVersion version, Requester asker, boolean single, XfrSink sink)
       throws InterruptedException {
     long start = System.nanoTime();
     var query =
-        new TransferQuery(
+        new XfrRequest(
             request.message(),
             request.name(),
             request.kind() == Request.Kind.CHANGES ? request.serial() : OptionalInt.empty(),
@@ -259,9 +259,9 @@ public record RequestDesk(
         Integer.toUnsignedString(version.serial()),
         asker,
         switch (sent.kind()) {
-          case WHOLE_ZONE -> "all of it";
-          case DIFFERENCES -> "what has changed";
-          case SERIAL -> "only the serial";
+          case AXFR -> "all of it";
+          case IXFR -> "what has changed";
+          case SOA_ONLY -> "only the serial";
         },
         sent.records(),
         sent.bytes(),

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.request;
 
-import io.swarmdns.authority.xfrout.AnswerSink;
+import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.transport.core.Exchange;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.system.RateLimitedLogger;
@@ -96,7 +96,7 @@ public final class Requests implements Relay {
     }
   }
 
-  private static End answer(Desks desks, Exchange exchange, AnswerSink sink)
+  private static End answer(Desks desks, Exchange exchange, XfrSink sink)
       throws InterruptedException {
     byte[] query = exchange.query();
     for (var node : desks.others().better(query)) {
@@ -123,7 +123,7 @@ public final class Requests implements Relay {
   }
 
   /// The one message that leaves by UDP.
-  private static final class OnlyAnswer implements AnswerSink {
+  private static final class OnlyAnswer implements XfrSink {
     private byte[] message = new byte[0];
 
     @Override

@@ -16,8 +16,8 @@ import io.swarmdns.authority.client.SystemSockets;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.dnssec.SigningScheduler;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.authority.xfrout.DifferenceSource;
-import io.swarmdns.authority.xfrout.ZoneTransfers;
+import io.swarmdns.authority.xfrout.IxfrSource;
+import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.authority.xfrin.AutoPrimaries;
 import io.swarmdns.authority.client.RRsetClient;
 import io.swarmdns.authority.update.UpdateForwarder;
@@ -133,7 +133,7 @@ final class OtherServers {
         new RequestDesk(
             served,
             this::settings,
-            new ZoneTransfers(served.hasher(), differences(parts)),
+            new XfrResponder(served.hasher(), differences(parts)),
             (message, client) -> answer(questions, message, client),
             (zone, asker) -> asked.onNotify(zone, asker) || unknown.onNotify(zone, asker),
             updates,
@@ -146,7 +146,7 @@ final class OtherServers {
   }
 
   /// What has changed in a zone is known where it is held.
-  private static DifferenceSource differences(SwarmParts parts) {
+  private static IxfrSource differences(SwarmParts parts) {
     return (zone, from, to) -> {
       int number = parts.state().settings().placedZone(zone).getGroup();
       var group = parts.groups().apply(number);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Peers that take their zone from another server, and give it to everybody here.
-enum Secondary {
+enum SecondarySoftware {
   BIND("named.conf") {
     @Override
     String configured(String text, String origin, int primary) {
@@ -70,7 +70,7 @@ enum Secondary {
 
   private final String file;
 
-  Secondary(String file) {
+  SecondarySoftware(String file) {
     this.file = file;
   }
 
@@ -91,7 +91,7 @@ enum Secondary {
     return new ServerKind() {
       @Override
       public String name() {
-        return Secondary.this.name().toLowerCase(Locale.ROOT);
+        return SecondarySoftware.this.name().toLowerCase(Locale.ROOT);
       }
 
       @Override

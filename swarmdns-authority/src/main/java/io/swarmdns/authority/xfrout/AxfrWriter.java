@@ -6,15 +6,15 @@ import io.swarmdns.zone.store.RRset;
 import io.swarmdns.zone.store.ZoneVersion;
 
 /// Everything in a zone, between its SOA and the same SOA (RFC 5936 §2.2).
-final class WholeZone {
-  private WholeZone() {}
+final class AxfrWriter {
+  private AxfrWriter() {}
 
-  static void write(ZoneVersion zone, PlainRecord soa, AnswerMessages messages, RecordWriter to)
+  static void write(ZoneVersion zone, XfrRecord soa, XfrMessageWriter messages, XfrRecordWriter to)
       throws InterruptedException {
     to.owner(zone.apex());
     to.write(OwnerNode.rrset(zone.apex(), RrType.SOA));
     var nodes = zone.nodes();
-    for (long node = nodes.next(); node != 0 && !messages.isOver(); node = nodes.next()) {
+    for (long node = nodes.next(); node != 0 && !messages.isAborted(); node = nodes.next()) {
       if (OwnerNode.rrsetCount(node) > 0) {
         write(node, to);
       }
@@ -23,7 +23,7 @@ final class WholeZone {
     to.write(soa);
   }
 
-  private static void write(long node, RecordWriter to) throws InterruptedException {
+  private static void write(long node, XfrRecordWriter to) throws InterruptedException {
     to.owner(node);
     long rrset = OwnerNode.firstRRset(node);
     for (int left = OwnerNode.rrsetCount(node); left > 0; left--) {

@@ -9,22 +9,22 @@ import io.swarmdns.zone.store.ZoneVersion;
 
 /// The messages of one answer, laid out one after the other at the same place: each has the
 /// question, then as many records as fit. One thread uses it, and closes it.
-final class AnswerMessages implements AutoCloseable {
+final class XfrMessageWriter implements AutoCloseable {
   /// Where the question's name begins, which is the zone's.
-  static final int ZONE_AT = 12;
+  static final int QNAME_OFFSET = 12;
 
   /// RFC 1035 §4.1.4: pointers reach 16 KiB. In longer messages names would be written in full,
   /// which costs more than the headers of several short ones.
-  private static final int FULL_BYTES = 16 << 10;
+  private static final int TARGET_BYTES = 16 << 10;
 
   /// Pointers within an RRset that begins before this reach all that they have to.
-  private static final int REACHING_BYTES = 8 << 10;
+  private static final int POINTER_SAFE_BYTES = 8 << 10;
 
   /// The largest UDP query that this server takes.
   private static final int PAYLOAD_BYTES = 1232;
 
-  private final AnswerSink sink;
-  private final boolean single;
+  private final XfrSink sink;
+  private final boolean udp;
   private final Region region;
   private final long message;
   private final OptWriter opt = new OptWriter(PAYLOAD_BYTES);
@@ -32,15 +32,15 @@ final class AnswerMessages implements AutoCloseable {
   private final int questionEnd;
 
   /// Where a message ends that has several RRsets.
-  private final int full;
+  private final int softLimit;
 
   /// Where any message ends.
-  private final int max;
+  private final int hardLimit;
 
   private int at;
-  private int recordsHere;
-  private boolean over;
-  private boolean overflown;
+  private int answerCount;
+  private boolean aborted;
+  private boolean overflowed;
 
   /// The TC bit, or 0.
   private int truncation;
@@ -50,43 +50,43 @@ final class AnswerMessages implements AutoCloseable {
   private long bytes;
 
   /// @param zone that is asked for
-  AnswerMessages(TransferQuery query, ZoneVersion zone, AnswerSink sink) {
+  XfrMessageWriter(XfrRequest query, ZoneVersion zone, XfrSink sink) {
     this.sink = sink;
-    single = query.single();
-    byte[] asked = query.message();
-    region = Region.allocate(Math.max(asked.length, query.messageBytesMax()));
+    udp = query.udp();
+    byte[] request = query.message();
+    region = Region.allocate(Math.max(request.length, query.messageBytesMax()));
     message = region.address();
-    Memory.copyFromArray(asked, 0, message, asked.length);
+    Memory.copyFromArray(request, 0, message, request.length);
     var parsed = new Query(new NameHash(0));
-    parsed.parse(message, asked.length);
+    parsed.parse(message, request.length);
     questionEnd = parsed.questionEnd();
-    if (questionEnd != ZONE_AT + zone.originLength() + 4) {
+    if (questionEnd != QNAME_OFFSET + zone.originLength() + 4) {
       region.release();
       throw new IllegalArgumentException("a message that does not ask for " + zone.origin());
     }
     edns = parsed.hasEdns();
     opt.begin(parsed.isDnssecOk());
-    max = query.messageBytesMax() - (edns ? opt.size() : 0);
-    full = Math.min(max, FULL_BYTES);
+    hardLimit = query.messageBytesMax() - (edns ? opt.size() : 0);
+    softLimit = Math.min(hardLimit, TARGET_BYTES);
     at = questionEnd;
   }
 
   /// Whether there is no use in going on: the client has gone, or the answer does not fit.
-  boolean isOver() {
-    return over;
+  boolean isAborted() {
+    return aborted;
   }
 
   /// Whether an answer that has to be one message does not fit into it.
-  boolean isOverflown() {
-    return overflown;
+  boolean hasOverflowed() {
+    return overflowed;
   }
 
   /// Forgets what was written of an answer that has to be one message.
   void restart() {
     at = questionEnd;
-    recordsHere = 0;
-    over = false;
-    overflown = false;
+    answerCount = 0;
+    aborted = false;
+    overflowed = false;
   }
 
   /// Has the client come by TCP: not even its SOA fits.
@@ -97,33 +97,33 @@ final class AnswerMessages implements AutoCloseable {
 
   /// Sends the message if so many bytes do not fit into it any more; false when they do not fit
   /// into an empty one either.
-  boolean hasRoom(int needed) throws InterruptedException {
+  boolean ensureCapacity(int needed) throws InterruptedException {
     int end = at + needed;
-    if (end <= full) {
+    if (end <= softLimit) {
       return true;
     }
     // Who asked for differences takes a first message of one SOA for the whole answer.
-    boolean first = messages == 0 && recordsHere == 1 && at <= REACHING_BYTES;
-    if (first && end <= max) {
+    boolean first = messages == 0 && answerCount == 1 && at <= POINTER_SAFE_BYTES;
+    if (first && end <= hardLimit) {
       return true;
     }
-    if (recordsHere > 0) {
+    if (answerCount > 0) {
       next();
     }
-    return at + needed <= max;
+    return at + needed <= hardLimit;
   }
 
   /// Says that something does not fit into any message.
   ///
   /// @throws IllegalStateException unless the answer may be cut short
-  void refuse(PlainRecord record) {
-    if (!single) {
+  void rejectOversized(XfrRecord record) {
+    if (!udp) {
       throw new IllegalStateException(
           "a record of type %d with %d bytes does not fit into a message of %d"
-              .formatted(record.type(), record.data().length, max));
+              .formatted(record.type(), record.data().length, hardLimit));
     }
-    over = true;
-    overflown = true;
+    aborted = true;
+    overflowed = true;
   }
 
   long address() {
@@ -137,7 +137,7 @@ final class AnswerMessages implements AutoCloseable {
 
   /// Counts records that were written from [#position] on.
   void written(int count, int end) {
-    recordsHere += count;
+    answerCount += count;
     at = end;
   }
 
@@ -147,19 +147,19 @@ final class AnswerMessages implements AutoCloseable {
   }
 
   private void next() throws InterruptedException {
-    if (single) {
-      over = true;
-      overflown = true;
-    } else if (!over) {
+    if (udp) {
+      aborted = true;
+      overflowed = true;
+    } else if (!aborted) {
       send();
     }
     at = questionEnd;
-    recordsHere = 0;
+    answerCount = 0;
   }
 
   /// Sends the last message.
   void end() throws InterruptedException {
-    if (!over) {
+    if (!aborted) {
       send();
     }
   }
@@ -169,21 +169,21 @@ final class AnswerMessages implements AutoCloseable {
     Memory.putByte(message + 2, Memory.getByte(message + 2) & 0x79 | 0x84 | truncation);
     Memory.putByte(message + 3, 0);
     Memory.putShort(message + 4, 1);
-    Memory.putShort(message + 6, recordsHere);
+    Memory.putShort(message + 6, answerCount);
     Memory.putShort(message + 8, 0);
     Memory.putShort(message + 10, edns ? 1 : 0);
     int length = edns ? opt.write(message, at, 0, 0) : at;
     byte[] sent = new byte[length];
     Memory.copyToArray(message, sent, 0, length);
     messages++;
-    records += recordsHere;
+    records += answerCount;
     bytes += length;
-    over |= !sink.send(sent);
+    aborted |= !sink.send(sent);
   }
 
   /// What was sent.
-  SentAnswer summary(SentAnswer.Kind kind) {
-    return new SentAnswer(kind, messages, records, bytes, !over);
+  XfrResult summary(XfrResult.Kind kind) {
+    return new XfrResult(kind, messages, records, bytes, !aborted);
   }
 
   @Override

@@ -22,28 +22,28 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// Asks for a zone, and reads the answer with dnsjava.
-final class Client {
-  private final ZoneTransfers transfers;
+final class XfrTestClient {
+  private final XfrResponder responder;
   final List<byte[]> messages = new ArrayList<>();
   final List<Record> records = new ArrayList<>();
 
-  Client(ZoneTransfers transfers) {
-    this.transfers = transfers;
+  XfrTestClient(XfrResponder responder) {
+    this.responder = responder;
   }
 
-  static TransferQuery wholeZone(DomainName zone, int bytesMax) {
+  static XfrRequest axfr(DomainName zone, int bytesMax) {
     return query(zone, Type.AXFR, OptionalInt.empty(), false, bytesMax);
   }
 
-  static TransferQuery changesSince(DomainName zone, int serial, int bytesMax) {
+  static XfrRequest ixfr(DomainName zone, int serial, int bytesMax) {
     return query(zone, Type.IXFR, OptionalInt.of(serial), false, bytesMax);
   }
 
-  static TransferQuery datagram(DomainName zone, int serial, int bytesMax) {
+  static XfrRequest udpIxfr(DomainName zone, int serial, int bytesMax) {
     return query(zone, Type.IXFR, OptionalInt.of(serial), true, bytesMax);
   }
 
-  private static TransferQuery query(
+  private static XfrRequest query(
       DomainName zone, int type, OptionalInt serial, boolean single, int bytesMax) {
     var name = name(zone);
     var message = Message.newQuery(Record.newRecord(name, type, DClass.IN));
@@ -52,7 +52,7 @@ final class Client {
       var soa = new SOARecord(name, DClass.IN, 0, Name.root, Name.root, known, 0, 0, 0, 0);
       message.addRecord(soa, Section.AUTHORITY);
     }
-    return new TransferQuery(message.toWire(), zone, serial, single, bytesMax);
+    return new XfrRequest(message.toWire(), zone, serial, single, bytesMax);
   }
 
   static Name name(DomainName zone) {
@@ -64,11 +64,11 @@ final class Client {
   }
 
   /// Asks, and checks what all answers have in common.
-  SentAnswer ask(TransferQuery query, ZoneVersion zone) throws IOException, InterruptedException {
+  XfrResult transfer(XfrRequest query, ZoneVersion zone) throws IOException, InterruptedException {
     messages.clear();
     records.clear();
     var sent =
-        transfers.send(
+        responder.send(
             query,
             zone,
             message -> {

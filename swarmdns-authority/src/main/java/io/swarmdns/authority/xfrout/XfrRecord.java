@@ -6,9 +6,9 @@ import io.swarmdns.zone.store.RRsetData;
 ///
 /// @param data uncompressed; not to be changed
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-record PlainRecord(int type, int ttlSeconds, byte[] data) {
+record XfrRecord(int type, int ttlSeconds, byte[] data) {
   /// The record of an RRset that can have only one.
-  static PlainRecord only(int type, RRsetData rrset) {
-    return new PlainRecord(type, rrset.ttlSeconds(), rrset.records().getFirst());
+  static XfrRecord only(int type, RRsetData rrset) {
+    return new XfrRecord(type, rrset.ttlSeconds(), rrset.records().getFirst());
   }
 }

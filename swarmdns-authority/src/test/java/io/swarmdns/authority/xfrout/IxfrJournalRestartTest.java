@@ -2,7 +2,7 @@ package io.swarmdns.authority.xfrout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.authority.xfrout.SentAnswer.Kind;
+import io.swarmdns.authority.xfrout.XfrResult.Kind;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetEdit;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A secondary that is thousands of edits behind gets what has changed, also from a node that was
 /// restarted.
-class FarBehindTest {
+class IxfrJournalRestartTest {
   private static final int EDITS = 5_000;
   private static final int TYPE_TXT = 16;
   private static final DomainName EDITED = DomainName.parse("busy.example.org");
@@ -31,7 +31,7 @@ class FarBehindTest {
       text.append("n").append(i).append(" 60 A 192.0.2.1\n");
     }
     zone = new EditedZone("example.org", text.toString(), List.of());
-    zone.keepEarlierStepsIn(directory.resolve("earlier-steps"));
+    zone.setIxfrJournalFile(directory.resolve("earlier-steps"));
     first = zone.serial();
     edit(EDITS);
   }
@@ -45,33 +45,33 @@ class FarBehindTest {
 
   private Kind answer(int serial) throws IOException, InterruptedException {
     try (var version = zone.lease()) {
-      return new Client(zone.transfers())
-          .ask(Client.changesSince(zone.origin, serial, 16_000), version.get())
+      return new XfrTestClient(zone.responder())
+          .transfer(XfrTestClient.ixfr(zone.origin, serial, 16_000), version.get())
           .kind();
     }
   }
 
   @Test
-  void aRestartForgetsNothing() throws Exception {
-    assertEquals(Kind.DIFFERENCES, answer(first));
+  void theJournalSurvivesARestart() throws Exception {
+    assertEquals(Kind.IXFR, answer(first));
     zone.restart();
-    assertEquals(Kind.DIFFERENCES, answer(first));
+    assertEquals(Kind.IXFR, answer(first));
     edit(10);
-    assertEquals(Kind.DIFFERENCES, answer(first));
+    assertEquals(Kind.IXFR, answer(first));
   }
 
   @Test
-  void whatIsDamagedOrDoesNotFitIsNotUsed() throws Exception {
+  void aCorruptOrStaleJournalIsIgnored() throws Exception {
     zone.restart();
     var file = directory.resolve("earlier-steps");
     byte[] older = Files.readAllBytes(file);
     byte[] damaged = older.clone();
     damaged[damaged.length / 2] ^= 1;
     zone.restart(() -> Files.write(file, damaged));
-    assertEquals(Kind.WHOLE_ZONE, answer(first));
+    assertEquals(Kind.AXFR, answer(first));
     edit(2_000);
     zone.restart(() -> Files.write(file, older));
-    assertEquals(Kind.WHOLE_ZONE, answer(first));
-    assertEquals(Kind.DIFFERENCES, answer(zone.serial() - 900));
+    assertEquals(Kind.AXFR, answer(first));
+    assertEquals(Kind.IXFR, answer(zone.serial() - 900));
   }
 }

@@ -7,9 +7,9 @@ import java.util.Optional;
 
 /// Knows how zones have changed.
 @FunctionalInterface
-public interface DifferenceSource {
+public interface IxfrSource {
   /// For zones whose history nobody keeps: clients always get the whole zone.
-  DifferenceSource NONE = (zone, from, to) -> Optional.empty();
+  IxfrSource NONE = (zone, from, to) -> Optional.empty();
 
   /// The RRsets in which two versions of a zone differ, each named once, the SOA among them; empty
   /// when that is not known. Thread-safe.

@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrout;
 
-import io.swarmdns.authority.xfrout.SentAnswer.Kind;
+import io.swarmdns.authority.xfrout.XfrResult.Kind;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// Gives one zone to whoever asks on a loopback port, by UDP and TCP.
-final class PlainServer implements AutoCloseable {
+final class XfrTestServer implements AutoCloseable {
   private final EditedZone zone;
   private final ServerSocket streams = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final DatagramSocket datagrams;
@@ -28,7 +28,7 @@ final class PlainServer implements AutoCloseable {
   /// What was sent by TCP.
   final List<Kind> sent = new CopyOnWriteArrayList<>();
 
-  PlainServer(EditedZone zone) throws IOException {
+  XfrTestServer(EditedZone zone) throws IOException {
     this.zone = zone;
     datagrams = new DatagramSocket(port(), InetAddress.getLoopbackAddress());
     Thread.ofVirtual().start(this::serveStreams);
@@ -106,7 +106,7 @@ final class PlainServer implements AutoCloseable {
   }
 
   /// A query for the SOA is answered as one for changes by who has them all.
-  private SentAnswer answer(byte[] message, boolean single, int bytesMax, AnswerSink sink)
+  private XfrResult answer(byte[] message, boolean single, int bytesMax, XfrSink sink)
       throws IOException, InterruptedException {
     var query = new Message(message);
     try (var version = zone.lease()) {
@@ -118,9 +118,9 @@ final class PlainServer implements AutoCloseable {
                     (int) ((SOARecord) query.getSection(Section.AUTHORITY).get(0)).getSerial());
             default -> OptionalInt.of(version.get().serial());
           };
-      return zone.transfers()
+      return zone.responder()
           .send(
-              new TransferQuery(message, zone.origin, serial, single, bytesMax),
+              new XfrRequest(message, zone.origin, serial, single, bytesMax),
               version.get(),
               sink);
     }

@@ -2,7 +2,7 @@ package io.swarmdns.authority.xfrout;
 
 /// Takes the messages of an answer, one after the other.
 @FunctionalInterface
-public interface AnswerSink {
+public interface XfrSink {
   /// Blocks while the client is slow.
   ///
   /// @param message without a signature; nobody else's from now on

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What dnsjava reads from an answer to AXFR is the zone.
-final class WholeZoneTest {
+final class AxfrTest {
   private final NameHash hasher = new NameHash(7);
   private final ZoneTextLoader loader = new ZoneTextLoader(hasher, InstantSource.system());
-  private final Client client = new Client(new ZoneTransfers(hasher, DifferenceSource.NONE));
+  private final XfrTestClient client = new XfrTestClient(new XfrResponder(hasher, IxfrSource.NONE));
 
   private ZoneVersion load(String origin, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
@@ -41,12 +41,12 @@ final class WholeZoneTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void theAnswerIsTheZone(long seed) throws Exception {
-    for (TestZone zone : ZoneGenerator.family(seed, Client.name(DomainName.parse("Top.test.")))) {
+  void anAxfrContainsTheWholeZone(long seed) throws Exception {
+    for (TestZone zone : ZoneGenerator.family(seed, XfrTestClient.name(DomainName.parse("Top.test.")))) {
       var version = load(zone.origin().toString(), zone.text());
       int bytesMax = seed % 3 == 0 ? 65_535 : 4_096 + (int) seed;
-      client.ask(Client.wholeZone(version.origin(), bytesMax), version);
-      assertEquals(Client.lines(zone.records()), client.applied(Set.of()), "seed " + seed);
+      client.transfer(XfrTestClient.axfr(version.origin(), bytesMax), version);
+      assertEquals(XfrTestClient.lines(zone.records()), client.applied(Set.of()), "seed " + seed);
       assertEquals(version.recordCount() + 1, client.records.size());
       version.release();
     }
@@ -64,7 +64,7 @@ final class WholeZoneTest {
       text.append(".of.others.\n");
     }
     var version = load("example.", text.toString());
-    client.ask(Client.wholeZone(version.origin(), bytesMax), version);
+    client.transfer(XfrTestClient.axfr(version.origin(), bytesMax), version);
     assertEquals(version.recordCount() + 1, client.records.size());
     assertEquals(version.recordCount(), client.applied(Set.of()).size());
     int longest = client.messages.stream().mapToInt(message -> message.length).max().orElseThrow();
@@ -73,15 +73,15 @@ final class WholeZoneTest {
   }
 
   @Test
-  void whoLeavesIsSentNoMore() throws Exception {
+  void aTransferStopsWhenTheClientDisconnects() throws Exception {
     var text = new StringBuilder("@ 60 SOA a b 1 2 3 4 5\n@ 60 NS a\n");
     for (int i = 0; i < 10_000; i++) {
       text.append("host").append(i).append(" 60 A 192.0.2.1\n");
     }
     var version = load("example.", text.toString());
     var sent =
-        new ZoneTransfers(hasher, DifferenceSource.NONE)
-            .send(Client.wholeZone(version.origin(), 16_000), version, _ -> false);
+        new XfrResponder(hasher, IxfrSource.NONE)
+            .send(XfrTestClient.axfr(version.origin(), 16_000), version, _ -> false);
     assertEquals(1, sent.messages());
     assertEquals(false, sent.complete());
     version.release();

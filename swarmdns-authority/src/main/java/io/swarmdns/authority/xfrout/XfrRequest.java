@@ -9,8 +9,8 @@ import java.util.OptionalInt;
 /// @param zone what it asks for
 /// @param serial of the version that the client has, when it asks for what has changed since
 ///   (IXFR); empty when it asks for the whole zone (AXFR)
-/// @param single whether the answer is one message at most (UDP), of `messageBytesMax` bytes
+/// @param udp whether the answer is one message at most (UDP), of `messageBytesMax` bytes
 /// @param messageBytesMax of each message of the answer
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-public record TransferQuery(
-    byte[] message, DomainName zone, OptionalInt serial, boolean single, int messageBytesMax) {}
+public record XfrRequest(
+    byte[] message, DomainName zone, OptionalInt serial, boolean udp, int messageBytesMax) {}

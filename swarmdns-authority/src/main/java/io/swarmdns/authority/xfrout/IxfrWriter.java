@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrout;
 
-import io.swarmdns.authority.xfrout.OwnerChange.Records;
+import io.swarmdns.authority.xfrout.IxfrOwnerDiff.Records;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.name.RrType;
@@ -17,13 +17,13 @@ import java.util.Optional;
 
 /// What makes a zone of one of its earlier versions, in one step (RFC 1995 §4).
 ///
-/// @param before the SOA of the earlier version
+/// @param oldSoa the SOA of the earlier version
 /// @param owners the names that differ
-record ZoneDifference(PlainRecord before, List<Records> owners) {
+record IxfrWriter(XfrRecord oldSoa, List<Records> owners) {
   /// @param changes that have led to the zone's content, each RRset once
   /// @param hasher by which the zone's names are found
   /// @return empty when the SOA is not among the changes
-  static Optional<ZoneDifference> of(ZoneVersion zone, List<RRsetChange> changes, NameHash hasher) {
+  static Optional<IxfrWriter> of(ZoneVersion zone, List<RRsetChange> changes, NameHash hasher) {
     Map<DomainName, Map<Integer, RRsetChange>> byOwner = new LinkedHashMap<>();
     for (var change : changes) {
       byOwner.computeIfAbsent(change.owner(), _ -> new HashMap<>()).put(change.type(), change);
@@ -40,10 +40,10 @@ record ZoneDifference(PlainRecord before, List<Records> owners) {
       if (node != 0) {
         rrsets.read(node);
       }
-      owners.add(new OwnerChange(types, node == 0 ? null : rrsets).records(owner));
+      owners.add(new IxfrOwnerDiff(types, node == 0 ? null : rrsets).records(owner));
     });
     return Optional.of(
-        new ZoneDifference(PlainRecord.only(RrType.SOA, soa.before()), List.copyOf(owners)));
+        new IxfrWriter(XfrRecord.only(RrType.SOA, soa.before()), List.copyOf(owners)));
   }
 
   /// Records in it, without SOAs.
@@ -54,11 +54,11 @@ record ZoneDifference(PlainRecord before, List<Records> owners) {
   /// Writes what goes behind the old SOA, and what comes behind the new one.
   ///
   /// @param soa the zone's
-  void write(DomainName origin, PlainRecord soa, AnswerMessages messages, RecordWriter to)
+  void write(DomainName origin, XfrRecord soa, XfrMessageWriter messages, XfrRecordWriter to)
       throws InterruptedException {
     to.owner(origin);
     to.write(soa);
-    to.write(before);
+    to.write(oldSoa);
     for (var each : owners) {
       write(each.owner(), each.removed(), messages, to);
     }
@@ -72,9 +72,9 @@ record ZoneDifference(PlainRecord before, List<Records> owners) {
   }
 
   private static void write(
-      DomainName owner, List<PlainRecord> records, AnswerMessages messages, RecordWriter to)
+      DomainName owner, List<XfrRecord> records, XfrMessageWriter messages, XfrRecordWriter to)
       throws InterruptedException {
-    if (!messages.isOver()) {
+    if (!messages.isAborted()) {
       to.owner(owner);
       for (var record : records) {
         to.write(record);

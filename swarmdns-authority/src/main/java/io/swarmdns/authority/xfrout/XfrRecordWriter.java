@@ -1,6 +1,6 @@
 package io.swarmdns.authority.xfrout;
 
-import static io.swarmdns.authority.xfrout.AnswerMessages.ZONE_AT;
+import static io.swarmdns.authority.xfrout.XfrMessageWriter.QNAME_OFFSET;
 
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.memory.Region;
@@ -17,11 +17,11 @@ import java.util.Arrays;
 ///
 /// RRsets are copied as they were prepared for answers ([RRset]), with their pointers shifted. One
 /// thread uses it, and closes it.
-final class RecordWriter implements AutoCloseable {
+final class XfrRecordWriter implements AutoCloseable {
   private static final int POINTER = 0xc000;
   private static final int RECORD_BYTES = 12;
 
-  private final AnswerMessages messages;
+  private final XfrMessageWriter messages;
   private final long message;
   private final NodeReader reader;
   private final int originLength;
@@ -36,9 +36,9 @@ final class RecordWriter implements AutoCloseable {
   /// Where the owner stands in a message, 0 for nowhere, and in which.
   private int ownerAt;
 
-  private int ownerIn;
+  private int ownerMessage;
 
-  RecordWriter(AnswerMessages messages, ZoneVersion zone) {
+  XfrRecordWriter(XfrMessageWriter messages, ZoneVersion zone) {
     this.messages = messages;
     message = messages.address();
     reader = new NodeReader(zone.origin());
@@ -60,26 +60,26 @@ final class RecordWriter implements AutoCloseable {
   private void owner(long name, int length) {
     labels = name;
     labelsLength = length;
-    ownerIn = -1;
+    ownerMessage = -1;
   }
 
   /// Writes an RRset of the node with its signatures.
   void write(long rrset) throws InterruptedException {
     int length = labelsLength + RRset.recordsLength(rrset) + RRset.signaturesLength(rrset);
-    if (messages.hasRoom(length)) {
+    if (messages.ensureCapacity(length)) {
       copyRecords(rrset);
       copySignatures(rrset);
     } else {
-      writeSingly(rrset);
+      writeEachRecord(rrset);
     }
   }
 
   /// Writes an RRset that is too long for a message.
-  private void writeSingly(long rrset) throws InterruptedException {
-    var records = new ArrayList<PlainRecord>();
+  private void writeEachRecord(long rrset) throws InterruptedException {
+    var records = new ArrayList<XfrRecord>();
     NodeReader.Records all =
         (type, ttl, rdata, length) ->
-            records.add(new PlainRecord(type, ttl, Arrays.copyOf(rdata, length)));
+            records.add(new XfrRecord(type, ttl, Arrays.copyOf(rdata, length)));
     reader.read(node, rrset, all);
     reader.readSignatures(rrset, all);
     for (var record : records) {
@@ -88,10 +88,10 @@ final class RecordWriter implements AutoCloseable {
   }
 
   /// Writes a record of the owner.
-  void write(PlainRecord record) throws InterruptedException {
+  void write(XfrRecord record) throws InterruptedException {
     int length = record.data().length;
-    if (!messages.hasRoom(labelsLength + RECORD_BYTES + length)) {
-      messages.refuse(record);
+    if (!messages.ensureCapacity(labelsLength + RECORD_BYTES + length)) {
+      messages.rejectOversized(record);
       return;
     }
     int pointer = writeOwner();
@@ -109,15 +109,15 @@ final class RecordWriter implements AutoCloseable {
   /// Writes the owner's labels if the message does not have them yet. Returns where the pointer has
   /// to lead that stands next.
   private int writeOwner() {
-    if (ownerIn == messages.count()) {
+    if (ownerMessage == messages.count()) {
       return ownerAt;
     }
-    ownerIn = messages.count();
+    ownerMessage = messages.count();
     int at = messages.position();
-    ownerAt = labelsLength == 0 ? ZONE_AT : at;
+    ownerAt = labelsLength == 0 ? QNAME_OFFSET : at;
     Memory.copyWords(labels, message + at, labelsLength);
     messages.written(0, at + labelsLength);
-    return ZONE_AT;
+    return QNAME_OFFSET;
   }
 
   private void copyRecords(long rrset) {
@@ -142,14 +142,14 @@ final class RecordWriter implements AutoCloseable {
     for (pointer += 2; pointer < end; pointer += 2) { // the first is the first record's owner
       int place = Memory.getShort(pointer);
       int prepared = Memory.getShort(source + place) & ~POINTER;
-      int moved = prepared >= blockAt ? prepared - blockAt + at : inOwner(prepared - ZONE_AT);
+      int moved = prepared >= blockAt ? prepared - blockAt + at : inOwner(prepared - QNAME_OFFSET);
       Memory.putShort(message + at + place, POINTER | moved);
     }
   }
 
   /// Where the owner's name stands from this offset on.
   private int inOwner(int offset) {
-    return offset < labelsLength ? ownerAt + offset : ZONE_AT + offset - labelsLength;
+    return offset < labelsLength ? ownerAt + offset : QNAME_OFFSET + offset - labelsLength;
   }
 
   private void copySignatures(long rrset) {

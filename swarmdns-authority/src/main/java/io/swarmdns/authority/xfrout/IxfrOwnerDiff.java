@@ -17,46 +17,46 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Signatures have the TTL of what they cover (RFC 4034 §3), so they can change without being among
 /// the changes: then those that are still there say what there was.
-final class OwnerChange {
+final class IxfrOwnerDiff {
   private final Map<Integer, RRsetChange> changes;
   private final @Nullable NodeRRsets now;
 
   /// @param changes by type
   /// @param now what the name has after them; null for nothing
-  OwnerChange(Map<Integer, RRsetChange> changes, @Nullable NodeRRsets now) {
+  IxfrOwnerDiff(Map<Integer, RRsetChange> changes, @Nullable NodeRRsets now) {
     this.changes = changes;
     this.now = now;
   }
 
   /// What a difference has of a name.
-  record Records(DomainName owner, List<PlainRecord> removed, List<PlainRecord> added) {}
+  record Records(DomainName owner, List<XfrRecord> removed, List<XfrRecord> added) {}
 
   Records records(DomainName owner) {
-    var before = new ArrayList<PlainRecord>();
-    var after = new ArrayList<PlainRecord>();
+    var before = new ArrayList<XfrRecord>();
+    var after = new ArrayList<XfrRecord>();
     for (var change : changes.values()) {
       if (change.type() != RrType.RRSIG && change.type() != RrType.SOA) {
         add(change.type(), change.before(), before);
         add(change.type(), change.after(), after);
       }
     }
-    addSignatures(former(RrType.RRSIG), this::former, before);
-    addSignatures(present(RrType.RRSIG), this::present, after);
+    addSignatures(previous(RrType.RRSIG), this::previous, before);
+    addSignatures(current(RrType.RRSIG), this::current, after);
     return new Records(owner, without(before, after), without(after, before));
   }
 
-  private @Nullable RRsetData present(int type) {
+  private @Nullable RRsetData current(int type) {
     return now == null ? null : now.ofType(type);
   }
 
-  private @Nullable RRsetData former(int type) {
+  private @Nullable RRsetData previous(int type) {
     var change = changes.get(type);
-    return change == null ? present(type) : change.before();
+    return change == null ? current(type) : change.before();
   }
 
-  private static void add(int type, @Nullable RRsetData data, List<PlainRecord> to) {
+  private static void add(int type, @Nullable RRsetData data, List<XfrRecord> to) {
     if (data != null) {
-      data.records().forEach(rdata -> to.add(new PlainRecord(type, data.ttlSeconds(), rdata)));
+      data.records().forEach(rdata -> to.add(new XfrRecord(type, data.ttlSeconds(), rdata)));
     }
   }
 
@@ -67,24 +67,24 @@ final class OwnerChange {
   }
 
   private static void addSignatures(
-      @Nullable RRsetData signatures, Content content, List<PlainRecord> to) {
+      @Nullable RRsetData signatures, Content content, List<XfrRecord> to) {
     if (signatures == null) {
       return;
     }
     for (byte[] signature : signatures.records()) {
       var covered = content.ofType(RRsetData.covered(signature));
       int ttl = covered == null ? signatures.ttlSeconds() : covered.ttlSeconds();
-      to.add(new PlainRecord(RrType.RRSIG, ttl, signature));
+      to.add(new XfrRecord(RrType.RRSIG, ttl, signature));
     }
   }
 
-  private static List<PlainRecord> without(List<PlainRecord> some, List<PlainRecord> others) {
+  private static List<XfrRecord> without(List<XfrRecord> some, List<XfrRecord> others) {
     Set<Object> known = new HashSet<>();
     others.forEach(record -> known.add(key(record)));
     return some.stream().filter(record -> !known.contains(key(record))).toList();
   }
 
-  private static Object key(PlainRecord record) {
+  private static Object key(XfrRecord record) {
     return List.of(record.type(), record.ttlSeconds(), ByteBuffer.wrap(record.data()));
   }
 }

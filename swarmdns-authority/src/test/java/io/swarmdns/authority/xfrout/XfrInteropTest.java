@@ -3,7 +3,7 @@ package io.swarmdns.authority.xfrout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.xfrout.SentAnswer.Kind;
+import io.swarmdns.authority.xfrout.XfrResult.Kind;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ZoneFile;
@@ -33,17 +33,17 @@ import org.xbill.DNS.ZoneTransferException;
 import org.xbill.DNS.ZoneTransferIn;
 
 /// Peers as secondaries have the zone, first as a whole and then by differences over many steps.
-final class SecondariesTest {
+final class XfrInteropTest {
   private static final String ORIGIN = "example.";
 
   @TempDir Path directory;
 
   @ParameterizedTest
   @EnumSource
-  void aSecondaryHasTheZone(Secondary kind) throws Exception {
+  void secondariesFollowByAxfrAndIxfr(SecondarySoftware kind) throws Exception {
     var zone = new EditedZone(ORIGIN, text(), List.of());
     int port = FreePort.choose();
-    try (var primary = new PlainServer(zone);
+    try (var primary = new XfrTestServer(zone);
         var secondary =
             RunningServer.start(
                 kind.of(primary.port()),
@@ -51,7 +51,7 @@ final class SecondariesTest {
                 port,
                 List.of(new ZoneFile(ORIGIN, Path.of("none"))))) {
       awaitSame(zone, secondary);
-      assertTrue(primary.sent.contains(Kind.WHOLE_ZONE), primary.sent.toString());
+      assertTrue(primary.sent.contains(Kind.AXFR), primary.sent.toString());
       primary.sent.clear();
       for (int i = 0; i < 1_500; i++) {
         zone.edit(List.of(address("host" + i % 9, i % 250)));
@@ -60,7 +60,7 @@ final class SecondariesTest {
       zone.edit(List.of(RRsetEdit.delete(DomainName.parse("host7." + ORIGIN), RrType.A)));
       notify(secondary);
       awaitSame(zone, secondary);
-      assertEquals(List.of(Kind.DIFFERENCES), primary.sent.stream().distinct().toList());
+      assertEquals(List.of(Kind.IXFR), primary.sent.stream().distinct().toList());
     }
   }
 
@@ -91,9 +91,9 @@ final class SecondariesTest {
   }
 
   private static void awaitSame(EditedZone zone, RunningServer secondary) throws Exception {
-    var client = new Client(zone.transfers());
+    var client = new XfrTestClient(zone.responder());
     try (var version = zone.lease()) {
-      client.ask(Client.wholeZone(zone.origin, 65_000), version.get());
+      client.transfer(XfrTestClient.axfr(zone.origin, 65_000), version.get());
     }
     var expected = client.applied(Set.of());
     if (!Poll.holdsWithin(Poll.TIMEOUT, () -> expected.equals(content(secondary.address())))) {
@@ -105,7 +105,7 @@ final class SecondariesTest {
     var transfer = ZoneTransferIn.newAXFR(Name.fromString(ORIGIN), server, null);
     try {
       transfer.run();
-      return Client.lines(new ArrayList<>(transfer.getAXFR()));
+      return XfrTestClient.lines(new ArrayList<>(transfer.getAXFR()));
     } catch (ZoneTransferException _) {
       return Set.of(); // none yet
     }

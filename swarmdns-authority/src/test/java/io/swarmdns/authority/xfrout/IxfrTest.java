@@ -3,7 +3,7 @@ package io.swarmdns.authority.xfrout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.authority.xfrout.SentAnswer.Kind;
+import io.swarmdns.authority.xfrout.XfrResult.Kind;
 import io.swarmdns.testkit.zone.ZoneGenerator;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
@@ -24,7 +24,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 
 /// Who has an earlier version, and applies what IXFR gives, has the zone.
-final class DifferencesTest {
+final class IxfrTest {
   private static final int BYTES_MAX = 65_000;
   private static final String SMALL = "@ 60 SOA a b 1 2 3 4 5\n@ 60 NS a\na 60 A 192.0.2.1\n";
 
@@ -48,41 +48,41 @@ final class DifferencesTest {
     return new RRsetEdit(DomainName.parse(name + ".example."), RrType.A, 60, records);
   }
 
-  private static SentAnswer ask(EditedZone zone, Client client, TransferQuery query)
+  private static XfrResult transfer(EditedZone zone, XfrTestClient client, XfrRequest query)
       throws IOException, InterruptedException {
     try (var version = zone.lease()) {
-      return client.ask(query, version.get());
+      return client.transfer(query, version.get());
     }
   }
 
-  private static Set<String> whole(EditedZone zone) throws IOException, InterruptedException {
-    var client = new Client(zone.transfers());
-    ask(zone, client, Client.wholeZone(zone.origin, BYTES_MAX));
+  private static Set<String> axfr(EditedZone zone) throws IOException, InterruptedException {
+    var client = new XfrTestClient(zone.responder());
+    transfer(zone, client, XfrTestClient.axfr(zone.origin, BYTES_MAX));
     return client.applied(Set.of());
   }
 
-  private static Kind since(EditedZone zone, Client client, int serial)
+  private static Kind ixfr(EditedZone zone, XfrTestClient client, int serial)
       throws IOException, InterruptedException {
-    return ask(zone, client, Client.changesSince(zone.origin, serial, BYTES_MAX)).kind();
+    return transfer(zone, client, XfrTestClient.ixfr(zone.origin, serial, BYTES_MAX)).kind();
   }
 
   @Test
-  void whatAllSecondariesAskForIsMadeOnce() throws Exception {
+  void anIxfrIsComputedOnceForAllSecondaries() throws Exception {
     var zone = zone(hosts(50));
-    var before = whole(zone);
+    var before = axfr(zone);
     int serial = zone.serial();
     var made = new AtomicInteger();
     var client =
-        new Client(
-            zone.transfers((_, from, to) -> {
+        new XfrTestClient(
+            zone.responder((_, from, to) -> {
               made.incrementAndGet();
               return zone.changes(from, to);
             }));
     for (int edit = 1; edit <= 2; edit++) {
       zone.edit(List.of(address("host" + edit, 9)));
       for (int secondary = 0; secondary < 3; secondary++) {
-        assertEquals(Kind.DIFFERENCES, since(zone, client, serial));
-        assertEquals(whole(zone), client.applied(before));
+        assertEquals(Kind.IXFR, ixfr(zone, client, serial));
+        assertEquals(axfr(zone), client.applied(before));
       }
       assertEquals(edit, made.get());
     }
@@ -91,21 +91,21 @@ final class DifferencesTest {
   /// Signatures are among the records, whose TTL changes with that of what they cover.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void randomEditsArriveFromEveryVersion(long seed) throws Exception {
+  void ixfrFromAnySerialReproducesTheZone(long seed) throws Exception {
     var random = new Random(seed);
-    var made = ZoneGenerator.family(seed, Client.name(DomainName.parse("top.test."))).getFirst();
+    var made = ZoneGenerator.family(seed, XfrTestClient.name(DomainName.parse("top.test."))).getFirst();
     var zone = new EditedZone("top.test.", made.text(), List.of());
-    var client = new Client(zone.transfers());
+    var client = new XfrTestClient(zone.responder());
     var versions = new ArrayList<Set<String>>();
-    versions.add(whole(zone));
+    versions.add(axfr(zone));
     var serials = new ArrayList<>(List.of(zone.serial()));
     int incremental = 0;
     for (int step = 1; step <= 200; step++) {
       zone.edit(randomEdits(random, made.records()));
-      var now = whole(zone);
+      var now = axfr(zone);
       for (int from : List.of(step - 1, random.nextInt(step))) {
         if (serials.get(from) != zone.serial()) {
-          incremental += since(zone, client, serials.get(from)) == Kind.DIFFERENCES ? 1 : 0;
+          incremental += ixfr(zone, client, serials.get(from)) == Kind.IXFR ? 1 : 0;
           assertEquals(now, client.applied(versions.get(from)), "step " + step + " from " + from);
         }
       }
@@ -159,104 +159,104 @@ final class DifferencesTest {
 
   /// The history that all nodes share has 1,000 steps; the others are this node's alone.
   @Test
-  void whoIsFarBehindGetsWhatReallyDiffers() throws Exception {
+  void aFarBehindClientGetsACondensedIxfr() throws Exception {
     var zone = zone(hosts(100));
-    var first = whole(zone);
+    var first = axfr(zone);
     for (int i = 0; i < 3_600; i++) {
       zone.edit(List.of(address("host" + i % 10, i % 200)));
     }
     zone.edit(List.of(address("host3", 1), address("new", 7)));
-    var client = new Client(zone.transfers());
-    assertEquals(Kind.DIFFERENCES, since(zone, client, 1));
-    assertEquals(whole(zone), client.applied(first));
+    var client = new XfrTestClient(zone.responder());
+    assertEquals(Kind.IXFR, ixfr(zone, client, 1));
+    assertEquals(axfr(zone), client.applied(first));
     // Four SOAs, nine hosts before and after, one that is new.
     assertEquals(4 + 2 * 9 + 1, client.records.size());
   }
 
   @Test
-  void whoHasTheVersionOrANewerOneGetsItsSerial() throws Exception {
+  void aCurrentClientGetsOnlyTheSoa() throws Exception {
     var zone = zone(SMALL);
-    var client = new Client(zone.transfers());
-    assertEquals(Kind.SERIAL, since(zone, client, 1));
+    var client = new XfrTestClient(zone.responder());
+    assertEquals(Kind.SOA_ONLY, ixfr(zone, client, 1));
     assertEquals(1, client.records.size());
-    assertEquals(Kind.SERIAL, since(zone, client, 9));
+    assertEquals(Kind.SOA_ONLY, ixfr(zone, client, 9));
   }
 
   @Test
-  void aVersionThatNobodyKnowsIsAnsweredWithTheZone() throws Exception {
+  void anUnknownSerialFallsBackToAxfr() throws Exception {
     var zone = zone(hosts(20));
     zone.edit(List.of(address("host3", 8)));
-    var client = new Client(zone.transfers());
-    assertEquals(Kind.WHOLE_ZONE, since(zone, client, -5));
-    assertEquals(whole(zone), client.applied(Set.of()));
+    var client = new XfrTestClient(zone.responder());
+    assertEquals(Kind.AXFR, ixfr(zone, client, -5));
+    assertEquals(axfr(zone), client.applied(Set.of()));
     zone.replace(hosts(30).replace("b 1 ", "b 9 "), List.of());
-    assertEquals(Kind.WHOLE_ZONE, since(zone, client, 2));
+    assertEquals(Kind.AXFR, ixfr(zone, client, 2));
     zone.edit(List.of(address("host3", 8)));
-    assertEquals(Kind.DIFFERENCES, since(zone, client, 9));
-    assertEquals(Kind.WHOLE_ZONE, since(zone, client, 2));
+    assertEquals(Kind.IXFR, ixfr(zone, client, 9));
+    assertEquals(Kind.AXFR, ixfr(zone, client, 2));
   }
 
   @Test
-  void differencesLargerThanTheZoneAreNotSent() throws Exception {
+  void anIxfrLargerThanTheZoneFallsBackToAxfr() throws Exception {
     var zone = zone(hosts(20));
     var edits = new ArrayList<RRsetEdit>();
     for (int i = 0; i < 20; i++) {
       edits.add(address("host" + i, 9));
     }
     zone.edit(edits);
-    var client = new Client(zone.transfers());
-    assertEquals(Kind.WHOLE_ZONE, since(zone, client, 1));
+    var client = new XfrTestClient(zone.responder());
+    assertEquals(Kind.AXFR, ixfr(zone, client, 1));
   }
 
   /// RFC 1995 §2: else the client comes by TCP.
   @Test
-  void aDatagramHasTheDifferencesIfTheyFit() throws Exception {
+  void ixfrIsSentOverUdpIfItFits() throws Exception {
     var zone = zone(hosts(200));
-    var first = whole(zone);
+    var first = axfr(zone);
     zone.edit(List.of(address("host3", 8)));
-    var client = new Client(zone.transfers());
-    assertEquals(Kind.DIFFERENCES, ask(zone, client, Client.datagram(zone.origin, 1, 512)).kind());
-    assertEquals(whole(zone), client.applied(first));
+    var client = new XfrTestClient(zone.responder());
+    assertEquals(Kind.IXFR, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 512)).kind());
+    assertEquals(axfr(zone), client.applied(first));
 
     var edits = new ArrayList<RRsetEdit>();
     for (int i = 0; i < 50; i++) {
       edits.add(address("host" + i, 9));
     }
     zone.edit(edits);
-    assertEquals(Kind.SERIAL, ask(zone, client, Client.datagram(zone.origin, 1, 512)).kind());
+    assertEquals(Kind.SOA_ONLY, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 512)).kind());
     assertEquals(List.of(1, 1), List.of(client.messages.size(), client.records.size()));
     assertEquals(
-        Kind.DIFFERENCES, ask(zone, client, Client.datagram(zone.origin, 1, 4_096)).kind());
+        Kind.IXFR, transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 4_096)).kind());
   }
 
   /// Two names of 250 bytes do not go into 512.
   @Test
-  void whereNotEvenTheSerialFitsTheClientIsToldToComeByTcp() throws Exception {
+  void aSoaThatDoesNotFitSetsTheTcBit() throws Exception {
     String label = "x".repeat(61);
     String name = String.join(".", label, label, label, label);
     var zone = zone("@ 60 SOA a.%1$s. b.%1$s. 1 2 3 4 5\n@ 60 NS a\n".formatted(name));
-    var client = new Client(zone.transfers());
-    ask(zone, client, Client.datagram(zone.origin, 1, 512));
+    var client = new XfrTestClient(zone.responder());
+    transfer(zone, client, XfrTestClient.udpIxfr(zone.origin, 1, 512));
     assertEquals(0, client.records.size());
     assertTrue(new Message(client.messages.getFirst()).getHeader().getFlag(Flags.TC));
   }
 
   @Test
-  void differencesGoOnWhenTheZoneMovesToAnotherGroup() throws Exception {
+  void ixfrWorksAcrossAGroupMove() throws Exception {
     var zone = zone(hosts(20));
-    var first = whole(zone);
+    var first = axfr(zone);
     zone.edit(List.of(address("host3", 8)));
     var moved = new EditedZone("example.", text(zone), zone.history());
     assertEquals(2, moved.serial());
     moved.edit(List.of(address("host4", 8)));
-    var client = new Client(moved.transfers());
-    assertEquals(Kind.DIFFERENCES, since(moved, client, 1));
-    assertEquals(whole(moved), client.applied(first));
+    var client = new XfrTestClient(moved.responder());
+    assertEquals(Kind.IXFR, ixfr(moved, client, 1));
+    assertEquals(axfr(moved), client.applied(first));
   }
 
   /// Queries see a version a moment before the history has it.
   @Test
-  void aVersionThatIsJustBeingWrittenDownIsWaitedFor() throws Exception {
+  void ixfrWaitsForTheHistoryOfANewVersion() throws Exception {
     var zone = zone(hosts(20));
     var asked = new FutureTask<>(() -> zone.changes(1, 2));
     var asking = Thread.ofPlatform().start(asked);
@@ -268,8 +268,8 @@ final class DifferencesTest {
   }
 
   private static String text(EditedZone zone) throws IOException, InterruptedException {
-    var client = new Client(zone.transfers());
-    ask(zone, client, Client.wholeZone(zone.origin, BYTES_MAX));
+    var client = new XfrTestClient(zone.responder());
+    transfer(zone, client, XfrTestClient.axfr(zone.origin, BYTES_MAX));
     var text = new StringBuilder();
     client.records.removeLast();
     client.records.forEach(record -> text.append(record).append('\n'));
