@@ -13,12 +13,12 @@ import java.util.List;
 /// thread-safe.
 public final class ArchiveReader implements AutoCloseable {
   private final ArchiveContents contents;
-  private final Frames frames;
+  private final FrameReader frames;
 
   /// @param point whose signatures were checked
   ArchiveReader(Vault vault, BackupPoint point, Epoch epoch) throws IOException {
-    contents = ArchiveContents.parseFrom(Frames.fetch(vault, epoch, point.getContents()).readAll());
-    frames = new Frames(vault, epoch, point.getPacksList(), contents);
+    contents = ArchiveContents.parseFrom(FrameReader.fetch(vault, epoch, point.getContents()).readAll());
+    frames = new FrameReader(vault, epoch, point.getPacksList(), contents);
   }
 
   /// The streams, in their order.

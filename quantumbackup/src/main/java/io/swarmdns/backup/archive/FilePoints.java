@@ -23,8 +23,8 @@ public final class FilePoints {
   private FilePoints() {}
 
   /// A key for one archive.
-  public static Epoch begin(ByteString swarm, SecureRandom random) {
-    return Epoch.create(swarm, random);
+  public static Epoch begin(ByteString cluster, SecureRandom random) {
+    return Epoch.create(cluster, random);
   }
 
   /// What to have signed.

@@ -70,7 +70,7 @@ public final class Heirs {
     for (int i = 0; i < believed.size(); i++) {
       var former = believed.get(i);
       for (var each : List.copyOf(left)) {
-        var heir = follow(each, former);
+        var heir = followSuccession(each, former);
         if (heir.isPresent()) {
           believed.add(heir.get());
           left.remove(each);
@@ -101,7 +101,7 @@ public final class Heirs {
 
   /// @return the identity that believes the heir, too; empty when the former swarm is another, or
   ///   nothing is proved
-  private static Optional<BackupIdentity> follow(Succession succession, BackupIdentity former) {
+  private static Optional<BackupIdentity> followSuccession(Succession succession, BackupIdentity former) {
     try {
       var key = EpochKey.parseFrom(succession.getFormer().getPoint());
       var name = ObjectName.ofKey(key.getEpoch());

@@ -122,7 +122,7 @@ public final class Journal {
       }
       var entries = open(vault, segment.name, signer, keys, refused);
       if (entries.isPresent()) {
-        hand(entries.get(), reached, sink);
+        deliver(entries.get(), reached, sink);
         reached = segment.last();
       }
     }
@@ -142,14 +142,14 @@ public final class Journal {
     for (var segment : segments(vault, group)) {
       var entries = open(vault, segment.name, signer, keys, refused);
       if (entries.isPresent() && segment.after() <= reached && segment.last() > reached) {
-        hand(entries.get(), reached, sink);
+        deliver(entries.get(), reached, sink);
         reached = segment.last();
       }
     }
     return reached;
   }
 
-  private static void hand(List<JournalEntry> entries, long reached, Sink sink) throws IOException {
+  private static void deliver(List<JournalEntry> entries, long reached, Sink sink) throws IOException {
     for (var entry : entries) {
       if (entry.getIndex() > reached) {
         sink.take(entry);
@@ -165,18 +165,18 @@ public final class Journal {
       bytes = vault.read(name, SEGMENT_BYTES_MAX);
       return Optional.of(open(name, bytes, signer, keys));
     } catch (IOException e) {
-      if (!isOfAnother(bytes, signer)) {
+      if (!isOfOtherCluster(bytes, signer)) {
         refused.add(name + ": " + e.getMessage());
       }
       return Optional.empty();
     }
   }
 
-  private static boolean isOfAnother(byte[] segment, SignerKeys signer) {
+  private static boolean isOfOtherCluster(byte[] segment, SignerKeys signer) {
     try {
       var signed = SignedPoint.parseFrom(segment);
       var said = JournalSegment.parseFrom(signed.getPoint()).getSwarm();
-      return SwarmPart.isAnother(said, signer.getSwarm());
+      return SwarmPart.isOtherCluster(said, signer.getSwarm());
     } catch (InvalidProtocolBufferException e) {
       return false; // it is damaged, and may be this one's
     }
@@ -190,16 +190,16 @@ public final class Journal {
       throws IOException {
     long newest = reached;
     for (var segment : segments(vault, group)) {
-      if (segment.last() > newest && !isOfAnother(vault, segment.name, signer)) {
+      if (segment.last() > newest && !isOfOtherCluster(vault, segment.name, signer)) {
         newest = segment.last();
       }
     }
     return newest;
   }
 
-  private static boolean isOfAnother(Vault vault, ObjectName name, SignerKeys signer) {
+  private static boolean isOfOtherCluster(Vault vault, ObjectName name, SignerKeys signer) {
     try {
-      return isOfAnother(vault.read(name, SEGMENT_BYTES_MAX), signer);
+      return isOfOtherCluster(vault.read(name, SEGMENT_BYTES_MAX), signer);
     } catch (IOException e) {
       return false; // it cannot be read, and may be this one's
     }

@@ -30,7 +30,7 @@ final class PackWriter implements AutoCloseable {
   private final ZstdCompressCtx compressor = new ZstdCompressCtx().setLevel(COMPRESSION_LEVEL);
   private final ArchiveContents.Builder contents = ArchiveContents.newBuilder();
   private final List<StoredObject> packs = new ArrayList<>();
-  private final OtherThread<StoredObject> keeping = new OtherThread<>();
+  private final BackgroundTask<StoredObject> pendingStore = new BackgroundTask<>();
   private PackFrames.Builder frames = PackFrames.newBuilder();
   private @Nullable Pack pack;
 
@@ -70,18 +70,18 @@ final class PackWriter implements AutoCloseable {
     ended.sealing.close();
     contents.addPacks(frames);
     frames = PackFrames.newBuilder();
-    awaitKept();
+    awaitStored();
     pack = null;
-    keeping.begin(() -> keep(ended.draft));
+    pendingStore.start(() -> store(ended.draft));
   }
 
-  private void awaitKept() throws IOException {
-    if (keeping.isBegun()) {
-      packs.add(keeping.await());
+  private void awaitStored() throws IOException {
+    if (pendingStore.isStarted()) {
+      packs.add(pendingStore.await());
     }
   }
 
-  private static StoredObject keep(DirectoryVault.Draft draft) throws IOException {
+  private static StoredObject store(DirectoryVault.Draft draft) throws IOException {
     try (draft) {
       return StoredObject.newBuilder()
           .setSize(draft.size())
@@ -97,18 +97,18 @@ final class PackWriter implements AutoCloseable {
     if (pack != null) {
       endPack(pack);
     }
-    awaitKept();
+    awaitStored();
     var draft = vault.draft();
     try (var sealing = seal(draft)) {
       contents.mergeFrom(streams).build().writeTo(sealing);
     }
-    return new ArchiveWriter.Archive(List.copyOf(packs), keep(draft));
+    return new ArchiveWriter.Archive(List.copyOf(packs), store(draft));
   }
 
   /// Gives back memory, and forgets what was not finished.
   @Override
   public void close() throws IOException {
-    keeping.close();
+    pendingStore.close();
     compressor.close();
     if (pack != null) {
       pack.draft.close();

@@ -96,7 +96,7 @@ public final class Points {
       }
       try {
         byte[] bytes = vault.read(name, POINT_BYTES_MAX);
-        if (!SwarmPart.isOfAnother(signer.getSwarm(), bytes)) {
+        if (!SwarmPart.isOfOtherCluster(signer.getSwarm(), bytes)) {
           points.add(check(name, bytes, signer));
         }
       } catch (IOException e) {

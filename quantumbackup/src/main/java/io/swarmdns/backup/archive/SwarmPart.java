@@ -25,21 +25,21 @@ public final class SwarmPart {
 
   /// The part of a vault that a swarm writes to.
   ///
-  /// @param swarm its identity
+  /// @param cluster its identity
   @SuppressWarnings("unchecked") // a part is of the kind that the whole is
-  public static <V extends OwnVault> V of(V vault, ByteString swarm) throws IOException {
-    String name = HexFormat.of().formatHex(swarm.toByteArray());
+  public static <V extends OwnVault> V of(V vault, ByteString cluster) throws IOException {
+    String name = HexFormat.of().formatHex(cluster.toByteArray());
     var points = vault.list(ObjectName.POINTS);
     boolean isApart =
-        vault.parts().contains(name) || (!points.isEmpty() && isOfAnother(vault, points, swarm));
+        vault.parts().contains(name) || (!points.isEmpty() && isOfOtherCluster(vault, points, cluster));
     return isApart ? (V) vault.part(name) : vault;
   }
 
-  private static boolean isOfAnother(Vault vault, List<ObjectName> points, ByteString swarm)
+  private static boolean isOfOtherCluster(Vault vault, List<ObjectName> points, ByteString cluster)
       throws IOException {
     // Both: one may be damaged just there.
-    return isOfAnother(swarm, read(vault, points.getFirst()))
-        && isOfAnother(swarm, read(vault, points.getLast()));
+    return isOfOtherCluster(cluster, read(vault, points.getFirst()))
+        && isOfOtherCluster(cluster, read(vault, points.getLast()));
   }
 
   private static byte[] read(Vault vault, ObjectName point) throws IOException {
@@ -48,18 +48,18 @@ public final class SwarmPart {
 
   /// Whether a point says that it is of another swarm. What is damaged may be anybody's. Its
   /// signatures are not checked.
-  static boolean isOfAnother(ByteString swarm, byte[] point) {
+  static boolean isOfOtherCluster(ByteString cluster, byte[] point) {
     try {
-      var said = BackupPoint.parseFrom(SignedPoint.parseFrom(point).getPoint()).getSwarm();
-      return isAnother(said, swarm);
+      var claimed = BackupPoint.parseFrom(SignedPoint.parseFrom(point).getPoint()).getSwarm();
+      return isOtherCluster(claimed, cluster);
     } catch (InvalidProtocolBufferException e) {
       return false;
     }
   }
 
-  /// @param said by an object of itself; what has been emptied says nothing
-  static boolean isAnother(ByteString said, ByteString swarm) {
-    return !said.isEmpty() && !said.equals(swarm);
+  /// @param claimed by an object of itself; what has been emptied says nothing
+  static boolean isOtherCluster(ByteString claimed, ByteString cluster) {
+    return !claimed.isEmpty() && !claimed.equals(cluster);
   }
 
   /// Those of some vaults that have backups of a swarm, read as one.
@@ -75,9 +75,9 @@ public final class SwarmPart {
     return new JoinedVault(having.isEmpty() ? vaults : having, new ObjectChecks(signer));
   }
 
-  private static boolean has(Vault vault, ByteString swarm) throws IOException {
+  private static boolean has(Vault vault, ByteString cluster) throws IOException {
     var points = vault.list(ObjectName.POINTS);
-    return !points.isEmpty() && !isOfAnother(vault, points, swarm);
+    return !points.isEmpty() && !isOfOtherCluster(vault, points, cluster);
   }
 
   /// What there is to read where people say that backups are: the vaults, and all parts of them.

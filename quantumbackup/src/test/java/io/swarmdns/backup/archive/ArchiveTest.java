@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ArchiveTest {
-  private static final ByteString SWARM = ByteString.copyFromUtf8("sixteen bytes...");
-  private static final byte[] PLANTED =
+  private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
+  private static final byte[] CANARY =
       "a-planted-name.example.".getBytes(StandardCharsets.US_ASCII);
 
   @TempDir
@@ -38,7 +38,7 @@ class ArchiveTest {
   Path directory;
 
   private final SecureRandom random = new SecureRandom();
-  private final PointSigner signer = new PointSigner(SWARM, new byte[] {7});
+  private final PointSigner signer = new PointSigner(CLUSTER, new byte[] {7});
   private final BackupIdentity alice = BackupIdentity.create(signer.keys(), random);
   private final Map<String, byte[]> streams = new LinkedHashMap<>();
 
@@ -48,7 +48,7 @@ class ArchiveTest {
   @BeforeEach
   void setUp() {
     vault = new DirectoryVault(directory);
-    streams.put("settings", PLANTED);
+    streams.put("settings", CANARY);
     streams.put("empty", new byte[0]);
     streams.put("large", some(5 << 20));
     streams.put("small", some(10));
@@ -85,7 +85,7 @@ class ArchiveTest {
   }
 
   @Test
-  void whatWasSavedIsReadAgainAllOfItOrOneStream() throws IOException {
+  void anArchiveIsReadBackWholeOrByStream() throws IOException {
     save(1, ByteString.EMPTY);
     try (var archive = Points.open(vault, points().getFirst(), keys(alice))) {
       assertArrayEquals(streams.get("small"), archive.open("small").readAllBytes());
@@ -94,7 +94,7 @@ class ArchiveTest {
       }
       byte[] all = archive.openAll().readAllBytes();
       assertEquals(archive.size(), all.length);
-      assertArrayEquals(PLANTED, Arrays.copyOf(all, PLANTED.length));
+      assertArrayEquals(CANARY, Arrays.copyOf(all, CANARY.length));
       assertThrows(IOException.class, () -> archive.open("nothing"));
     }
   }
@@ -109,7 +109,7 @@ class ArchiveTest {
   }
 
   @Test
-  void noFileHoldsAWordOfIt() throws IOException {
+  void noFileContainsPlaintext() throws IOException {
     save(1, ByteString.EMPTY);
     try (var files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -128,16 +128,16 @@ class ArchiveTest {
   }
 
   @Test
-  void aPointThatAVaultMadeUpIsNotBelieved() throws IOException {
+  void aForgedPointIsRejected() throws IOException {
     save(1, ByteString.EMPTY);
-    var stranger = new PointSigner(SWARM, new byte[] {8});
+    var stranger = new PointSigner(CLUSTER, new byte[] {8});
     var refused = new ArrayList<String>();
     assertEquals(List.of(), Points.signedBy(stranger.keys(), vault, refused));
     assertEquals(1, refused.size());
   }
 
   @Test
-  void aPointUnderAnotherNameIsNotBelieved() throws IOException {
+  void aRenamedPointIsRejected() throws IOException {
     save(1, ByteString.EMPTY);
     byte[] old = vault.read(ObjectName.ofPoint(0, 1), 1 << 20);
     vault.put(ObjectName.ofPoint(0, 2), old); // an older state as the newest

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What somebody can do who has a vault and no keys: nothing but take away.
 class AttackTest {
-  private static final ByteString SWARM = ByteString.copyFromUtf8("sixteen bytes...");
+  private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
   private static final int HEADER_BYTES = 74;
   private static final int SEGMENT_BYTES = 16_384;
 
@@ -39,8 +39,8 @@ class AttackTest {
   Path directory;
 
   private final SecureRandom random = new SecureRandom();
-  private final PointSigner signer = new PointSigner(SWARM, new byte[] {7});
-  private final PointSigner mallory = new PointSigner(SWARM, new byte[] {8});
+  private final PointSigner signer = new PointSigner(CLUSTER, new byte[] {7});
+  private final PointSigner mallory = new PointSigner(CLUSTER, new byte[] {8});
   private final BackupIdentity alice = BackupIdentity.create(signer.keys(), random);
   private final BackupIdentity bob = BackupIdentity.create(signer.keys(), random);
 
@@ -146,7 +146,7 @@ class AttackTest {
 
   /// Recipients' keys are public: anybody can seal something for alice.
   @Test
-  void aWholeBackupThatAVaultMadeUpIsNotBelieved() throws IOException {
+  void aForgedBackupIsRejected() throws IOException {
     var real = save(epoch(alice), 1, signer);
     save(epoch(alice), 2, mallory);
     var refused = new ArrayList<String>();
@@ -155,7 +155,7 @@ class AttackTest {
   }
 
   @Test
-  void aPointWithoutOneOfItsSignaturesIsNotBelieved() throws IOException {
+  void aPointMissingOneSignatureIsRejected() throws IOException {
     save(epoch(alice), 1, signer);
     Path file = directory.resolve(ObjectName.ofPoint(0, 1).text());
     var signed = SignedPoint.parseFrom(Files.readAllBytes(file));
@@ -170,7 +170,7 @@ class AttackTest {
   }
 
   @Test
-  void whoIsNoRecipientAnyMoreOpensOnlyWhatIsOlder() throws IOException {
+  void aRemovedRecipientOpensOnlyOlderBackups() throws IOException {
     var before = save(epoch(alice, bob), 1, signer);
     var after = save(epoch(alice), 2, signer);
     assertArrayEquals(some(1), read(vault, before, bob));
@@ -180,14 +180,14 @@ class AttackTest {
 
   /// Anybody can wrap a key for alice; who can write to a vault could put it in an epoch's place.
   @Test
-  void aKeyThatAVaultMadeUpIsNotBelieved() throws IOException {
+  void aForgedKeyIsRejected() throws IOException {
     var point = save(epoch(alice), 1, signer);
     var key =
         EpochKey.newBuilder()
-            .setSwarm(SWARM)
+            .setSwarm(CLUSTER)
             .setEpoch(point.getEpoch())
             .addKeys(
-                alice.recipient().wrap(new byte[32], SWARM.concat(point.getEpoch()).toByteArray()))
+                alice.recipient().wrap(new byte[32], CLUSTER.concat(point.getEpoch()).toByteArray()))
             .build();
     Path file = directory.resolve(ObjectName.ofKey(point.getEpoch()).text());
     var signed = mallory.sign(PointSigner.Kind.KEY, key.toByteArray());
@@ -197,7 +197,7 @@ class AttackTest {
   }
 
   @Test
-  void theKeyOfAnotherEpochIsNotBelieved() throws IOException {
+  void theKeyOfAnotherEpochIsRejected() throws IOException {
     var first = save(epoch(alice), 1, signer);
     var second = save(epoch(alice), 2, signer);
     Files.write(
@@ -210,7 +210,7 @@ class AttackTest {
   /// What was said to be durable and was not: after a power cut some files are empty, some short,
   /// some gone. Nothing wrong is read from what is left, and another vault has it all.
   @Test
-  void aVaultThatLiedAboutItsDiskGivesNothingWrong() throws IOException {
+  void lostWritesNeverYieldWrongData() throws IOException {
     var point = save(epoch(alice), 1, signer);
     for (ObjectName name : vault.list("")) {
       Path file = directory.resolve(name.text());

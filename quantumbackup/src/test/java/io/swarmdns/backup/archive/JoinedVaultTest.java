@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JoinedVaultTest {
-  private static final ByteString SWARM = ByteString.copyFromUtf8("sixteen bytes...");
+  private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
 
   @TempDir
   @SuppressWarnings("NullAway.Init") // JUnit sets it
@@ -28,9 +28,9 @@ class JoinedVaultTest {
 
   /// One with a key, a point, a part of a journal and an object.
   @Test
-  void anObjectIsReadFromWhereItIsGood() throws IOException {
+  void anObjectIsReadFromAVaultWithAnIntactCopy() throws IOException {
     var random = new SecureRandom();
-    var signer = new PointSigner(SWARM, new byte[] {7});
+    var signer = new PointSigner(CLUSTER, new byte[] {7});
     var alice = BackupIdentity.create(signer.keys(), random);
     var first = new DirectoryVault(directory.resolve("first"));
     var second = new DirectoryVault(directory.resolve("second"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JournalTest {
-  private static final ByteString SWARM = ByteString.copyFromUtf8("sixteen bytes...");
+  private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
   private static final int GROUP = 3;
 
   @TempDir
@@ -30,7 +30,7 @@ class JournalTest {
   Path directory;
 
   private final SecureRandom random = new SecureRandom();
-  private final PointSigner signer = new PointSigner(SWARM, new byte[] {7});
+  private final PointSigner signer = new PointSigner(CLUSTER, new byte[] {7});
   private final BackupIdentity alice = BackupIdentity.create(signer.keys(), random);
   private final List<String> refused = new ArrayList<>();
 
@@ -94,15 +94,15 @@ class JournalTest {
   }
 
   @Test
-  void aSegmentThatSomebodyElseMadeIsNotRead() throws IOException {
+  void aSegmentOfAnotherSignerIsNotRead() throws IOException {
     save(1, 10, 14);
-    save(2, 10, 99, new PointSigner(SWARM, new byte[] {8}));
+    save(2, 10, 99, new PointSigner(CLUSTER, new byte[] {8}));
     assertEquals(14, read(10));
     assertEquals(1, refused.size());
   }
 
   @Test
-  void aDamagedSegmentIsMadeUpForByAnother() throws IOException {
+  void anOverlappingSegmentReplacesADamagedOne() throws IOException {
     var damaged = directory.resolve(save(2, 10, 15).text());
     save(1, 10, 13);
     save(1, 13, 15);
@@ -115,7 +115,7 @@ class JournalTest {
 
   /// It says nothing of whose it was.
   @Test
-  void anEmptiedSegmentIsMissedAndTold() throws IOException {
+  void anEmptiedSegmentIsReported() throws IOException {
     save(1, 10, 14);
     Files.write(directory.resolve(save(1, 14, 20).text()), new byte[0]);
     assertEquals(14, read(10));

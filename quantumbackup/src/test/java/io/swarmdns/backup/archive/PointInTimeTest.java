@@ -12,7 +12,7 @@ class PointInTimeTest {
   private static final Instant NOW = Instant.parse("2026-02-01T00:00:00Z");
 
   @Test
-  void timesAreReadAsPeopleWriteThem() {
+  void commonTimeFormatsAreParsed() {
     var noon = Instant.parse("2026-01-31T12:00:00Z");
     for (var text :
         List.of(
@@ -29,7 +29,7 @@ class PointInTimeTest {
   }
 
   @Test
-  void nothingElseIsOne() {
+  void otherTextIsRejected() {
     for (var text : List.of("", "yesterday", "31.01.2026", "2026-02-30", "2026-01-31T25:00")) {
       assertThrows(IllegalArgumentException.class, () -> PointInTime.parse(text, NOW), text);
     }

@@ -33,8 +33,8 @@ class SavedSwarmTest {
   private final BackupIdentity bob = BackupIdentity.create(first.keys(), random);
 
   private static PointSigner signer(int number) {
-    var swarm = ByteString.copyFromUtf8("sixteen bytes..." + number).substring(1);
-    return new PointSigner(swarm, new byte[] {(byte) number});
+    var cluster = ByteString.copyFromUtf8("sixteen bytes..." + number).substring(1);
+    return new PointSigner(cluster, new byte[] {(byte) number});
   }
 
   private OwnVault partOf(PointSigner signer) throws IOException {
@@ -67,7 +67,7 @@ class SavedSwarmTest {
   }
 
   @Test
-  void whoCouldOpenTheBackupsOpensThoseOfEverySwarmRestoredFromThem() throws IOException {
+  void aRecipientOpensBackupsOfEveryRestoredCluster() throws IOException {
     var second = signer(2);
     var third = signer(3);
     var successions = new ArrayList<Succession>();
@@ -91,7 +91,7 @@ class SavedSwarmTest {
 
   /// Whoever has the vault alone cannot make up an heir.
   @Test
-  void anHeirWithoutProofIsNotBelieved() throws IOException {
+  void aSuccessorWithoutProofIsRejected() throws IOException {
     var thief = signer(2);
     var epoch = save(first, 5, List.of());
     var guessed = new Epoch(epoch.swarm(), epoch.id(), ByteString.copyFrom(new byte[32]));
@@ -102,7 +102,7 @@ class SavedSwarmTest {
   }
 
   @Test
-  void eachSwarmHasItsOwnPart() throws IOException {
+  void eachClusterHasItsOwnPart() throws IOException {
     save(first, 5, List.of());
     var second = signer(2);
     save(second, 6, List.of());
@@ -114,7 +114,7 @@ class SavedSwarmTest {
 
   /// A node looks where to save when it starts.
   @Test
-  void aDamagedPointIsInNobodysWay() throws IOException {
+  void aDamagedPointDoesNotBlockTheVault() throws IOException {
     save(first, 5, List.of());
     var point = directory.resolve(partOf(first).list("points/").getFirst().text());
     for (byte[] damaged : List.of(new byte[0], new byte[] {1, 2, 3})) {
@@ -125,7 +125,7 @@ class SavedSwarmTest {
 
   /// People name what they have mounted.
   @Test
-  void aDisksDirectoryWillDo() throws IOException {
+  void backupsAreFoundBelowAMountPoint() throws IOException {
     save(first, 5, List.of());
     var disk = Files.createTempDirectory("disk");
     var data = Files.createDirectories(disk.resolve("var/lib/swarmdns"));

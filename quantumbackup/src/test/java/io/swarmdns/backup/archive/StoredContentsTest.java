@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StoredContentsTest {
-  private static final ByteString SWARM = ByteString.copyFromUtf8("sixteen bytes...");
+  private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
 
   @TempDir
   @SuppressWarnings("NullAway.Init") // JUnit sets it
   Path directory;
 
   private final SecureRandom random = new SecureRandom();
-  private final PointSigner signer = new PointSigner(SWARM, new byte[] {7});
+  private final PointSigner signer = new PointSigner(CLUSTER, new byte[] {7});
   private final BackupIdentity alice = BackupIdentity.create(signer.keys(), random);
 
   private Epoch save(DirectoryVault vault) throws IOException {
@@ -64,7 +64,7 @@ class StoredContentsTest {
   }
 
   @Test
-  void whatPointsAndJournalsTakeShowsWithoutAKey() throws IOException {
+  void referencedObjectsAreListedWithoutAKey() throws IOException {
     var vault = new DirectoryVault(directory);
     var epoch = save(vault);
     var name = ObjectName.ofPoint(0, 5);

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// The plain frames of an archive, numbered from 0. While one is in use the next one is opened, and
 /// while a pack is in use the next one is fetched. Not thread-safe.
-final class Frames implements AutoCloseable {
+final class FrameReader implements AutoCloseable {
   private static final int OBJECT_BYTES_MAX = 1 << 30;
 
   private final Vault vault;
@@ -25,8 +25,8 @@ final class Frames implements AutoCloseable {
   /// Frames with even numbers are in the first, the others in the second.
   private final byte[][] buffers = new byte[2][ArchiveWriter.FRAME_BYTES];
 
-  private final Ahead<SealedBytes> fetched = new Ahead<>(this::fetch);
-  private final Ahead<Frame> opened = new Ahead<>(this::open);
+  private final Prefetcher<SealedBytes> fetched = new Prefetcher<>(this::fetch);
+  private final Prefetcher<Frame> opened = new Prefetcher<>(this::open);
 
   /// Plain bytes.
   ///
@@ -34,7 +34,7 @@ final class Frames implements AutoCloseable {
   record Frame(byte[] bytes, int length) {}
 
   /// @param contents what is in the packs
-  Frames(Vault vault, Epoch epoch, List<StoredObject> packs, ArchiveContents contents)
+  FrameReader(Vault vault, Epoch epoch, List<StoredObject> packs, ArchiveContents contents)
       throws IOException {
     if (contents.getPacksCount() != packs.size()) {
       throw new IOException("the list of contents is of other packs");

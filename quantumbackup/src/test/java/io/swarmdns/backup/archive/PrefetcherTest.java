@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class AheadTest {
+class PrefetcherTest {
   private final List<Integer> made = new CopyOnWriteArrayList<>();
 
   private String make(int number, int last) {
@@ -24,8 +24,8 @@ class AheadTest {
   }
 
   @Test
-  void theNextIsMadeWhileOneIsInUseAndNoneThatNobodyWants() throws IOException {
-    var ahead = new Ahead<>(this::make);
+  void theNextItemIsPrefetchedButNoneBeyondTheLast() throws IOException {
+    var ahead = new Prefetcher<>(this::make);
     for (int i = 3; i <= 6; i++) {
       assertEquals("thing " + i, ahead.get(i, 6));
       assertEquals("thing " + i, ahead.get(i, 6));
@@ -35,8 +35,8 @@ class AheadTest {
   }
 
   @Test
-  void whoWantsAnotherGetsIt() throws IOException {
-    try (var ahead = new Ahead<>(this::make)) {
+  void itemsCanBeRequestedOutOfOrder() throws IOException {
+    try (var ahead = new Prefetcher<>(this::make)) {
       assertEquals("thing 0", ahead.get(0, 9));
       assertEquals("thing 5", ahead.get(5, 9));
       assertEquals("thing 0", ahead.get(0, 0));
@@ -44,9 +44,9 @@ class AheadTest {
   }
 
   @Test
-  void aFailureComesWithTheThingThatCannotBeMade() throws IOException {
+  void aFailureIsThrownWhenItsItemIsRequested() throws IOException {
     var ahead =
-        new Ahead<Integer>((number, last) -> {
+        new Prefetcher<Integer>((number, last) -> {
           if (number == 1) {
             throw new IOException("damaged");
           }
@@ -58,11 +58,11 @@ class AheadTest {
   }
 
   @Test
-  void onceItIsClosedNothingIsMadeAnyMore() throws Exception {
+  void closingStopsPrefetching() throws Exception {
     var begun = new CountDownLatch(1);
     var working = new AtomicBoolean();
     var ahead =
-        new Ahead<Integer>((number, last) -> {
+        new Prefetcher<Integer>((number, last) -> {
           if (number == 1) {
             working.set(true);
             begun.countDown();

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Numbered things that are mostly wanted one after the other: while one is in use, the next is
 /// made. Not thread-safe.
-final class Ahead<T> implements AutoCloseable {
+final class Prefetcher<T> implements AutoCloseable {
   private static final int NONE = -1;
 
   private final Source<T> source;
-  private final OtherThread<T> other = new OtherThread<>();
+  private final BackgroundTask<T> background = new BackgroundTask<>();
   private int number = NONE;
   private @Nullable T current;
   private int next = NONE;
@@ -21,7 +21,7 @@ final class Ahead<T> implements AutoCloseable {
     T make(int number, int last) throws IOException;
   }
 
-  Ahead(Source<T> source) {
+  Prefetcher(Source<T> source) {
     this.source = source;
   }
 
@@ -39,7 +39,7 @@ final class Ahead<T> implements AutoCloseable {
     number = wanted;
     if (wanted < last) {
       next = wanted + 1;
-      other.begin(() -> source.make(wanted + 1, last));
+      background.start(() -> source.make(wanted + 1, last));
     }
     return made;
   }
@@ -48,15 +48,15 @@ final class Ahead<T> implements AutoCloseable {
     boolean begun = next == wanted;
     next = NONE;
     if (begun) {
-      return other.await();
+      return background.await();
     }
-    other.close();
+    background.close();
     return source.make(wanted, last);
   }
 
   @Override
   public void close() {
     next = NONE;
-    other.close();
+    background.close();
   }
 }

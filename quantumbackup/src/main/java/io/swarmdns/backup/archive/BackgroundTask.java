@@ -7,8 +7,8 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /// Does one piece of work at a time, while its owner does something else. For one owner.
-final class OtherThread<T> implements AutoCloseable {
-  private @Nullable Begun<T> begun;
+final class BackgroundTask<T> implements AutoCloseable {
+  private @Nullable Running<T> running;
 
   /// What is done.
   @FunctionalInterface
@@ -16,34 +16,34 @@ final class OtherThread<T> implements AutoCloseable {
     T run() throws IOException;
   }
 
-  private record Begun<T>(FutureTask<T> task, Thread thread) {}
+  private record Running<T>(FutureTask<T> task, Thread thread) {}
 
   /// Begins, when what was begun before has been awaited.
-  void begin(Work<T> work) {
-    if (begun != null) {
+  void start(Work<T> work) {
+    if (running != null) {
       throw new IllegalStateException("there is work already");
     }
     var task = new FutureTask<>(work::run);
-    begun = new Begun<>(task, Thread.ofVirtual().name("backup").start(task));
+    running = new Running<>(task, Thread.ofVirtual().name("backup").start(task));
   }
 
   /// Whether there is work that was not awaited.
-  boolean isBegun() {
-    return begun != null;
+  boolean isStarted() {
+    return running != null;
   }
 
   /// What came of the work that was begun.
   T await() throws IOException {
-    var awaited = begun;
+    var awaited = running;
     if (awaited == null) {
       throw new IllegalStateException("there is no work");
     }
     try {
       T result = awaited.task.get();
-      begun = null;
+      running = null;
       return result;
     } catch (ExecutionException e) {
-      begun = null;
+      running = null;
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     } catch (InterruptedException e) {
       close();
@@ -55,8 +55,8 @@ final class OtherThread<T> implements AutoCloseable {
   /// Breaks off what was begun: when this returns, nobody does it any more.
   @Override
   public void close() {
-    var ended = begun;
-    begun = null;
+    var ended = running;
+    running = null;
     boolean interrupted = false;
     while (ended != null && ended.thread.isAlive()) {
       ended.thread.interrupt();
