@@ -106,7 +106,7 @@ public final class Completion {
     if (bytes.isEmpty()) {
       return false;
     }
-    for (ObjectName taken : takenBy(name, bytes.get())) {
+    for (ObjectName taken : referencedBy(name, bytes.get())) {
       if (!get(taken)) {
         return false;
       }
@@ -115,7 +115,7 @@ public final class Completion {
     return true;
   }
 
-  private List<ObjectName> takenBy(ObjectName name, byte[] bytes) throws IOException {
+  private List<ObjectName> referencedBy(ObjectName name, byte[] bytes) throws IOException {
     if (name.isPoint()) {
       return contents.point(bytes).objects();
     }

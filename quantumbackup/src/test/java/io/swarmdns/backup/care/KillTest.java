@@ -33,7 +33,7 @@ class KillTest {
   private final BackupIdentity alice = BackupIdentity.create(KilledWriter.SIGNER.keys(), random);
 
   @Test
-  void whatWasSaidToBeDurableIsThereAfterAKillAtAnyMoment() throws Exception {
+  void acknowledgedBackupsSurviveAKillAtAnyMoment() throws Exception {
     long seed = System.nanoTime();
     var moments = new Random(seed);
     var vault = new DirectoryVault(directory.resolve("vault"));

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Vaults that mend themselves and each other, without any key.
-class CareTest {
-  private static final ByteString SWARM = ByteString.copyFromUtf8("sixteen bytes...");
+class VaultRepairTest {
+  private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
   private static final long NOW = Instant.parse("2026-06-30T12:00:00Z").getEpochSecond();
   private static final long DAY = 86_400;
   private static final Keeping KEEPING =
@@ -42,7 +42,7 @@ class CareTest {
   Path directory;
 
   private final SecureRandom random = new SecureRandom();
-  private final PointSigner signer = new PointSigner(SWARM, new byte[] {7});
+  private final PointSigner signer = new PointSigner(CLUSTER, new byte[] {7});
   private final BackupIdentity alice = BackupIdentity.create(signer.keys(), random);
 
   @SuppressWarnings("NullAway.Init") // setUp makes it
@@ -100,7 +100,7 @@ class CareTest {
   }
 
   @Test
-  void whateverIsDamagedIsFoundAndHadAgain() throws Exception {
+  void damagedObjectsAreDetectedAndRefetched() throws Exception {
     save(first, NOW, 10, signer);
     var second = vault("second");
     assertEquals(1, completion(second, first).inherit(0, KEEPING, NOW));
@@ -119,15 +119,15 @@ class CareTest {
   }
 
   @Test
-  void withTheWrongSignerNothingIsPutAside() throws Exception {
+  void nothingIsQuarantinedWithTheWrongSigner() throws Exception {
     save(first, NOW, 10, signer);
-    var wrong = new PointSigner(SWARM, new byte[] {8}).keys();
+    var wrong = new PointSigner(CLUSTER, new byte[] {8}).keys();
     assertThrows(IOException.class, () -> Scrub.run(first, wrong, Pace.NONE));
     assertCanBeRestored(first, 1);
   }
 
   @Test
-  void whatNobodyHasIsNamed() throws Exception {
+  void objectsMissingEverywhereAreReported() throws Exception {
     save(first, NOW, 10, signer);
     var key = first.list("keys/").getFirst();
     flip(first, key);
@@ -136,7 +136,7 @@ class CareTest {
   }
 
   @Test
-  void aNewVaultInheritsWhatItWouldHaveKept() throws Exception {
+  void aNewVaultCopiesPointsWithinItsRetention() throws Exception {
     save(first, NOW - 40 * DAY, 10, signer); // too old
     save(first, NOW - 2 * DAY, 20, signer);
     save(first, NOW - 2 * DAY + 60, 30, signer); // the last of that day
@@ -149,10 +149,10 @@ class CareTest {
 
   /// Else it would be the last of its day, and the real one would go.
   @Test
-  void aPointThatAVaultMadeUpIsNotInherited() throws Exception {
+  void aForgedPointIsNotCopied() throws Exception {
     save(first, NOW - 2 * DAY, 10, signer);
     var evil = vault("evil");
-    save(evil, NOW - 2 * DAY + 60, 20, new PointSigner(SWARM, new byte[] {8}));
+    save(evil, NOW - 2 * DAY + 60, 20, new PointSigner(CLUSTER, new byte[] {8}));
     var second = vault("second");
     assertEquals(1, completion(second, evil, first).inherit(0, KEEPING, NOW));
     assertCanBeRestored(second, 1);
@@ -160,7 +160,7 @@ class CareTest {
 
   /// Three vaults, of which two are damaged at different places and the third is gone.
   @Test
-  void twoDamagedVaultsMakeOneThatIsWhole() throws Exception {
+  void twoDamagedVaultsYieldOneIntactVault() throws Exception {
     save(first, NOW, 10, signer);
     var second = vault("second");
     completion(second, first).inherit(0, KEEPING, NOW);
