@@ -26,7 +26,7 @@ public final class FileRestorer {
   private static final int BUFFER_BYTES = 64 << 10;
 
   private final Path directory;
-  private final Map<Path, FileHead> later = new LinkedHashMap<>();
+  private final Map<Path, FileHead> deferred = new LinkedHashMap<>();
 
   private FileRestorer(Path directory) {
     this.directory = directory;
@@ -52,10 +52,10 @@ public final class FileRestorer {
       }
     }
     // The innermost first: a directory may be one that nothing can be written to.
-    for (var path : later.keySet().stream().toList().reversed()) {
-      var head = Objects.requireNonNull(later.get(path));
+    for (var path : deferred.keySet().stream().toList().reversed()) {
+      var head = Objects.requireNonNull(deferred.get(path));
       if (head.getLink().isEmpty()) {
-        describe(path, head);
+        applyAttributes(path, head);
       } else {
         Files.createSymbolicLink(path, Path.of(head.getLink()));
       }
@@ -74,15 +74,15 @@ public final class FileRestorer {
     Path target = target(stream.getName());
     if (head.getDirectory()) {
       Files.createDirectories(target);
-      later.put(target, head);
+      deferred.put(target, head);
       return false;
     }
     Files.createDirectories(Objects.requireNonNull(target.getParent())); // it is below a directory
     if (head.getLink().isEmpty()) {
       copy(in, size, target);
-      describe(target, head);
+      applyAttributes(target, head);
     } else {
-      later.put(target, head);
+      deferred.put(target, head);
     }
     return true;
   }
@@ -126,7 +126,7 @@ public final class FileRestorer {
     }
   }
 
-  private static void describe(Path path, FileHead head) throws IOException {
+  private static void applyAttributes(Path path, FileHead head) throws IOException {
     try {
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(head.getMode()));
     } catch (IllegalArgumentException e) {

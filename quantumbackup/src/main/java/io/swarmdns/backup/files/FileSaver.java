@@ -30,7 +30,7 @@ public final class FileSaver {
   private static final int FILES_MAX = 200_000;
 
   /// A command that takes longer hangs.
-  private static final Duration COMMAND_PATIENCE = Duration.ofHours(2);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofHours(2);
 
   /// Behind the name of what was saved in part. No output of a command can have such a name.
   static final String INCOMPLETE = " (incomplete)";
@@ -39,7 +39,7 @@ public final class FileSaver {
 
   private final ArchiveWriter archive;
   private final Set<String> names = new HashSet<>();
-  private final Shortfall shortfall = new Shortfall();
+  private final OmissionReport omissions = new OmissionReport();
 
   public FileSaver(ArchiveWriter archive) {
     this.archive = archive;
@@ -57,15 +57,15 @@ public final class FileSaver {
           case Included.Output output -> save(output);
         }
       } catch (TooManyFilesException e) {
-        shortfall.omit(included + " (some or all of it)", "more than " + FILES_MAX + " files");
+        omissions.omit(included + " (some or all of it)", "more than " + FILES_MAX + " files");
       }
     }
-    if (!shortfall.isEmpty()) {
-      archive.begin(Shortfall.NAME);
-      madeNow().build().writeDelimitedTo(archive);
-      archive.write(shortfall.text().getBytes(StandardCharsets.UTF_8));
+    if (!omissions.isEmpty()) {
+      archive.begin(OmissionReport.NAME);
+      newHead().build().writeDelimitedTo(archive);
+      archive.write(omissions.text().getBytes(StandardCharsets.UTF_8));
     }
-    return shortfall.omissions();
+    return omissions.omissions();
   }
 
   /// The archive takes no more.
@@ -96,7 +96,7 @@ public final class FileSaver {
         .setModifiedMillis(attributes.lastModifiedTime().toMillis());
   }
 
-  private static FileHead.Builder madeNow() {
+  private static FileHead.Builder newHead() {
     return FileHead.newBuilder().setMode("rw-------").setModifiedMillis(System.currentTimeMillis());
   }
 
@@ -123,13 +123,13 @@ public final class FileSaver {
   /// What was written last is a part, and must not pass for the whole.
   private void omitRest(String what, String name, String why) {
     archive.rename(name + INCOMPLETE);
-    shortfall.omit(what, why + "; what came until then is in '" + name + INCOMPLETE + "'");
+    omissions.omit(what, why + "; what came until then is in '" + name + INCOMPLETE + "'");
   }
 
   private void save(Included.Output output) throws IOException, InterruptedException {
     String what = output.toString();
     if (names.contains(output.name())) {
-      shortfall.omit(what, "another command's output has the same name");
+      omissions.omit(what, "another command's output has the same name");
       return;
     }
     Process process;
@@ -139,10 +139,10 @@ public final class FileSaver {
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
     } catch (IOException e) {
-      shortfall.omit(what, Omission.reason(e));
+      omissions.omit(what, Omission.reason(e));
       return;
     }
-    var watch = process.onExit().orTimeout(COMMAND_PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    var watch = process.onExit().orTimeout(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     var _ =
         watch.exceptionally(_ -> {
           process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -150,7 +150,7 @@ public final class FileSaver {
         });
     try (var written = process.getInputStream()) {
       process.getOutputStream().close();
-      begin(output.name(), madeNow());
+      begin(output.name(), newHead());
       var failure = copy(written);
       int code = process.waitFor();
       if (failure.isPresent()) {
@@ -173,7 +173,7 @@ public final class FileSaver {
     private FileVisitResult omit(Path path, IOException why) {
       // What went while others were read is as if it had gone before.
       if (!(why instanceof NoSuchFileException) || path.equals(root)) {
-        shortfall.omit(path.toString(), Omission.reason(why));
+        omissions.omit(path.toString(), Omission.reason(why));
       }
       return FileVisitResult.CONTINUE;
     }
@@ -233,7 +233,7 @@ public final class FileSaver {
         if (failure.isPresent()) {
           omitRest(name, name, Omission.reason(failure.get()));
         } else if (hasChanged(file, head)) {
-          shortfall.changed(name);
+          omissions.changed(name);
         }
       }
     }

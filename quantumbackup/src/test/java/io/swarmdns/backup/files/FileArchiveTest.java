@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FileArchiveTest {
-  private static final ByteString SWARM = ByteString.copyFromUtf8("sixteen bytes...");
+  private static final ByteString CLUSTER = ByteString.copyFromUtf8("sixteen bytes...");
 
   @TempDir
   @SuppressWarnings("NullAway.Init") // JUnit sets it
@@ -42,7 +42,7 @@ class FileArchiveTest {
   private static final int BIG_BYTES = 64 << 20;
 
   private final SecureRandom random = new SecureRandom();
-  private final PointSigner signer = new PointSigner(SWARM, new byte[] {7});
+  private final PointSigner signer = new PointSigner(CLUSTER, new byte[] {7});
   private final BackupIdentity alice = BackupIdentity.create(signer.keys(), random);
 
   @SuppressWarnings("NullAway.Init") // setUp makes them
@@ -68,7 +68,7 @@ class FileArchiveTest {
     var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
     try (var writer = new ArchiveWriter(vault, epoch, random)) {
       writing.to(writer);
-      Points.add(vault, epoch, new Points.State(0, 1, SWARM, 1, 1, 1), writer.finish(), signer);
+      Points.add(vault, epoch, new Points.State(0, 1, CLUSTER, 1, 1, 1), writer.finish(), signer);
     }
     var point = Points.signedBy(signer.keys(), vault, new ArrayList<>()).getLast();
     try (ArchiveReader reader = Points.open(vault, point, EpochKeys.of(vault, alice))) {
@@ -106,32 +106,32 @@ class FileArchiveTest {
   }
 
   @Test
-  void whatACommandWritesIsAFile() throws Exception {
+  void commandOutputIsSavedAsAFile() throws Exception {
     saveAndRestore("echo a > /dev/null; echo dumped > dump.sql");
     assertEquals("dumped\n", Files.readString(restored.resolve("dump.sql")));
   }
 
-  private String shortfall() throws IOException {
-    return Files.readString(restored.resolve(Shortfall.NAME));
+  private String omissionReport() throws IOException {
+    return Files.readString(restored.resolve(OmissionReport.NAME));
   }
 
   @Test
-  void whatCannotBeSavedIsToldBesideTheRest() throws Exception {
+  void omissionsAreListedInAReportFile() throws Exception {
     var there = Files.writeString(source.resolve("there"), "saved");
     saveAndRestore(source + "/none", "echo half; exit 3 > dump.sql", "exit 4 > b", "" + source);
     assertEquals("saved", Files.readString(at(there)));
     assertFalse(Files.exists(restored.resolve("dump.sql")), "half of it must not pass for it");
     assertEquals("half\n", Files.readString(restored.resolve("dump.sql (incomplete)")));
-    String told = shortfall();
+    String told = omissionReport();
     assertTrue(told.contains(source + "/none: it is not there"), told);
     assertTrue(told.contains("echo half; exit 3 > dump.sql: it ended with exit code 3"), told);
     assertTrue(told.contains("exit 4 > b"), told);
   }
 
   @Test
-  void nothingIsToldWhenAllIsSaved() throws Exception {
+  void aCompleteBackupHasNoOmissionReport() throws Exception {
     saveAndRestore(source.toString());
-    assertFalse(Files.exists(restored.resolve(Shortfall.NAME)));
+    assertFalse(Files.exists(restored.resolve(OmissionReport.NAME)));
   }
 
   @Test
@@ -145,7 +145,7 @@ class FileArchiveTest {
   void twoOutputsOfOneNameAreNotMixed() throws Exception {
     saveAndRestore("echo first > dump.sql", "echo second > dump.sql");
     assertEquals("first\n", Files.readString(restored.resolve("dump.sql")));
-    assertTrue(shortfall().contains("echo second > dump.sql"), shortfall());
+    assertTrue(omissionReport().contains("echo second > dump.sql"), omissionReport());
   }
 
   @Test
@@ -195,11 +195,11 @@ class FileArchiveTest {
           }
         });
     assertEquals(BIG_BYTES, Files.size(at(file)));
-    assertTrue(shortfall().contains(file.toString()), shortfall());
+    assertTrue(omissionReport().contains(file.toString()), omissionReport());
   }
 
   @Test
-  void filesThatComeAndGoMeanwhileKeepNothingFromBeingSaved() throws Exception {
+  void concurrentCreationAndDeletionDoNotFailTheBackup() throws Exception {
     var file = Files.writeString(source.resolve("stays"), "saved");
     restoreWhile(
         source.resolve("big"),
@@ -223,7 +223,7 @@ class FileArchiveTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"../outside", "/a/../../outside", "/", "", "a/./b", "a\0b"})
-  void noNameLeadsOutside(String name) {
+  void noNameEscapesTheTargetDirectory(String name) {
     assertThrows(
         IOException.class,
         () ->
@@ -250,7 +250,7 @@ class FileArchiveTest {
   }
 
   @Test
-  void whatIsThereIsNotTouched() throws Exception {
+  void existingFilesAreNotOverwritten() throws Exception {
     Files.createDirectory(restored);
     Files.createFile(restored.resolve("mine"));
     assertThrows(IOException.class, () -> saveAndRestore(source.toString()));

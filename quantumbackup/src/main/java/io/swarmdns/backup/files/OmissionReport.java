@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// What an archive of files lacks. Whoever restores it finds that beside the files, in words.
-final class Shortfall {
+final class OmissionReport {
   /// Where it is told. No output of a command can have a name with a space.
   static final String NAME = "NOT SAVED.txt";
 
