@@ -36,14 +36,14 @@ import org.bouncycastle.crypto.signers.MLDSASigner;
 
 /// Reads backups by docs/formats/backup.md, without any class of the project, generated ones
 /// included: what that page says must be enough.
-final class SecondReader {
+final class ReferenceReader {
   private static final int SEGMENT = 16_384;
 
   private final Path vault;
   private final Message identity;
 
   /// @param identity text of an identity file
-  SecondReader(Path vault, String identity, String passphrase) throws GeneralSecurityException {
+  ReferenceReader(Path vault, String identity, String passphrase) throws GeneralSecurityException {
     this.vault = vault;
     List<String> lines = identity.lines().toList();
     String[] cost = lines.get(1).split(" ", -1);

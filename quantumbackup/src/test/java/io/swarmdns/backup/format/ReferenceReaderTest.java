@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SecondReaderTest {
+class ReferenceReaderTest {
   private static final String PASSPHRASE = "correct horse";
 
   @TempDir
@@ -33,8 +33,8 @@ class SecondReaderTest {
   @Test
   void theFormatsPageIsEnoughToReadABackup() throws Exception {
     var random = new SecureRandom();
-    var swarm = ByteString.copyFromUtf8("sixteen bytes...");
-    var signer = new PointSigner(swarm, new byte[] {7});
+    var cluster = ByteString.copyFromUtf8("sixteen bytes...");
+    var signer = new PointSigner(cluster, new byte[] {7});
     var alice = BackupIdentity.create(signer.keys(), random);
     var vault = new DirectoryVault(directory);
     byte[] large = new byte[3 << 20];
@@ -52,7 +52,7 @@ class SecondReaderTest {
     }
 
     String file = IdentityFile.write(alice, PASSPHRASE.toCharArray(), random);
-    var read = new SecondReader(directory, file, PASSPHRASE).read(3);
+    var read = new ReferenceReader(directory, file, PASSPHRASE).read(3);
     assertEquals(List.of("large", "small"), new ArrayList<>(read.keySet()));
     assertArrayEquals(large, read.get("large"));
     assertArrayEquals(small, read.get("small"));
@@ -61,8 +61,8 @@ class SecondReaderTest {
   @Test
   void theFormatsPageIsEnoughToReadAJournal() throws Exception {
     var random = new SecureRandom();
-    var swarm = ByteString.copyFromUtf8("sixteen bytes...");
-    var signer = new PointSigner(swarm, new byte[] {7});
+    var cluster = ByteString.copyFromUtf8("sixteen bytes...");
+    var signer = new PointSigner(cluster, new byte[] {7});
     var alice = BackupIdentity.create(signer.keys(), random);
     var vault = new DirectoryVault(directory);
     var epoch = Epoch.begin(vault, signer, List.of(alice.recipient()), random);
@@ -83,7 +83,7 @@ class SecondReaderTest {
     }
 
     String file = IdentityFile.write(alice, PASSPHRASE.toCharArray(), random);
-    var read = new SecondReader(directory, file, PASSPHRASE).readJournal(3, 10);
+    var read = new ReferenceReader(directory, file, PASSPHRASE).readJournal(3, 10);
     assertEquals(List.of(11L, 12L, 13L, 14L), List.copyOf(read.keySet())); // 15 is missing
     assertEquals("entry 14", new String(read.get(14L), StandardCharsets.US_ASCII));
   }
