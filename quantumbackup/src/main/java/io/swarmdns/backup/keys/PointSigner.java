@@ -39,15 +39,15 @@ public final class PointSigner {
   private static final int SEED_BYTES = 32;
   private static final String HMAC = "HmacSHA384";
 
-  private final ByteString swarm;
+  private final ByteString cluster;
   private final Ed25519PrivateKeyParameters classical;
   private final MLDSAPrivateKeyParameters postQuantum;
 
-  /// @param swarm its identity
+  /// @param cluster its identity
   /// @param secret what all nodes have that may make backups, and nobody else; the keys are derived
   ///   from it
-  public PointSigner(ByteString swarm, byte[] secret) {
-    this.swarm = swarm;
+  public PointSigner(ByteString cluster, byte[] secret) {
+    this.cluster = cluster;
     classical = new Ed25519PrivateKeyParameters(seed(secret, "ed25519"));
     postQuantum =
         new MLDSAPrivateKeyParameters(MLDSAParameters.ml_dsa_65, seed(secret, "ml-dsa-65"));
@@ -67,7 +67,7 @@ public final class PointSigner {
   /// What it takes to check the signatures.
   public SignerKeys keys() {
     return SignerKeys.newBuilder()
-        .setSwarm(swarm)
+        .setSwarm(cluster)
         .setEd25519(ByteString.copyFrom(classical.generatePublicKey().getEncoded()))
         .setMlDsa65(ByteString.copyFrom(postQuantum.getPublicKeyParameters().getEncoded()))
         .build();

@@ -85,7 +85,7 @@ class BackupIdentityTest {
   }
 
   @Test
-  void bothSignaturesOfAPointCount() {
+  void bothSignaturesOfAPointAreVerified() {
     var signed = signer.sign(Kind.POINT, new byte[] {3});
     var others = new PointSigner(ByteString.copyFromUtf8("swarm"), new byte[] {1, 2, 4});
     assertTrue(PointSigner.isSignedBy(signer.keys(), Kind.POINT, signed));
@@ -105,7 +105,7 @@ class BackupIdentityTest {
   }
 
   @Test
-  void whoeverHasTheSecretIsTheSameSigner() {
+  void theSameSecretYieldsTheSameSigner() {
     assertEquals(
         signer.keys(),
         new PointSigner(ByteString.copyFromUtf8("swarm"), new byte[] {1, 2, 3}).keys());
