@@ -31,7 +31,7 @@ class SealedBytesTest {
     "java_lastSegAligned, 40, 1048576",
     "java_lastSegEmpty, 40, 1048576"
   })
-  void whatOtherImplementationsSealedOpens(String vector, int segmentBytes, long segmentsPerKey)
+  void ciphertextsOfOtherImplementationsAreDecrypted(String vector, int segmentBytes, long segmentsPerKey)
       throws IOException {
     var format = new SegmentFormat(segmentBytes, segmentsPerKey);
     assertArrayEquals(
@@ -64,7 +64,7 @@ class SealedBytesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 31, 32, 33, 64, 65, 500})
-  void anyPartOfWhatWasSealedCanBeRead(int length) throws IOException {
+  void anyRangeCanBeDecrypted(int length) throws IOException {
     byte[] plain = some(length);
     var opened = new SealedBytes(seal(plain, SMALL), SMALL, KEY, CONTEXT);
     assertEquals(length, opened.size());
@@ -76,7 +76,7 @@ class SealedBytesTest {
   }
 
   @Test
-  void withTheSegmentsOfBackups() throws IOException {
+  void theBackupSegmentSizeRoundTrips() throws IOException {
     byte[] plain = some(100_000);
     assertArrayEquals(
         plain, new SealedBytes(seal(plain, SegmentFormat.BACKUP), KEY, CONTEXT).readAll());
@@ -96,7 +96,7 @@ class SealedBytesTest {
   }
 
   @Test
-  void everyCutIsNoticed() throws IOException {
+  void everyTruncationIsDetected() throws IOException {
     byte[] sealed = seal(some(100), SMALL);
     for (int length = 0; length < sealed.length; length++) {
       byte[] cut = Arrays.copyOf(sealed, length);
