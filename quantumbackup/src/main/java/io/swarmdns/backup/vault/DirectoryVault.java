@@ -35,11 +35,11 @@ public final class DirectoryVault extends OwnVault {
   static final String PARTS = "swarms";
 
   /// A draft asks for room each time that it has grown by so much.
-  private static final long ROOM_STEP_BYTES = 1 << 20;
+  private static final long RESERVE_STEP_BYTES = 1 << 20;
 
   private final Path directory;
   private final Room allowed;
-  private final RoomGuard room;
+  private final CapacityGuard capacity;
   private final ExclusiveRename names;
 
   /// @param directory made when the first object comes
@@ -48,14 +48,14 @@ public final class DirectoryVault extends OwnVault {
   }
 
   /// @param directory made when the first object comes
-  public DirectoryVault(Path directory, Room room) {
-    this(directory, room, Files::createLink);
+  public DirectoryVault(Path directory, Room capacity) {
+    this(directory, capacity, Files::createLink);
   }
 
-  DirectoryVault(Path directory, Room room, ExclusiveRename.Links links) {
+  DirectoryVault(Path directory, Room capacity, ExclusiveRename.Links links) {
     this.directory = directory;
-    allowed = room;
-    this.room = new RoomGuard(this, room);
+    allowed = capacity;
+    this.capacity = new CapacityGuard(this, capacity);
     names = new ExclusiveRename(directory.resolve(DRAFTS).resolve(LOCK), links);
   }
 
@@ -140,7 +140,7 @@ public final class DirectoryVault extends OwnVault {
   }
 
   @Override
-  byte[] beginning(ObjectName name, int bytesMax) throws IOException {
+  byte[] readPrefix(ObjectName name, int bytesMax) throws IOException {
     try (var in = open(name)) {
       return in.readNBytes(bytesMax);
     }
@@ -166,7 +166,7 @@ public final class DirectoryVault extends OwnVault {
   public void delete(ObjectName name) throws IOException {
     long size = size(name);
     if (Files.deleteIfExists(path(name))) {
-      room.remove(size);
+      capacity.remove(size);
     }
   }
 
@@ -174,7 +174,7 @@ public final class DirectoryVault extends OwnVault {
   public void putAside(ObjectName name) throws IOException {
     Path target = directory.resolve(ASIDE).resolve(name.text());
     Files.createDirectories(Objects.requireNonNull(target.getParent())); // every name has one
-    room.remove(size(name));
+    capacity.remove(size(name));
     Files.move(path(name), target, StandardCopyOption.REPLACE_EXISTING);
     Files.setLastModifiedTime(target, FileTime.from(Instant.now()));
   }
@@ -263,8 +263,8 @@ public final class DirectoryVault extends OwnVault {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       if (size + length > granted) {
-        room.require(size, length);
-        granted = size + length + ROOM_STEP_BYTES;
+        capacity.require(size, length);
+        granted = size + length + RESERVE_STEP_BYTES;
       }
       var buffer = ByteBuffer.wrap(bytes, offset, length);
       while (buffer.hasRemaining()) {
@@ -318,7 +318,7 @@ public final class DirectoryVault extends OwnVault {
         return false;
       }
       sync(parent);
-      room.add(size);
+      capacity.add(size);
       return true;
     }
 

@@ -21,7 +21,7 @@ final class ExclusiveRename {
   /// Who holds the lock renames one file, so after this time its machine hangs, or is gone and the
   /// file server does not know. Backups are worth more then than the lock, which only matters where
   /// two give different files the same name at the same moment.
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long LOCK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long RETRY_MILLIS = 20;
 
@@ -91,7 +91,7 @@ final class ExclusiveRename {
   private static void lock(FileChannel channel) throws IOException {
     long start = System.nanoTime();
     try {
-      while (channel.tryLock() == null && System.nanoTime() - start < PATIENCE_NANOS) {
+      while (channel.tryLock() == null && System.nanoTime() - start < LOCK_TIMEOUT_NANOS) {
         Thread.sleep(RETRY_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -87,7 +87,7 @@ public record JoinedVault(List<Vault> vaults, Check check) implements Vault {
       return Optional.empty();
     }
     try {
-      return own.readEarlier(name, bytesMax, bytes -> check.isGood(name, bytes));
+      return own.readEarlierVersion(name, bytesMax, bytes -> check.isGood(name, bytes));
     } catch (IOException e) {
       return Optional.empty(); // what is wrong with the newest one is told
     }

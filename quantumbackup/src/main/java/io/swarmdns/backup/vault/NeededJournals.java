@@ -16,7 +16,7 @@ final class NeededJournals {
   }
 
   /// @param journal a part of one
-  boolean need(ObjectName journal) {
+  boolean isNeeded(ObjectName journal) {
     var ofGroup = points.get(journal.owner());
     if (ofGroup == null) {
       return true; // its first point may be on its way

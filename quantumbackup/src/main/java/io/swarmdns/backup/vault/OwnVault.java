@@ -11,7 +11,7 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   OwnVault() {}
 
   /// The first bytes of an object, or all; nothing of them is checked.
-  abstract byte[] beginning(ObjectName name, int bytesMax) throws IOException;
+  abstract byte[] readPrefix(ObjectName name, int bytesMax) throws IOException;
 
   /// When an object came, in seconds since 1970.
   ///
@@ -37,7 +37,7 @@ public abstract sealed class OwnVault implements Vault permits DirectoryVault, S
   /// What an object was before somebody replaced it, if the vault keeps that.
   ///
   /// @param isGood tells it from what it was replaced with
-  Optional<byte[]> readEarlier(ObjectName name, int bytesMax, Predicate<byte[]> isGood)
+  Optional<byte[]> readEarlierVersion(ObjectName name, int bytesMax, Predicate<byte[]> isGood)
       throws IOException {
     return Optional.empty();
   }

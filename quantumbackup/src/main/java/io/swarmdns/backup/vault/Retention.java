@@ -113,7 +113,7 @@ public final class Retention {
 
   /// Whether a part of a journal is to be kept.
   public boolean needs(ObjectName journal) {
-    return journals.need(journal);
+    return journals.isNeeded(journal);
   }
 
   /// Deletes what is not to be kept.
@@ -138,14 +138,14 @@ public final class Retention {
 
   /// Tells whether something is to go.
   @FunctionalInterface
-  private interface Judgement {
-    boolean isNotNeeded(ObjectName name) throws IOException;
+  private interface DeletionRule {
+    boolean isObsolete(ObjectName name) throws IOException;
   }
 
-  private int delete(String start, Judgement judgement) throws IOException {
+  private int delete(String start, DeletionRule judgement) throws IOException {
     int count = 0;
     for (var name : vault.list(start)) {
-      if (judgement.isNotNeeded(name)) {
+      if (judgement.isObsolete(name)) {
         vault.delete(name);
         count++;
       }
@@ -158,7 +158,7 @@ public final class Retention {
     var found = new HashSet<ObjectName>();
     if (!keys.isEmpty()) {
       for (var name : vault.list(ObjectName.JOURNALS)) {
-        found.add(contents.keyOfJournal(vault.beginning(name, BEGINNING_BYTES)));
+        found.add(contents.keyOfJournal(vault.readPrefix(name, BEGINNING_BYTES)));
         if (found.containsAll(keys)) {
           break;
         }

@@ -24,11 +24,11 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /// A bucket, or a part of one, and how to talk to its store. Thread-safe.
 final class S3Bucket {
   private static final System.Logger LOG = System.getLogger(S3Bucket.class.getName());
-  private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(10);
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
 
   /// 64 MiB at 0.5 MB/s.
-  private static final Duration ATTEMPT_PATIENCE = Duration.ofMinutes(2);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(2);
 
   private static final long YEAR_DAYS = 366;
   private static final int BAD_REQUEST = 400;
@@ -36,7 +36,7 @@ final class S3Bucket {
 
   private final VaultPlace.Bucket place;
   private final S3Client client;
-  private volatile StoreFeatures features = StoreFeatures.ALL;
+  private volatile S3Features features = S3Features.ALL;
 
   S3Bucket(VaultPlace.Bucket place) {
     this.place = place;
@@ -44,9 +44,9 @@ final class S3Bucket {
         S3Client.builder()
             .httpClientBuilder(
                 UrlConnectionHttpClient.builder()
-                    .connectionTimeout(CONNECT_PATIENCE)
-                    .socketTimeout(SILENCE_MAX))
-            .overrideConfiguration(options -> options.apiCallAttemptTimeout(ATTEMPT_PATIENCE))
+                    .connectionTimeout(CONNECT_TIMEOUT)
+                    .socketTimeout(SOCKET_TIMEOUT))
+            .overrideConfiguration(options -> options.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
             .region(Region.of(place.region()))
             .credentialsProvider(credentials(place))
             .serviceConfiguration(options -> options.chunkedEncodingEnabled(false))
@@ -87,9 +87,9 @@ final class S3Bucket {
     return ObjectName.parse(key.substring(place.prefix().length()));
   }
 
-  <T> T ask(Supplier<T> question) throws IOException {
+  <T> T call(Supplier<T> request) throws IOException {
     try {
-      return question.get();
+      return request.get();
     } catch (SdkException e) {
       throw failure(e);
     }
@@ -130,7 +130,7 @@ final class S3Bucket {
 
   /// Makes a request with as much as the store can do. Stores do not say which part of a request it
   /// is that they refuse, so that is found out once, by trying.
-  <T> T adapt(Function<StoreFeatures, T> request) {
+  <T> T adapt(Function<S3Features, T> request) {
     var now = features;
     try {
       return request.apply(now);
@@ -141,7 +141,7 @@ final class S3Bucket {
       for (var alternative : now.alternatives()) {
         try {
           T answer = request.apply(alternative);
-          learn(alternative);
+          updateFeatures(alternative);
           return answer;
         } catch (S3Exception again) {
           if (!isRefusal(again)) {
@@ -157,7 +157,7 @@ final class S3Bucket {
     return e.statusCode() == BAD_REQUEST || e.statusCode() == NOT_IMPLEMENTED;
   }
 
-  private void learn(StoreFeatures found) {
+  private void updateFeatures(S3Features found) {
     if (!found.equals(features)) {
       features = found;
       LOG.log(Level.INFO, "{0}: this store is not like Amazon''s: {1}", place, found);

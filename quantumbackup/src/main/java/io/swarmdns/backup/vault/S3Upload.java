@@ -40,12 +40,12 @@ final class S3Upload {
   /// What the store checks some bytes by.
   ///
   /// @param sha256 in base 64, as `md5`; one of them is there
-  private record Sum(@Nullable String sha256, @Nullable String md5) {
-    static Sum of(byte[] bytes, int offset, int length, StoreFeatures features) {
+  private record Checksum(@Nullable String sha256, @Nullable String md5) {
+    static Checksum of(byte[] bytes, int offset, int length, S3Features features) {
       var digest = features.sha256() ? ObjectName.sha256() : newMd5();
       digest.update(bytes, offset, length);
       String sum = Base64.getEncoder().encodeToString(digest.digest());
-      return features.sha256() ? new Sum(sum, null) : new Sum(null, sum);
+      return features.sha256() ? new Checksum(sum, null) : new Checksum(null, sum);
     }
 
     private static MessageDigest newMd5() {
@@ -76,12 +76,12 @@ final class S3Upload {
     return days == 0 ? null : Instant.now().plus(Duration.ofDays(days));
   }
 
-  private static @Nullable String ifNone(StoreFeatures features) {
+  private static @Nullable String ifNone(S3Features features) {
     return features.conditions() ? "*" : null;
   }
 
-  private boolean send(StoreFeatures features) {
-    var sum = Sum.of(bytes, 0, bytes.length, features);
+  private boolean send(S3Features features) {
+    var sum = Checksum.of(bytes, 0, bytes.length, features);
     var kept =
         bucket
             .client()
@@ -105,7 +105,7 @@ final class S3Upload {
         () -> new ByteArrayInputStream(bytes, offset, length), length, "application/octet-stream");
   }
 
-  private boolean sendInParts(StoreFeatures features) {
+  private boolean sendInParts(S3Features features) {
     String upload =
         bucket
             .client()
@@ -122,7 +122,7 @@ final class S3Upload {
       var parts = new ArrayList<CompletedPart>();
       for (int at = 0; at < bytes.length; at += partBytes) {
         int length = Math.min(partBytes, bytes.length - at);
-        var sum = Sum.of(bytes, at, length, features);
+        var sum = Checksum.of(bytes, at, length, features);
         var part = sendPart(upload, parts.size() + 1, body(at, length), sum);
         confirmed &= sum.isConfirmedBy(part.eTag());
         parts.add(part);
@@ -139,12 +139,12 @@ final class S3Upload {
                       .multipartUpload(all -> all.parts(parts)));
       return confirmed;
     } catch (SdkException e) {
-      forget(upload, e);
+      abort(upload, e);
       throw e;
     }
   }
 
-  private CompletedPart sendPart(String upload, int number, RequestBody body, Sum sum) {
+  private CompletedPart sendPart(String upload, int number, RequestBody body, Checksum sum) {
     var kept =
         bucket
             .client()
@@ -166,7 +166,7 @@ final class S3Upload {
   }
 
   /// Parts that belong to nothing would be paid for.
-  private void forget(String upload, SdkException why) {
+  private void abort(String upload, SdkException why) {
     try {
       var _ =
           bucket

@@ -28,7 +28,7 @@ public final class S3Vault extends OwnVault {
   private static final int PART_BYTES = 64 << 20;
 
   /// What stores say of an object that was sent in parts: a hash of the parts' hashes.
-  private static final String OF_PARTS = "-";
+  private static final String MULTIPART_ETAG_MARK = "-";
 
   private final S3Bucket bucket;
   private final S3Versions versions;
@@ -90,7 +90,7 @@ public final class S3Vault extends OwnVault {
   }
 
   private Optional<HeadObjectResponse> head(ObjectName name) throws IOException {
-    return bucket.ask(() -> {
+    return bucket.call(() -> {
       try {
         return Optional.of(
             bucket.adapt(features ->
@@ -119,14 +119,14 @@ public final class S3Vault extends OwnVault {
 
   /// Asks for an object, and where somebody has deleted it, for the newest version of it.
   ///
-  /// @param question for the version with some identity, or for what is visible
-  private <T> T find(ObjectName name, Function<@Nullable String, T> question) throws IOException {
+  /// @param request for the version with some identity, or for what is visible
+  private <T> T find(ObjectName name, Function<@Nullable String, T> request) throws IOException {
     try {
-      return question.apply(null);
+      return request.apply(null);
     } catch (NoSuchKeyException e) {
       var hidden = versions.contents(name);
       if (!hidden.isEmpty()) {
-        return bucket.ask(() -> question.apply(hidden.getFirst().id()));
+        return bucket.call(() -> request.apply(hidden.getFirst().id()));
       }
       var missing = new NoSuchFileException(address(name));
       missing.initCause(e);
@@ -161,10 +161,10 @@ public final class S3Vault extends OwnVault {
 
   /// Where versions are kept, whoever replaces an object only hides it.
   @Override
-  Optional<byte[]> readEarlier(ObjectName name, int bytesMax, Predicate<byte[]> isGood)
+  Optional<byte[]> readEarlierVersion(ObjectName name, int bytesMax, Predicate<byte[]> isGood)
       throws IOException {
     for (var version : versions.contents(name)) {
-      byte[] bytes = bucket.ask(() -> fetch(name, version.id(), bytesMax));
+      byte[] bytes = bucket.call(() -> fetch(name, version.id(), bytesMax));
       if (bytes.length <= bytesMax && isGood.test(bytes)) {
         return Optional.of(bytes);
       }
@@ -173,7 +173,7 @@ public final class S3Vault extends OwnVault {
   }
 
   @Override
-  byte[] beginning(ObjectName name, int bytesMax) throws IOException {
+  byte[] readPrefix(ObjectName name, int bytesMax) throws IOException {
     return find(
         name,
         version ->
@@ -217,7 +217,7 @@ public final class S3Vault extends OwnVault {
   /// Deletes an object, or where versions are kept, what is visible of it.
   private void hide(ObjectName name) throws IOException {
     var _ =
-        bucket.ask(() ->
+        bucket.call(() ->
             bucket
                 .client()
                 .deleteObject(request -> request.bucket(bucket.name()).key(bucket.key(name))));
@@ -226,7 +226,7 @@ public final class S3Vault extends OwnVault {
   @Override
   public boolean put(ObjectName name, byte[] bytes) throws IOException {
     name.check(bytes);
-    if (isThere(name, bytes)) {
+    if (exists(name, bytes)) {
       return false;
     }
     try {
@@ -236,7 +236,7 @@ public final class S3Vault extends OwnVault {
       return true;
     } catch (SdkException e) {
       // Somebody else was faster, or the answer to our own first try was lost.
-      if (isThere(name, bytes)) {
+      if (exists(name, bytes)) {
         return false;
       }
       throw bucket.failure(e);
@@ -244,14 +244,14 @@ public final class S3Vault extends OwnVault {
   }
 
   /// @throws IOException when another one is
-  private boolean isThere(ObjectName name, byte[] bytes) throws IOException {
+  private boolean exists(ObjectName name, byte[] bytes) throws IOException {
     var head = head(name);
     if (head.isEmpty()) {
       return false;
     }
     String stored = head.get().checksumSHA256();
     boolean same =
-        stored == null || stored.contains(OF_PARTS)
+        stored == null || stored.contains(MULTIPART_ETAG_MARK)
             ? MessageDigest.isEqual(read(name, bytes.length), bytes)
             : stored.equals(Base64.getEncoder().encodeToString(ObjectName.sha256().digest(bytes)));
     if (!same) {
@@ -262,7 +262,7 @@ public final class S3Vault extends OwnVault {
 
   /// Reads what has just come, where the store's word is not enough.
   private void compare(ObjectName name, byte[] bytes) throws IOException {
-    byte[] come = bucket.ask(() -> fetch(name, null, bytes.length));
+    byte[] come = bucket.call(() -> fetch(name, null, bytes.length));
     if (!MessageDigest.isEqual(come, bytes)) {
       if (name.hash().isPresent()) {
         hide(name); // or it could not come again; under another name it may be somebody else's

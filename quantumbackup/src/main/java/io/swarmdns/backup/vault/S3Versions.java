@@ -34,11 +34,11 @@ final class S3Versions {
       Pattern.compile("object lock|WORM protected", Pattern.CASE_INSENSITIVE);
 
   private final S3Bucket bucket;
-  private final AtomicBoolean hasToldOfHidden = new AtomicBoolean();
-  private volatile Lists lists = Lists.UNTRIED;
+  private final AtomicBoolean warnedOfHidden = new AtomicBoolean();
+  private volatile ListingSupport listingSupport = ListingSupport.UNTRIED;
 
   /// What the store's lists of versions are worth.
-  private enum Lists {
+  private enum ListingSupport {
     UNTRIED,
     /// They have everything, so that no other list is needed.
     WHOLE,
@@ -46,15 +46,15 @@ final class S3Versions {
     NONE
   }
 
-  /// @param isMarker whether it says that the object was deleted
+  /// @param isDeleteMarker whether it says that the object was deleted
   /// @param isLatest whether it is what others see of the object
-  record Version(String key, String id, boolean isMarker, boolean isLatest, Instant modified) {
+  record Version(String key, String id, boolean isDeleteMarker, boolean isLatest, Instant modified) {
     /// Of what came while the bucket kept no versions.
-    private static final String WITHOUT = "null"; // so they write it
+    private static final String NULL_ID = "null"; // so they write it
 
     /// Whether it is all that a bucket without versions has of an object.
     boolean isPlain() {
-      return !isMarker && id.equals(WITHOUT);
+      return !isDeleteMarker && id.equals(NULL_ID);
     }
   }
 
@@ -65,15 +65,15 @@ final class S3Versions {
   /// The objects whose names begin so, in order, with those that are hidden.
   List<ObjectName> names(String start) throws IOException {
     var all = new TreeSet<ObjectName>();
-    boolean answered = lists != Lists.NONE && addAll(start, all);
-    if (answered && lists == Lists.WHOLE) {
+    boolean answered = listingSupport != ListingSupport.NONE && addAll(start, all);
+    if (answered && listingSupport == ListingSupport.WHOLE) {
       return List.copyOf(all);
     }
     var visible = visible(start);
     if (!visible.isEmpty() && all.containsAll(visible)) {
-      lists = Lists.WHOLE;
+      listingSupport = ListingSupport.WHOLE;
     } else if (!answered || (all.isEmpty() && !visible.isEmpty())) {
-      lists = Lists.NONE;
+      listingSupport = ListingSupport.NONE;
     }
     all.addAll(visible);
     return List.copyOf(all);
@@ -86,7 +86,7 @@ final class S3Versions {
     Stream<String> keys =
         versions.isPresent()
             ? versions.get().stream().map(Version::key)
-            : bucket.ask(() ->
+            : bucket.call(() ->
                 bucket
                     .client()
                     .listObjectsV2Paginator(
@@ -101,7 +101,7 @@ final class S3Versions {
   }
 
   private List<ObjectName> visible(String start) throws IOException {
-    return bucket.ask(() ->
+    return bucket.call(() ->
         bucket
             .client()
             .listObjectsV2Paginator(
@@ -121,16 +121,16 @@ final class S3Versions {
     var seen = new TreeSet<String>();
     var hidden = new ArrayList<Version>();
     for (var version : versions.get()) {
-      if (version.isLatest && !version.isMarker) {
+      if (version.isLatest && !version.isDeleteMarker) {
         seen.add(version.key);
       }
     }
     for (var version : versions.get()) {
-      if (!version.isMarker && seen.add(version.key)) {
+      if (!version.isDeleteMarker && seen.add(version.key)) {
         hidden.add(version);
       }
     }
-    if (!hidden.isEmpty() && !tellOf(hidden)) {
+    if (!hidden.isEmpty() && !reportHidden(hidden)) {
       return false;
     }
     seen.forEach(key -> bucket.parse(key).ifPresent(names::add));
@@ -138,8 +138,8 @@ final class S3Versions {
   }
 
   /// @return whether they can be read: that takes a right of its own
-  private boolean tellOf(List<Version> hidden) throws IOException {
-    if (hasToldOfHidden.get()) {
+  private boolean reportHidden(List<Version> hidden) throws IOException {
+    if (warnedOfHidden.get()) {
       return true;
     }
     var first = hidden.getFirst();
@@ -151,7 +151,7 @@ final class S3Versions {
       }
       throw bucket.failure(e);
     }
-    if (!hasToldOfHidden.getAndSet(true)) {
+    if (!warnedOfHidden.getAndSet(true)) {
       LOG.log(
           Level.WARNING,
           "{0}: objects were deleted, such as {1}; the bucket has kept them, and they are read",
@@ -218,7 +218,7 @@ final class S3Versions {
 
   /// What there is of one object, the newest first.
   private List<Version> of(ObjectName name) throws IOException {
-    if (lists == Lists.NONE) {
+    if (listingSupport == ListingSupport.NONE) {
       return List.of();
     }
     String key = bucket.key(name); // others may begin with it
@@ -230,7 +230,7 @@ final class S3Versions {
   /// What an object was and is, without its deletions, the newest first; nothing where the store
   /// does not tell.
   List<Version> contents(ObjectName name) throws IOException {
-    return of(name).stream().filter(version -> !version.isMarker).toList();
+    return of(name).stream().filter(version -> !version.isDeleteMarker).toList();
   }
 
   /// Deletes all that there is of an object, unless it is locked: then it stays as it is.
@@ -256,7 +256,7 @@ final class S3Versions {
         if (isLocked(version, e)) {
           return true;
         }
-        lists = Lists.NONE; // or what is hidden would be to delete again and again
+        listingSupport = ListingSupport.NONE; // or what is hidden would be to delete again and again
         return false;
       }
     }

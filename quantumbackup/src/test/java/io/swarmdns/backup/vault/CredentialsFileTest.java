@@ -22,7 +22,7 @@ final class CredentialsFileTest {
   }
 
   @Test
-  void newSecretsCountThoughTheFileHasItsOldTime() throws IOException {
+  void newSecretsAreReadDespiteAnUnchangedFileTime() throws IOException {
     write("one");
     var file = new CredentialsFile(directory.resolve("credentials"));
     try (var provider = ProfileCredentialsProvider.builder().profileFile(file).build()) {
@@ -35,7 +35,7 @@ final class CredentialsFileTest {
   }
 
   @Test
-  void aFileThatWasNeverThereIsAFailure() {
+  void aMissingFileFails() {
     var file = new CredentialsFile(directory.resolve("credentials"));
     assertThrows(RuntimeException.class, file::get);
   }

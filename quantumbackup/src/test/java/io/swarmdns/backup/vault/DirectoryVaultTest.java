@@ -31,7 +31,7 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void whatIsThereIsNeverOverwritten() throws IOException {
+  void existingObjectsAreNeverOverwritten() throws IOException {
     assertTrue(vault().put(POINT, new byte[] {1}));
     assertFalse(vault().put(POINT, new byte[] {1}));
     assertThrows(IOException.class, () -> vault().put(POINT, new byte[] {2}));
@@ -84,7 +84,7 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void aLinkThatFailsWhereThereAreLinksIsAFailure() {
+  void aLinkErrorIsReportedIfHardLinksAreSupported() {
     var vault =
         new DirectoryVault(
             directory,
@@ -100,7 +100,7 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void anObjectIsWhatItsHashSays() throws IOException {
+  void anObjectMustMatchItsHash() throws IOException {
     byte[] hash;
     try (var draft = vault().draft()) {
       draft.write(new byte[] {1, 2, 3});
@@ -118,7 +118,7 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void nothingElseComesUnderANameThatIsTaken() throws IOException {
+  void otherContentUnderAnExistingNameIsRejected() throws IOException {
     vault().put(POINT, new byte[] {1});
     try (var draft = vault().draft()) {
       draft.write(2);
@@ -128,7 +128,7 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void aVaultTakesNoMoreThanItMay() throws IOException {
+  void aVaultStaysWithinItsSizeLimit() throws IOException {
     var small = new DirectoryVault(directory, new Room(0, 2_000));
     small.put(POINT, new byte[1_500]);
     var next = ObjectName.ofPoint(3, 2);
@@ -139,7 +139,7 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void whatIsBeingWrittenTakesRoom() throws IOException {
+  void draftsCountTowardsTheSizeLimit() throws IOException {
     var small = new DirectoryVault(directory, new Room(0, 3 << 20));
     try (var draft = small.draft()) {
       var piece = new byte[2 << 20];
@@ -149,13 +149,13 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void aVaultLeavesRoomOnItsDisk() {
+  void aVaultLeavesFreeSpaceOnItsDisk() {
     var modest = new DirectoryVault(directory, new Room(Long.MAX_VALUE >> 1, Long.MAX_VALUE));
     assertThrows(VaultFullException.class, () -> modest.put(POINT, new byte[1]));
   }
 
   @Test
-  void whatWasNotKeptIsGone() throws IOException {
+  void abandonedDraftsAreDeleted() throws IOException {
     try (var draft = vault().draft()) {
       draft.write(1);
     }
@@ -166,7 +166,7 @@ class DirectoryVaultTest {
   }
 
   @Test
-  void namesFromOutsideLeadNowhereElse() {
+  void untrustedNamesCannotEscapeTheVault() {
     for (String name :
         List.of("../../etc/passwd", "points/0/../../x", "objects/xyz", "", "drafts/1")) {
       assertEquals(Optional.empty(), ObjectName.parse(name), name);

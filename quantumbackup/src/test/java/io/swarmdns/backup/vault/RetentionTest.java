@@ -59,7 +59,7 @@ class RetentionTest {
 
   /// What is kept today must be kept by tomorrow's rule from what today's has left.
   @Test
-  void keepingEachHourLeavesAsMuchAsKeepingOnce() {
+  void hourlyRunsKeepTheSamePointsAsASingleRun() {
     Set<ObjectName> kept = Set.of();
     for (long hour = 0; hour < 24 * 90; hour++) {
       var points = new ArrayList<>(kept);
@@ -113,7 +113,7 @@ class RetentionTest {
   }
 
   @Test
-  void whatNoPointNamesGoesWhenItIsOld() throws IOException {
+  void oldUnreferencedObjectsAreDeleted() throws IOException {
     var vault = new DirectoryVault(directory);
     var old = object(vault, "old", NOW - 2 * DAY);
     var needed = object(vault, "needed", NOW - 2 * DAY);
@@ -132,7 +132,7 @@ class RetentionTest {
 
   /// As a node leaves it that is killed.
   @Test
-  void whatWasNeverFinishedGoes() throws IOException {
+  void unfinishedDraftsAreDeleted() throws IOException {
     var vault = new DirectoryVault(directory);
     var drafts = Files.createDirectories(directory.resolve("drafts"));
     for (var age : List.of(HOUR, 2 * DAY)) {
@@ -146,7 +146,7 @@ class RetentionTest {
   }
 
   @Test
-  void aJournalGoesWithThePointBeforeIt() throws IOException {
+  void aJournalIsDeletedWithThePrecedingPoint() throws IOException {
     var vault = new DirectoryVault(directory);
     long day = NOW - 10 * DAY - NOW % DAY;
     put(vault, ObjectName.ofPoint(3, day), "100"); // the last of its day counts
@@ -175,7 +175,7 @@ class RetentionTest {
   }
 
   @Test
-  void partsOfAJournalThatWereJoinedGo() throws IOException {
+  void mergedJournalSegmentsAreDeleted() throws IOException {
     var vault = new DirectoryVault(directory);
     put(vault, ObjectName.ofPoint(3, NOW - 2 * DAY), "10");
     var key = new ObjectName("keys/" + "0".repeat(32));

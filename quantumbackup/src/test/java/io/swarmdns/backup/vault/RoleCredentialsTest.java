@@ -34,7 +34,7 @@ class RoleCredentialsTest {
   private final List<String> properties = new ArrayList<>();
 
   /// What the token service was asked, and whose signatures the store has seen.
-  private final List<String> orders = Collections.synchronizedList(new ArrayList<>());
+  private final List<String> tokenRequests = Collections.synchronizedList(new ArrayList<>());
 
   private final List<String> signatures = Collections.synchronizedList(new ArrayList<>());
 
@@ -84,7 +84,7 @@ class RoleCredentialsTest {
     String asked = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     String signature = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
     if (exchange.getRequestMethod().equals("POST")) {
-      orders.add(asked + " " + signature);
+      tokenRequests.add(asked + " " + signature);
       String action = asked.replaceAll("(?s).*Action=([A-Za-z]+).*", "$1");
       byte[] answer = credentials(action).getBytes(StandardCharsets.UTF_8);
       exchange.sendResponseHeaders(200, answer.length);
@@ -97,7 +97,7 @@ class RoleCredentialsTest {
   }
 
   /// Asks the store twice, since credentials are to be had once.
-  private void ask(String options) throws IOException {
+  private void callStore(String options) throws IOException {
     var vault = VaultPlace.parse("s3://b?endpoint=" + url() + options).open();
     for (long i = 1; i <= 2; i++) {
       assertTrue(vault.lacking(List.of(ObjectName.ofPoint(0, i))).size() == 1);
@@ -106,7 +106,7 @@ class RoleCredentialsTest {
     for (String signature : signatures) {
       assertTrue(signature.contains("Credential=temporary/"), signature);
     }
-    assertEquals(1, orders.size(), orders::toString);
+    assertEquals(1, tokenRequests.size(), tokenRequests::toString);
   }
 
   @Test
@@ -125,9 +125,9 @@ class RoleCredentialsTest {
         aws_secret_access_key = secret
         """
             .formatted(ROLE));
-    ask("&credentials=" + file);
-    assertTrue(orders.getFirst().contains("Action=AssumeRole&"), orders::toString);
-    assertTrue(orders.getFirst().contains("Credential=lasting/"), orders::toString);
+    callStore("&credentials=" + file);
+    assertTrue(tokenRequests.getFirst().contains("Action=AssumeRole&"), tokenRequests::toString);
+    assertTrue(tokenRequests.getFirst().contains("Credential=lasting/"), tokenRequests::toString);
   }
 
   /// As Kubernetes gives them to pods, there by variables of the environment.
@@ -137,8 +137,8 @@ class RoleCredentialsTest {
     Files.writeString(token, "signed-by-the-cluster");
     set("aws.webIdentityTokenFile", token.toString());
     set("aws.roleArn", ROLE);
-    ask("");
-    assertTrue(orders.getFirst().contains("Action=AssumeRoleWithWebIdentity&"), orders::toString);
-    assertTrue(orders.getFirst().contains("signed-by-the-cluster"), orders::toString);
+    callStore("");
+    assertTrue(tokenRequests.getFirst().contains("Action=AssumeRoleWithWebIdentity&"), tokenRequests::toString);
+    assertTrue(tokenRequests.getFirst().contains("signed-by-the-cluster"), tokenRequests::toString);
   }
 }

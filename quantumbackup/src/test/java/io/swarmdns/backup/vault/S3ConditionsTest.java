@@ -43,7 +43,7 @@ class S3ConditionsTest {
   private HttpServer store;
 
   private final Deque<Answer> answers = new ArrayDeque<>();
-  private Headers asked = new Headers();
+  private Headers requests = new Headers();
 
   @BeforeEach
   void setUp() throws IOException {
@@ -59,7 +59,7 @@ class S3ConditionsTest {
 
   private void answer(HttpExchange exchange) throws IOException {
     exchange.getRequestBody().readAllBytes();
-    asked = exchange.getRequestHeaders();
+    requests = exchange.getRequestHeaders();
     var answer = answers.remove();
     if (answer.stored.length > 0) {
       var hash = ObjectName.sha256().digest(answer.stored);
@@ -83,16 +83,16 @@ class S3ConditionsTest {
   }
 
   @Test
-  void theStoreIsToldNotToReplaceAndToLock() throws IOException {
+  void uploadsAreConditionalAndLocked() throws IOException {
     assertTrue(put(NONE, KEPT));
-    assertEquals("*", asked.getFirst("If-None-Match"));
-    assertEquals("COMPLIANCE", asked.getFirst("x-amz-object-lock-mode"));
-    var until = Instant.parse(asked.getFirst("x-amz-object-lock-retain-until-date"));
+    assertEquals("*", requests.getFirst("If-None-Match"));
+    assertEquals("COMPLIANCE", requests.getFirst("x-amz-object-lock-mode"));
+    var until = Instant.parse(requests.getFirst("x-amz-object-lock-retain-until-date"));
     assertEquals(3, Duration.between(Instant.now(), until.plusSeconds(60)).toDays());
   }
 
   @Test
-  void whatSomebodyElseHasPutMeanwhileStays() throws IOException {
+  void aConcurrentlyWrittenObjectIsKept() throws IOException {
     assertFalse(put(NONE, EXISTS, new Answer(200, BYTES)));
     assertThrows(IOException.class, () -> put(NONE, EXISTS, new Answer(200, new byte[] {2})));
     assertEquals(0, answers.size());

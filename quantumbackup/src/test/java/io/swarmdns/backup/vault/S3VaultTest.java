@@ -94,7 +94,7 @@ class S3VaultTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatIsThereIsNeverOverwritten(Store store) throws IOException {
+  void existingObjectsAreNeverOverwritten(Store store) throws IOException {
     var vault = vault(store, "never/overwritten");
     assertFalse(vault.has(POINT));
     assertThrows(NoSuchFileException.class, () -> vault.read(POINT, 10));
@@ -107,7 +107,7 @@ class S3VaultTest {
 
   @ParameterizedTest
   @EnumSource
-  void listsWhatBeginsSoInOrder(Store store) throws IOException {
+  void objectsAreListedByPrefixInOrder(Store store) throws IOException {
     var vault = vault(store, "list");
     for (long sequence : new long[] {20, 3, 100}) {
       vault.put(ObjectName.ofPoint(1, sequence), new byte[1]);
@@ -122,7 +122,7 @@ class S3VaultTest {
 
   @ParameterizedTest
   @EnumSource
-  void aLargeObjectGoesInParts(Store store) throws IOException {
+  void aLargeObjectUsesMultipartUpload(Store store) throws IOException {
     var vault = vault(store, "large");
     byte[] large = random(2 * PART_BYTES + 12_345);
     var name = nameOf(large);
@@ -133,7 +133,7 @@ class S3VaultTest {
 
   @ParameterizedTest
   @EnumSource
-  void anObjectIsWhatItsHashSays(Store store) throws IOException {
+  void anObjectMustMatchItsHash(Store store) throws IOException {
     var vault = vault(store, "damaged");
     byte[] bytes = random(100);
     var name = nameOf(bytes);
@@ -148,11 +148,11 @@ class S3VaultTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatIsOldCanBeDeleted(Store store) throws IOException {
+  void oldObjectsCanBeDeleted(Store store) throws IOException {
     var vault = vault(store, "old");
     vault.put(POINT, new byte[] {1, 2, 3});
-    assertArrayEquals(new byte[] {1, 2}, vault.beginning(POINT, 2));
-    assertArrayEquals(new byte[] {1, 2, 3}, vault.beginning(POINT, 1024));
+    assertArrayEquals(new byte[] {1, 2}, vault.readPrefix(POINT, 2));
+    assertArrayEquals(new byte[] {1, 2, 3}, vault.readPrefix(POINT, 1024));
     assertTrue(vault.modifiedSeconds(POINT) > 0);
     vault.delete(POINT);
     assertFalse(vault.has(POINT));
@@ -160,7 +160,7 @@ class S3VaultTest {
   }
 
   @Test
-  void aWrongSecretIsToldOf() throws IOException {
+  void aWrongSecretIsReported() throws IOException {
     var failure =
         assertThrows(
             IOException.class, () -> vault(Store.PROXY, "", "wrong").put(POINT, new byte[1]));

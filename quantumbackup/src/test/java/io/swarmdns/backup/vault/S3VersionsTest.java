@@ -14,7 +14,7 @@ import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.PointSigner;
-import io.swarmdns.backup.vault.VersionedStore.Right;
+import io.swarmdns.backup.vault.VersionedStore.Permission;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -46,7 +46,7 @@ class S3VersionsTest {
   }
 
   @Test
-  void whatSomebodyHasDeletedIsRead() throws IOException {
+  void aDeletedObjectIsReadFromItsVersion() throws IOException {
     try (var store = new VersionedStore(directory)) {
       var vault = store.place().open();
       vault.put(POINT, BYTES);
@@ -55,7 +55,7 @@ class S3VersionsTest {
         assertEquals(List.of(POINT), opened.list("points/"));
         assertTrue(opened.has(POINT));
         assertArrayEquals(BYTES, opened.read(POINT, 3));
-        assertArrayEquals(new byte[] {1}, opened.beginning(POINT, 1));
+        assertArrayEquals(new byte[] {1}, opened.readPrefix(POINT, 1));
         assertEquals(store.nowSeconds(), opened.modifiedSeconds(POINT));
       }
       assertThrows(NoSuchFileException.class, () -> vault.read(ObjectName.ofPoint(3, 2), 3));
@@ -63,7 +63,7 @@ class S3VersionsTest {
   }
 
   @Test
-  void whatSomebodyHasDeletedComesAgain() throws IOException {
+  void aDeletedObjectIsUploadedAgain() throws IOException {
     try (var store = new VersionedStore(directory)) {
       var vault = store.place().open();
       vault.put(POINT, BYTES);
@@ -76,7 +76,7 @@ class S3VersionsTest {
   }
 
   @Test
-  void whatSomebodyHasReplacedIsRead() throws IOException {
+  void aReplacedObjectIsReadFromItsEarlierVersion() throws IOException {
     try (var store = new VersionedStore(directory)) {
       var vault = store.place().open();
       vault.put(POINT, BYTES);
@@ -95,7 +95,7 @@ class S3VersionsTest {
 
   /// With the credentials of a node, but no right to delete versions, or while they are locked.
   @Test
-  void aBackupOutlivesWhoeverDeletesAndReplacesAllOfIt() throws IOException {
+  void aBackupSurvivesDeletionAndReplacementOfAllObjects() throws IOException {
     var random = new SecureRandom();
     var signer = new PointSigner(ByteString.copyFromUtf8("sixteen bytes..."), new byte[] {7});
     var alice = BackupIdentity.create(signer.keys(), random);
@@ -134,15 +134,15 @@ class S3VersionsTest {
     try (var store = new VersionedStore(directory)) {
       var vault = store.place().open();
       vault.put(POINT, BYTES);
-      assertEquals(List.of("HEAD", "PUT"), store.asked());
+      assertEquals(List.of("HEAD", "PUT"), store.requests());
       vault.lacking(List.of(POINT, ObjectName.ofPoint(3, 2)));
-      assertEquals(List.of("HEAD", "HEAD"), store.asked());
+      assertEquals(List.of("HEAD", "HEAD"), store.requests());
       vault.read(POINT, 3);
-      assertEquals(List.of("GET"), store.asked());
+      assertEquals(List.of("GET"), store.requests());
       vault.list("");
-      assertEquals(2, store.asked().size());
+      assertEquals(2, store.requests().size());
       vault.list("");
-      assertEquals(1, store.asked().size());
+      assertEquals(1, store.requests().size());
     }
   }
 
@@ -189,7 +189,7 @@ class S3VersionsTest {
   }
 
   @Test
-  void whatIsOldIsDeletedForGood() throws IOException {
+  void expiredObjectsAreDeletedPermanently() throws IOException {
     try (var store = new VersionedStore(directory)) {
       var vault = store.place().open();
       var old = save(vault, store.nowSeconds());
@@ -206,7 +206,7 @@ class S3VersionsTest {
 
   /// Whoever only hides points must not have what they take deleted by us.
   @Test
-  void whatHiddenPointsTakeStays() throws IOException {
+  void objectsReferencedByHiddenPointsAreKept() throws IOException {
     try (var store = new VersionedStore(directory)) {
       var vault = store.place().open();
       var point = save(vault, store.nowSeconds());
@@ -218,7 +218,7 @@ class S3VersionsTest {
   }
 
   @Test
-  void whatIsLockedStaysAsAWholeAndGoesLater() throws IOException {
+  void aLockedBackupIsKeptWholeAndDeletedLater() throws IOException {
     try (var store = new VersionedStore(directory, 10)) {
       var vault = store.place().open();
       save(vault, store.nowSeconds());
@@ -240,7 +240,7 @@ class S3VersionsTest {
 
   /// Such as by a legal hold, or a lock whose rule the credentials may not read.
   @Test
-  void whatCannotBeDeletedYetIsNotHidden() throws IOException {
+  void anUndeletableObjectGetsNoDeleteMarker() throws IOException {
     try (var store = new VersionedStore(directory, 10)) {
       var vault = store.place().open();
       vault.put(POINT, BYTES);
@@ -255,14 +255,14 @@ class S3VersionsTest {
 
   @ParameterizedTest
   @EnumSource
-  void withFewerRightsDeletingHides(Right missing) throws IOException {
+  void withFewerPermissionsDeletionAddsADeleteMarker(Permission missing) throws IOException {
     try (var store = new VersionedStore(directory)) {
       store.deny(missing);
       var vault = store.place().open();
       var old = save(vault, store.nowSeconds());
       store.pass(Duration.ofDays(3));
       var newest = save(vault, store.nowSeconds());
-      if (missing == Right.GET_VERSION) {
+      if (missing == Permission.GET_VERSION) {
         deleteByHand(vault, old);
       }
       retain(vault, store);

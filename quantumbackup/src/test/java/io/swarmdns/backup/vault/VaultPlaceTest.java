@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class VaultPlaceTest {
   @Test
-  void aBucketWithItsOptions() {
+  void aBucketUrlIsParsedWithItsOptions() {
     var place =
         VaultPlace.parse(
             "s3://backups/dns/a/?endpoint=https://store.example:9000&region=eu-1"
@@ -47,7 +47,7 @@ class VaultPlaceTest {
         "s3://b?lock-days=9999",
         "s3://b?region=%zz"
       })
-  void whatIsNoPlaceIsRefused(String text) {
+  void anInvalidLocationIsRejected(String text) {
     assertThrows(IllegalArgumentException.class, () -> VaultPlace.parse(text));
   }
 }

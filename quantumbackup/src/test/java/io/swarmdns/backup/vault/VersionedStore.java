@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// The stores that tests start as processes neither hide what was deleted nor keep to locks.
 public final class VersionedStore implements AutoCloseable {
   /// Takes a right from the credentials, as a policy would.
-  enum Right {
+  enum Permission {
     LIST_VERSIONS,
     GET_VERSION,
     DELETE_VERSION
@@ -63,8 +63,8 @@ public final class VersionedStore implements AutoCloseable {
   /// By key, the newest first.
   private final Map<String, List<Version>> versions = new TreeMap<>();
 
-  private final Set<Right> missing = new HashSet<>();
-  private final List<String> asked = new ArrayList<>();
+  private final Set<Permission> missing = new HashSet<>();
+  private final List<String> requests = new ArrayList<>();
   private Instant now = Instant.now();
   private int lastId;
 
@@ -91,7 +91,7 @@ public final class VersionedStore implements AutoCloseable {
                 .formatted(server.getAddress().getPort(), credentials));
   }
 
-  synchronized void deny(Right... rights) {
+  synchronized void deny(Permission... rights) {
     missing.addAll(List.of(rights));
   }
 
@@ -109,19 +109,19 @@ public final class VersionedStore implements AutoCloseable {
   }
 
   /// Methods and questions since it was asked last.
-  synchronized List<String> asked() {
-    var since = List.copyOf(asked);
-    asked.clear();
+  synchronized List<String> requests() {
+    var since = List.copyOf(requests);
+    requests.clear();
     return since;
   }
 
   private synchronized void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       byte[] body = exchange.getRequestBody().readAllBytes();
-      var question = question(exchange);
+      var question = operation(exchange);
       String key = exchange.getRequestURI().getPath().replaceFirst("^/b/?", "");
       String method = exchange.getRequestMethod();
-      asked.add(method + (key.isEmpty() ? " " + String.join(" ", question.keySet()) : ""));
+      requests.add(method + (key.isEmpty() ? " " + String.join(" ", question.keySet()) : ""));
       var answer =
           switch (method) {
             case "PUT" -> put(key, body, exchange);
@@ -143,7 +143,7 @@ public final class VersionedStore implements AutoCloseable {
     }
   }
 
-  private static Map<String, String> question(HttpExchange exchange) {
+  private static Map<String, String> operation(HttpExchange exchange) {
     var question = new HashMap<String, String>();
     String text = exchange.getRequestURI().getQuery();
     for (String part : text == null ? new String[0] : text.split("&", -1)) {
@@ -178,7 +178,7 @@ public final class VersionedStore implements AutoCloseable {
       there.addFirst(new Version("v" + ++lastId, null, now, null));
       return Answer.of(204);
     }
-    if (missing.contains(Right.DELETE_VERSION)) {
+    if (missing.contains(Permission.DELETE_VERSION)) {
       return DENIED;
     }
     for (var version : there) {
@@ -194,7 +194,7 @@ public final class VersionedStore implements AutoCloseable {
   }
 
   private Answer get(String key, Optional<String> id, HttpExchange exchange) {
-    if (id.isPresent() && missing.contains(Right.GET_VERSION)) {
+    if (id.isPresent() && missing.contains(Permission.GET_VERSION)) {
       return DENIED;
     }
     var found =
@@ -233,7 +233,7 @@ public final class VersionedStore implements AutoCloseable {
                   .formatted(lockDays));
     }
     boolean all = question.containsKey("versions");
-    if (all && missing.contains(Right.LIST_VERSIONS)) {
+    if (all && missing.contains(Permission.LIST_VERSIONS)) {
       return DENIED;
     }
     var xml = new StringBuilder(all ? "<ListVersionsResult>" : "<ListBucketResult>");

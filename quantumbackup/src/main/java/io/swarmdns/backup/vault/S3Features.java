@@ -7,17 +7,17 @@ import java.util.stream.Stream;
 ///
 /// @param conditions whether it can be told not to replace an object (`If-None-Match`)
 /// @param sha256 whether it checks objects by their SHA-256; all know MD5
-record StoreFeatures(boolean conditions, boolean sha256) {
-  static final StoreFeatures ALL = new StoreFeatures(true, true);
+record S3Features(boolean conditions, boolean sha256) {
+  static final S3Features ALL = new S3Features(true, true);
 
   /// What to try when a store has refused a request that made use of these. The same comes first:
   /// the reason may have been another, and a passing one.
-  List<StoreFeatures> alternatives() {
+  List<S3Features> alternatives() {
     return Stream.of(
             this,
-            new StoreFeatures(false, sha256),
-            new StoreFeatures(conditions, false),
-            new StoreFeatures(false, false))
+            new S3Features(false, sha256),
+            new S3Features(conditions, false),
+            new S3Features(false, false))
         .distinct()
         .toList();
   }

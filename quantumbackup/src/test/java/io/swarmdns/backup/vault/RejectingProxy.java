@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /// Stands in front of a store and refuses what other stores refuse.
-final class Gateway implements AutoCloseable {
+final class RejectingProxy implements AutoCloseable {
   /// Those that a client sets itself.
   private static final Set<String> OWN =
       Set.of("host", "content-length", "connection", "expect", "transfer-encoding", "upgrade");
@@ -36,7 +36,7 @@ final class Gateway implements AutoCloseable {
   }
 
   /// @param store its address
-  Gateway(String store, Refusal refusal) throws IOException {
+  RejectingProxy(String store, Refusal refusal) throws IOException {
     this.store = store;
     this.refusal = refusal;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Sees to it that a vault takes no more room than it may. Thread-safe, and nobody waits for
 /// another's sum.
-final class RoomGuard {
+final class CapacityGuard {
   /// For how long the sum of all sizes is carried on; others may write to the directory, too.
   private static final long SUM_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
   private final DirectoryVault vault;
-  private final Room room;
-  private final AtomicLong come = new AtomicLong();
-  private final AtomicLong gone = new AtomicLong();
+  private final Room limits;
+  private final AtomicLong addedBytes = new AtomicLong();
+  private final AtomicLong removedBytes = new AtomicLong();
   private volatile @Nullable Sum last;
 
   /// All sizes at some time.
@@ -22,9 +22,9 @@ final class RoomGuard {
   /// @param bytes less what had come and gone by then: add what has come and gone by now
   private record Sum(long nanos, long bytes) {}
 
-  RoomGuard(DirectoryVault vault, Room room) {
+  CapacityGuard(DirectoryVault vault, Room limits) {
     this.vault = vault;
-    this.room = room;
+    this.limits = limits;
   }
 
   /// @param written bytes on the disk that are no object yet
@@ -32,13 +32,13 @@ final class RoomGuard {
   /// @throws VaultFullException when there is no room for them
   void require(long written, long more) throws IOException {
     long free = vault.freeBytes();
-    if (free - more < room.freeBytesMin()) {
+    if (free - more < limits.freeBytesMin()) {
       throw new VaultFullException(
           "the disk has " + (free >> 20) + " MiB left, and backups must not take them");
     }
-    if (room.bytesMax() < Long.MAX_VALUE && bytes() + written + more > room.bytesMax()) {
+    if (limits.bytesMax() < Long.MAX_VALUE && bytes() + written + more > limits.bytesMax()) {
       throw new VaultFullException(
-          "backups take all of the " + (room.bytesMax() >> 20) + " MiB that they may");
+          "backups take all of the " + (limits.bytesMax() >> 20) + " MiB that they may");
     }
   }
 
@@ -48,28 +48,28 @@ final class RoomGuard {
       sum = sum();
       last = sum;
     }
-    return sum.bytes + come.get() - gone.get();
+    return sum.bytes + addedBytes.get() - removedBytes.get();
   }
 
   /// What comes or goes meanwhile may be seen or not. It counts as there, until the next sum: a
   /// vault may refuse a little too early then, but never takes too much.
   private Sum sum() throws IOException {
-    long comeBefore = come.get();
+    long comeBefore = addedBytes.get();
     long nanos = System.nanoTime();
     long all = 0;
     for (ObjectName name : vault.list("")) {
       all += vault.size(name);
     }
-    return new Sum(nanos, all - comeBefore + gone.get());
+    return new Sum(nanos, all - comeBefore + removedBytes.get());
   }
 
   /// An object has come.
   void add(long bytes) {
-    come.addAndGet(bytes);
+    addedBytes.addAndGet(bytes);
   }
 
   /// An object has gone.
   void remove(long bytes) {
-    gone.addAndGet(bytes);
+    removedBytes.addAndGet(bytes);
   }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Stores that refuse requests for what only newer ones can do.
-class OtherStoresTest {
+class S3CompatibilityTest {
   private static final ObjectName POINT = ObjectName.ofPoint(3, 1);
   private static final int PART_BYTES = 5 << 20;
   private static final String CONDITIONS = "if-none-match";
@@ -50,7 +50,7 @@ class OtherStoresTest {
     store.close();
   }
 
-  private static S3Vault vault(Gateway gateway, String prefix) {
+  private static S3Vault vault(RejectingProxy gateway, String prefix) {
     var place =
         VaultPlace.parse(
             "s3://%s/%s?endpoint=%s&credentials=%s"
@@ -78,9 +78,9 @@ class OtherStoresTest {
     "501, x-amz-checksum, if-none-match",
     "400, x-amz-checksum, if-none-match"
   })
-  void whatAStoreRefusesIsFoundOutOnce(int status, String first, String second) throws IOException {
+  void unsupportedFeaturesAreDetectedOnce(int status, String first, String second) throws IOException {
     var starts = first.equals(second) ? Set.of(first) : Set.of(first, second);
-    try (var gateway = new Gateway(store.url(), Gateway.headers(status, starts))) {
+    try (var gateway = new RejectingProxy(store.url(), RejectingProxy.headers(status, starts))) {
       var vault = vault(gateway, status + first + second);
       assertTrue(vault.put(POINT, new byte[] {1}));
       assertTrue(gateway.refused() > 0);
@@ -98,8 +98,8 @@ class OtherStoresTest {
 
   /// The store would have told by the SHA-256.
   @Test
-  void whatWasDamagedOnTheWayIsSentAgain() throws IOException {
-    try (var gateway = new Gateway(store.url(), Gateway.headers(501, Set.of(SUMS)))) {
+  void anUploadDamagedInTransitIsRetried() throws IOException {
+    try (var gateway = new RejectingProxy(store.url(), RejectingProxy.headers(501, Set.of(SUMS)))) {
       var vault = vault(gateway, "damaged");
       byte[] bytes = random(1_000);
       gateway.damage(sent -> sent.length == bytes.length ? random(bytes.length - 1) : sent);
@@ -113,9 +113,9 @@ class OtherStoresTest {
 
   /// Such as a clock that is wrong, or a bucket without locks.
   @Test
-  void whatIsRefusedForAnotherReasonIsAFailure() throws IOException {
+  void otherRejectionsAreFailures() throws IOException {
     try (var gateway =
-        new Gateway(store.url(), exchange -> exchange.getRequestMethod().equals("PUT") ? 400 : 0)) {
+        new RejectingProxy(store.url(), exchange -> exchange.getRequestMethod().equals("PUT") ? 400 : 0)) {
       var vault = vault(gateway, "refused");
       assertThrows(IOException.class, () -> vault.put(POINT, new byte[] {1}));
       assertFalse(vault.has(POINT));
@@ -124,12 +124,12 @@ class OtherStoresTest {
 
   /// A reason that passes says nothing of the store.
   @Test
-  void whatIsRefusedOnceIsSentInTheSameWay() throws IOException {
+  void aTransientRejectionDoesNotDisableFeatures() throws IOException {
     var first = new AtomicBoolean(true);
-    var conditions = Gateway.headers(501, Set.of(CONDITIONS));
+    var conditions = RejectingProxy.headers(501, Set.of(CONDITIONS));
     var asked = new AtomicInteger();
     try (var gateway =
-        new Gateway(
+        new RejectingProxy(
             store.url(),
             exchange -> {
               if (exchange.getRequestMethod().equals("PUT")) {
