@@ -39,13 +39,13 @@ final class AnswerBench implements Callable<Integer> {
       names = "--zone",
       split = ",",
       description = "of 135k, 2100k (both by default), 10000k, 200000-zones")
-  List<BenchZone> zones = BenchZone.USUAL;
+  List<BenchZone> zones = BenchZone.DEFAULTS;
 
   @Option(
       names = "--server",
       split = ",",
       description = "of ${COMPLETION-CANDIDATES}; default: the first three")
-  List<Contestant> servers = Contestant.USUAL;
+  List<BenchServer> servers = BenchServer.DEFAULTS;
 
   @Option(
       names = "--sockets",
@@ -64,19 +64,19 @@ final class AnswerBench implements Callable<Integer> {
   boolean latency;
 
   @Option(names = "--mix", split = ",", description = "of ${COMPLETION-CANDIDATES}; default: all")
-  List<Mix> mixes = Arrays.asList(Mix.values());
+  List<QueryMix> mixes = Arrays.asList(QueryMix.values());
 
   @SuppressWarnings("NullAway.Init") // call() sets it
   private LoadGenerator generator;
 
-  private boolean failed;
+  private boolean sawWrongAnswers;
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     generator = new LoadGenerator(bench.home().loadGenerator().program(), sockets);
     rounds = rounds > 0 ? rounds : quick ? 3 : 5;
-    for (Contestant kind : servers) {
+    for (BenchServer kind : servers) {
       System.out.println(kind.label() + ": " + kind.version(bench.home().install()));
     }
     for (BenchZone zone : zones) {
@@ -84,15 +84,15 @@ final class AnswerBench implements Callable<Integer> {
         measure(zone, group.getKey(), group.getValue());
       }
     }
-    return failed ? 1 : 0;
+    return sawWrongAnswers ? 1 : 0;
   }
 
   /// How the servers are set up for a mix. Many zones are not signed.
-  private record Setup(Signing signing, Cookies cookies) {}
+  private record Setup(SigningMode signing, CookieMode cookies) {}
 
-  private Map<Setup, List<Mix>> bySetup(BenchZone zone) {
+  private Map<Setup, List<QueryMix>> bySetup(BenchZone zone) {
     return mixes.stream()
-        .filter(mix -> zone.zones() == 1 || mix.signing() == Signing.UNSIGNED)
+        .filter(mix -> zone.zones() == 1 || mix.signing() == SigningMode.UNSIGNED)
         .collect(
             Collectors.groupingBy(
                 mix -> new Setup(mix.signing(), mix.cookies()),
@@ -100,23 +100,23 @@ final class AnswerBench implements Callable<Integer> {
                 Collectors.toList()));
   }
 
-  private void measure(BenchZone zone, Setup setup, List<Mix> theMixes)
+  private void measure(BenchZone zone, Setup setup, List<QueryMix> theMixes)
       throws IOException, InterruptedException {
     Path zoneFile = zone.file(bench.home().data(), setup.signing());
-    List<RunningContestant> running = new ArrayList<>();
+    List<BenchServerProcess> running = new ArrayList<>();
     var echo = startEcho();
     try {
-      for (Contestant kind : servers) {
+      for (BenchServer kind : servers) {
         running.add(bench.start(kind, zone, configure(kind, zone, zoneFile, setup.cookies())));
       }
       for (var server : running) {
         server.pinToFirstCore();
-        for (Mix mix : theMixes) {
-          double warmUp = server.kind() == Contestant.OURS ? 6 : 1;
-          generator.flatOut(server.port(), queries(zone, mix), warmUp);
+        for (QueryMix mix : theMixes) {
+          double warmUp = server.kind() == BenchServer.OURS ? 6 : 1;
+          generator.saturate(server.port(), queries(zone, mix), warmUp);
         }
       }
-      for (Mix mix : theMixes) {
+      for (QueryMix mix : theMixes) {
         measure(zone, mix, running);
       }
     } finally {
@@ -127,7 +127,7 @@ final class AnswerBench implements Callable<Integer> {
     }
   }
 
-  private Path configure(Contestant kind, BenchZone zone, Path zoneFile, Cookies cookies)
+  private Path configure(BenchServer kind, BenchZone zone, Path zoneFile, CookieMode cookies)
       throws IOException {
     Path configuration = bench.configure(kind, zone, zoneFile, cookies);
     if (limited) {
@@ -143,26 +143,26 @@ final class AnswerBench implements Callable<Integer> {
         .start();
   }
 
-  private Path queries(BenchZone zone, Mix mix) throws IOException {
+  private Path queries(BenchZone zone, QueryMix mix) throws IOException {
     return mix.file(zone, bench.home().data());
   }
 
   /// What the rounds have measured of one server.
-  private record Measured(Samples qps, Samples userMicros, Samples systemMicros) {
+  private record Measured(Measurements qps, Measurements userMicros, Measurements systemMicros) {
     Measured() {
-      this(new Samples(), new Samples(), new Samples());
+      this(new Measurements(), new Measurements(), new Measurements());
     }
   }
 
-  private void measure(BenchZone zone, Mix mix, List<RunningContestant> servers)
+  private void measure(BenchZone zone, QueryMix mix, List<BenchServerProcess> servers)
       throws IOException, InterruptedException {
     Path queries = queries(zone, mix);
-    Map<Contestant, Measured> measured = new EnumMap<>(Contestant.class);
-    var echoQps = new Samples();
+    Map<BenchServer, Measured> measured = new EnumMap<>(BenchServer.class);
+    var echoQps = new Measurements();
     for (int round = 0; round < rounds; round++) {
       for (var server : servers) {
         var before = server.cpuTime();
-        Outcome outcome = generator.flatOut(server.port(), queries, seconds());
+        Outcome outcome = generator.saturate(server.port(), queries, seconds());
         var used = server.cpuTime().minus(before);
         var of = measured.computeIfAbsent(server.kind(), _ -> new Measured());
         of.qps.add(outcome.qps());
@@ -173,22 +173,22 @@ final class AnswerBench implements Callable<Integer> {
       echoQps.add(generator.unchecked(bench.echoPort(), queries, seconds()).qps());
     }
     print(zone, mix, measured, echoQps.median());
-    var nsd = measured.get(Contestant.NSD);
+    var nsd = measured.get(BenchServer.NSD);
     if (latency && nsd != null) {
       measureLatency(zone, mix, servers, nsd.qps.median() / 2);
     }
   }
 
   /// What the rounds have measured of one server's latency, in microseconds.
-  private record Latency(Samples p50, Samples p99, Samples p999) {
+  private record Latency(Measurements p50, Measurements p99, Measurements p999) {
     Latency() {
-      this(new Samples(), new Samples(), new Samples());
+      this(new Measurements(), new Measurements(), new Measurements());
     }
   }
 
-  private void measureLatency(BenchZone zone, Mix mix, List<RunningContestant> running, double rate)
+  private void measureLatency(BenchZone zone, QueryMix mix, List<BenchServerProcess> running, double rate)
       throws IOException, InterruptedException {
-    Map<Contestant, Latency> measured = new EnumMap<>(Contestant.class);
+    Map<BenchServer, Latency> measured = new EnumMap<>(BenchServer.class);
     for (int round = 0; round < rounds; round++) {
       for (var server : running) {
         Outcome outcome = generator.run(server.port(), queries(zone, mix), seconds(), rate);
@@ -230,7 +230,7 @@ final class AnswerBench implements Callable<Integer> {
     return quick ? 1 : 4;
   }
 
-  private void report(RunningContestant server, Mix mix, Outcome outcome) {
+  private void report(BenchServerProcess server, QueryMix mix, Outcome outcome) {
     if (outcome.wrong() > 0) {
       System.out.printf(
           Locale.ROOT,
@@ -239,12 +239,12 @@ final class AnswerBench implements Callable<Integer> {
           outcome.wrong(),
           outcome.answered(),
           mix.label());
-      failed = true;
+      sawWrongAnswers = true;
     }
   }
 
   private static void print(
-      BenchZone zone, Mix mix, Map<Contestant, Measured> measured, double echoQps) {
+      BenchZone zone, QueryMix mix, Map<BenchServer, Measured> measured, double echoQps) {
     System.out.printf("%n%s, %s records%n", mix.label(), zone.name());
     System.out.printf(
         "  %-6s %9s %19s %8s %8s%n", "", "queries/s", "(lowest, highest)", "user", "system");
@@ -273,9 +273,9 @@ final class AnswerBench implements Callable<Integer> {
               of.userMicros.median(),
               name,
               of.systemMicros.median()));
-      best = entry.getKey() == Contestant.OURS ? best : Math.max(best, qps);
+      best = entry.getKey() == BenchServer.OURS ? best : Math.max(best, qps);
     }
-    double ours = Objects.requireNonNull(measured.get(Contestant.OURS)).qps.median();
+    double ours = Objects.requireNonNull(measured.get(BenchServer.OURS)).qps.median();
     System.out.printf(Locale.ROOT, "  %-6s %9.0f%n", "echo", echoQps);
     System.out.printf(
         Locale.ROOT,

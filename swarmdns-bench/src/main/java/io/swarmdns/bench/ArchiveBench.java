@@ -46,12 +46,12 @@ final class ArchiveBench implements Callable<Integer> {
   public Integer call() throws Exception {
     if (here != null) {
       measure(
-          stages.getFirst(), new ArchiveMaterial(here), bench.freshDirectory("archive-scratch"));
+          stages.getFirst(), new ArchiveFixture(here), bench.freshDirectory("archive-scratch"));
       return 0;
     }
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     Path directory = bench.freshDirectory("archive");
-    var material = ArchiveMaterial.make(directory, new HostedZones(zones, 100));
+    var material = ArchiveFixture.create(directory, new HostedZones(zones, 100));
     double plain = material.plain().length;
     System.out.printf(Locale.ROOT, "%.0f MB of zone data%n", plain / 1e6);
     for (ArchiveStage stage : stages) {
@@ -76,13 +76,13 @@ final class ArchiveBench implements Callable<Integer> {
     return command.toArray(String[]::new);
   }
 
-  private static void measure(ArchiveStage stage, ArchiveMaterial material, Path scratch)
+  private static void measure(ArchiveStage stage, ArchiveFixture material, Path scratch)
       throws IOException {
     var pass = stage.prepare(material, scratch);
     long begun = System.nanoTime();
     long bytes = pass.run();
     double cold = (System.nanoTime() - begun) / 1e9;
-    var warm = new Samples();
+    var warm = new Measurements();
     for (int i = 0; i < PASSES_MIN || System.nanoTime() - begun < SECONDS * 1e9; i++) {
       long next = System.nanoTime();
       pass.run();

@@ -24,8 +24,8 @@ import java.util.UUID;
 enum ArchiveStage {
   COMPRESS {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
-      var frames = cut(material.plain());
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
+      var frames = splitIntoFrames(material.plain());
       return () -> {
         compress(frames);
         return bytes(frames);
@@ -34,8 +34,8 @@ enum ArchiveStage {
   },
   SEAL {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
-      var compressed = compress(cut(material.plain()));
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
+      var compressed = compress(splitIntoFrames(material.plain()));
       var random = new SecureRandom();
       return () -> {
         var to = OutputStream.nullOutputStream();
@@ -50,8 +50,8 @@ enum ArchiveStage {
   },
   HASH {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
-      var compressed = compress(cut(material.plain()));
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
+      var compressed = compress(splitIntoFrames(material.plain()));
       return () -> {
         var sha256 = sha256();
         compressed.forEach(sha256::update);
@@ -62,7 +62,7 @@ enum ArchiveStage {
   /// With its hash.
   STORE {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
       var packs = packs(material);
       var to = new DirectoryVault(scratch);
       return () -> {
@@ -80,7 +80,7 @@ enum ArchiveStage {
   /// All of the above.
   SAVE {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
       byte[] plain = material.plain();
       var identity = material.identity();
       return () -> {
@@ -92,13 +92,13 @@ enum ArchiveStage {
   /// From the system's memory, with its hash.
   FETCH {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) {
+    Pass prepare(ArchiveFixture material, Path scratch) {
       return () -> bytes(packs(material));
     }
   },
   OPEN {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
       var packs = packs(material);
       var point = material.point();
       byte[] key = material.keys().open(point.getEpoch()).key().toByteArray();
@@ -113,8 +113,8 @@ enum ArchiveStage {
   },
   DECOMPRESS {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
-      var compressed = compress(cut(material.plain()));
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
+      var compressed = compress(splitIntoFrames(material.plain()));
       byte[] frame = new byte[FRAME_BYTES];
       return () -> {
         try (var decompressor = new ZstdDecompressCtx()) {
@@ -129,7 +129,7 @@ enum ArchiveStage {
   /// All three.
   READ {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
       var keys = material.keys();
       return () -> {
         try (var archive = Points.open(material.vault(), material.point(), keys)) {
@@ -141,7 +141,7 @@ enum ArchiveStage {
   /// As `swarmdnsd restore`: into the log of a node that begins with it.
   RESTORE {
     @Override
-    Pass prepare(ArchiveMaterial material, Path scratch) throws IOException {
+    Pass prepare(ArchiveFixture material, Path scratch) throws IOException {
       var identity = material.identity();
       var self = new LogMember("n1", "127.0.0.1", 1, LogMember.Vote.VOTER);
       return () -> {
@@ -168,13 +168,13 @@ enum ArchiveStage {
   /// Reads what the work begins with, and leaves the code that is measured alone.
   ///
   /// @param scratch an empty directory
-  abstract Pass prepare(ArchiveMaterial material, Path scratch) throws IOException;
+  abstract Pass prepare(ArchiveFixture material, Path scratch) throws IOException;
 
   private static Path fresh(Path scratch) {
     return scratch.resolve(UUID.randomUUID().toString());
   }
 
-  private static List<byte[]> cut(byte[] plain) {
+  private static List<byte[]> splitIntoFrames(byte[] plain) {
     var frames = new ArrayList<byte[]>();
     for (int at = 0; at < plain.length; at += FRAME_BYTES) {
       frames.add(Arrays.copyOfRange(plain, at, Math.min(at + FRAME_BYTES, plain.length)));
@@ -188,7 +188,7 @@ enum ArchiveStage {
     }
   }
 
-  private static List<byte[]> packs(ArchiveMaterial material) throws IOException {
+  private static List<byte[]> packs(ArchiveFixture material) throws IOException {
     var packs = new ArrayList<byte[]>();
     for (ObjectName name : material.vault().list("objects/")) {
       packs.add(material.vault().read(name, Integer.MAX_VALUE - 8));

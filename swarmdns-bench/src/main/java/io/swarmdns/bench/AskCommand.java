@@ -22,7 +22,7 @@ final class AskCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "MIX",
       description = "of ${COMPLETION-CANDIDATES}; signed needs the signed zone")
-  Mix mix = Mix.MIXED;
+  QueryMix mix = QueryMix.MIXED;
 
   @Parameters(index = "1", paramLabel = "ZONE", description = "135k or 2100k")
   @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -35,7 +35,7 @@ final class AskCommand implements Callable<Integer> {
   double rate;
 
   @Option(names = "--server", description = "of ${COMPLETION-CANDIDATES}; default: ours")
-  Contestant kind = Contestant.OURS;
+  BenchServer kind = BenchServer.OURS;
 
   @Override
   public Integer call() throws Exception {

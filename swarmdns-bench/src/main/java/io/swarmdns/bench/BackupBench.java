@@ -52,7 +52,7 @@ final class BackupBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "100,000 records instead of 1,000,000, and less time")
   boolean quick;
@@ -69,13 +69,13 @@ final class BackupBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     int count = records >= 0 ? records : quick ? 100_000 : 1_000_000;
     var zones = new HostedZones(Math.max(1, count / RECORDS_PER_ZONE), RECORDS_PER_ZONE);
     Path home = bench.freshDirectory("backup");
-    try (var swarm = bed.found(bench, home, 1)) {
-      zones.create(swarm);
-      var node = swarm.node(0);
+    try (var cluster = testbed.createCluster(bench, home, 1)) {
+      zones.create(cluster);
+      var node = cluster.node(0);
       var recipient = BackupRecipient.make(bench.home().install(), node, home);
       var _ = BackupRecipient.saveNow(node);
       if (parts.contains(Part.FILES)) {
@@ -90,9 +90,9 @@ final class BackupBench implements Callable<Integer> {
 
   private void compare(NodeProcess node, HostedZones zones, BackupRecipient recipient, Path home)
       throws IOException, StatusException, InterruptedException {
-    var files = new FileBackups(Files.createDirectory(home.resolve("zones")), home);
+    var files = new FileBackupBaseline(Files.createDirectory(home.resolve("zones")), home);
     zones.write(files.files());
-    files.begin();
+    files.initRepository();
     print("base", save(node), files.restic(), files.rsync());
     var edited = zones.some(EDITS);
     var until = Instant.now();
@@ -110,10 +110,10 @@ final class BackupBench implements Callable<Integer> {
   /// Edits, and waits until the journal has it all.
   ///
   /// @return the time from the last edit on
-  private static FileBackups.Cost journal(NodeProcess node, HostedZones zones, List<Integer> edited)
+  private static FileBackupBaseline.Cost journal(NodeProcess node, HostedZones zones, List<Integer> edited)
       throws IOException, StatusException, InterruptedException {
     Path journal = node.home().vault().resolve("journal");
-    long before = FileBackups.bytes(journal);
+    long before = FileBackupBaseline.bytes(journal);
     zones.edit(node, edited);
     long begun = System.nanoTime();
     long committed = node.admin().status().getCommittedIndex();
@@ -125,11 +125,11 @@ final class BackupBench implements Callable<Integer> {
             vault.list(ObjectName.journal(0)).stream()
                 .anyMatch(part -> part.span().orElseThrow().last() >= committed));
     double seconds = (System.nanoTime() - begun) / 1e9;
-    return new FileBackups.Cost(seconds, FileBackups.bytes(journal) - before);
+    return new FileBackupBaseline.Cost(seconds, FileBackupBaseline.bytes(journal) - before);
   }
 
   /// One zone, as it was before it was edited.
-  private FileBackups.Cost restore(
+  private FileBackupBaseline.Cost restore(
       NodeProcess node, HostedZones zones, int zone, BackupRecipient recipient, Instant until)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
@@ -138,30 +138,30 @@ final class BackupBench implements Callable<Integer> {
     if (zones.answered(node.home().dns(), List.of(zone)) != 1) {
       throw new IOException(zones.origin(zone) + " did not come back as it was");
     }
-    return new FileBackups.Cost(seconds, zones.text(zone, 0).length());
+    return new FileBackupBaseline.Cost(seconds, zones.text(zone, 0).length());
   }
 
   /// As the first node of another swarm.
-  private FileBackups.Cost restore(Path vault, BackupRecipient recipient, Path home)
+  private FileBackupBaseline.Cost restore(Path vault, BackupRecipient recipient, Path home)
       throws IOException, InterruptedException {
-    var program = BackupRecipient.knowing(bed.program(bench));
-    try (var node = NodeProcess.alone(program, bed.homes(bench, home, 2).getLast())) {
+    var program = BackupRecipient.knowing(testbed.program(bench));
+    try (var node = NodeProcess.alone(program, testbed.homes(bench, home, 2).getLast())) {
       long begun = System.nanoTime();
       var _ = node.restore(vault, recipient.key());
-      return new FileBackups.Cost(
-          (System.nanoTime() - begun) / 1e9, FileBackups.bytes(node.home().data()));
+      return new FileBackupBaseline.Cost(
+          (System.nanoTime() - begun) / 1e9, FileBackupBaseline.bytes(node.home().data()));
     }
   }
 
-  private static FileBackups.Cost save(NodeProcess node)
+  private static FileBackupBaseline.Cost save(NodeProcess node)
       throws IOException, StatusException, InterruptedException {
     var saved = BackupRecipient.saveNow(node);
     // It begins when the leader looks after it, every other second.
     double seconds = (System.currentTimeMillis() - saved.getFirst().getTimeMillis()) / 1e3;
-    return new FileBackups.Cost(seconds, saved.stream().mapToLong(SavedGroup::getBytes).sum());
+    return new FileBackupBaseline.Cost(seconds, saved.stream().mapToLong(SavedGroup::getBytes).sum());
   }
 
-  private static void print(String name, FileBackups.Cost ours, FileBackups.Cost... others) {
+  private static void print(String name, FileBackupBaseline.Cost ours, FileBackupBaseline.Cost... others) {
     var line = new StringBuilder("RESULT backup case=" + name + cost("ours", ours));
     for (int i = 0; i < others.length; i++) {
       line.append(cost(PEERS.get(i), others[i]));
@@ -169,7 +169,7 @@ final class BackupBench implements Callable<Integer> {
     System.out.println(line);
   }
 
-  private static String cost(String who, FileBackups.Cost cost) {
+  private static String cost(String who, FileBackupBaseline.Cost cost) {
     return String.format(
         Locale.ROOT, " %s_s=%.2f %s_kb=%.1f", who, cost.seconds(), who, cost.bytes() / 1e3);
   }
@@ -184,12 +184,12 @@ final class BackupBench implements Callable<Integer> {
     generator.run(server, queries, WARM_UP_SECONDS, 0);
     double rate = generator.rateAt(LOAD_SHARE, server, queries, node.pid());
     generator.run(server, queries, WARM_UP_SECONDS, rate);
-    var calm = new Samples();
-    var saving = new Samples();
+    var baseline = new Measurements();
+    var saving = new Measurements();
     long lost = 0;
     int saved = 0;
     for (int round = 0; round < (quick ? 3 : 7); round++) {
-      calm.add(generator.run(server, queries, quick ? 4 : 8, rate).p99());
+      baseline.add(generator.run(server, queries, quick ? 4 : 8, rate).p99());
       var ended = new AtomicBoolean();
       var saver = new FutureTask<>(() -> saveUntil(node, ended));
       Thread.ofVirtual().start(saver);
@@ -208,9 +208,9 @@ final class BackupBench implements Callable<Integer> {
         "RESULT backup case=queries qps=%.0f p99_us=%.0f p99_saving_us=%.0f ratio=%.2f lost=%d"
             + " backups=%d%n",
         rate,
-        calm.median(),
+        baseline.median(),
         saving.median(),
-        saving.median() / calm.median(),
+        saving.median() / baseline.median(),
         lost,
         saved);
   }

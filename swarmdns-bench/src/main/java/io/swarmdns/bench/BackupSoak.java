@@ -35,15 +35,15 @@ import picocli.CommandLine.ParentCommand;
 final class BackupSoak implements Callable<Integer> {
   private static final int NODES = 3;
   private static final int PACE_MILLIS = 20;
-  private static final int LIFE_MILLIS_MAX = 4_000;
-  private static final int DEATH_MILLIS_MAX = 1_000;
-  private static final long CALM_MILLIS = 3_000;
+  private static final int UPTIME_MILLIS_MAX = 4_000;
+  private static final int DOWNTIME_MILLIS_MAX = 1_000;
+  private static final long SETTLE_MILLIS = 3_000;
 
   /// An edit that is older is in two vaults, unless the machine is busy.
   private static final double LOST_SECONDS_MAX = 2;
 
   /// In the name of each zone; no file of a vault has it.
-  private static final String PLANTED = "planted";
+  private static final String PLAINTEXT_MARKER = "planted";
 
   private static final String BACKUP =
       "backup:\n  every: 10s\n  scrub-every: 1m\n"; // all the time, that is
@@ -52,7 +52,7 @@ final class BackupSoak implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--rounds", description = "default: ${DEFAULT-VALUE}")
   int rounds = 100;
@@ -63,8 +63,8 @@ final class BackupSoak implements Callable<Integer> {
   /// What a restored node has of a chain of edits.
   ///
   /// @param steps how many
-  /// @param whole whether none is missing between them
-  private record Risen(int steps, boolean whole) {}
+  /// @param isComplete whether none is missing between them
+  private record RestoredChain(int steps, boolean isComplete) {}
 
   @Override
   public Integer call() throws Exception {
@@ -72,46 +72,46 @@ final class BackupSoak implements Callable<Integer> {
     var random = new Random(seed);
     Path home = bench.freshDirectory("kills");
     var homes = new ArrayList<NodeHome>();
-    for (NodeHome each : bed.homes(bench, home, NODES + 1)) {
+    for (NodeHome each : testbed.homes(bench, home, NODES + 1)) {
       String region = homes.isEmpty() ? "eu" : "us";
       homes.add(each.withMore("  region: " + region + "\n" + BACKUP));
     }
     int right = 0;
-    try (var swarm = SwarmProcesses.found(bed.program(bench), homes.subList(0, NODES))) {
-      var recipient = BackupRecipient.make(bench.home().install(), swarm.node(0), home);
-      var _ = BackupRecipient.saveNow(swarm.node(0));
+    try (var cluster = SwarmProcesses.found(testbed.program(bench), homes.subList(0, NODES))) {
+      var recipient = BackupRecipient.make(bench.home().install(), cluster.node(0), home);
+      var _ = BackupRecipient.saveNow(cluster.node(0));
       for (int round = 1; round <= rounds; round++) {
-        right += isRight(swarm, homes.getLast(), recipient, round, random) ? 1 : 0;
+        right += runRound(cluster, homes.getLast(), recipient, round, random) ? 1 : 0;
       }
     }
     System.out.printf("RESULT backup-kills rounds=%d right=%d%n", rounds, right);
     return right == rounds ? 0 : 1;
   }
 
-  private boolean isRight(
-      SwarmProcesses swarm, NodeHome spare, BackupRecipient recipient, int round, Random random)
+  private boolean runRound(
+      SwarmProcesses cluster, NodeHome spare, BackupRecipient recipient, int round, Random random)
       throws IOException, StatusException, InterruptedException {
-    String origin = PLANTED + round + ".test.";
-    swarm.edit(RecordEdits.create(origin));
-    var writer = StepWriter.start(origin, swarm.admins(), PACE_MILLIS);
-    Thread.sleep(random.nextInt(LIFE_MILLIS_MAX));
-    var victim = swarm.node(random.nextInt(NODES));
+    String origin = PLAINTEXT_MARKER + round + ".test.";
+    cluster.edit(RecordEdits.create(origin));
+    var writer = StepWriter.start(origin, cluster.admins(), PACE_MILLIS);
+    Thread.sleep(random.nextInt(UPTIME_MILLIS_MAX));
+    var victim = cluster.node(random.nextInt(NODES));
     victim.kill();
-    Thread.sleep(random.nextInt(DEATH_MILLIS_MAX));
+    Thread.sleep(random.nextInt(DOWNTIME_MILLIS_MAX));
     victim.start();
-    Thread.sleep(CALM_MILLIS + random.nextInt(LIFE_MILLIS_MAX));
+    Thread.sleep(SETTLE_MILLIS + random.nextInt(UPTIME_MILLIS_MAX));
     long asked = System.nanoTime(); // before the other clock, so that none counts by rounding
-    double savedSeconds = secondsSinceSaved(survivors(swarm, victim), origin);
-    swarm.kill();
+    double savedSeconds = secondsSinceSaved(survivors(cluster, victim), origin);
+    cluster.kill();
     long killed = System.nanoTime();
     writer.abandon();
     int saved = stepsBefore(asked, savedSeconds, writer);
     int old = stepsBefore(killed, LOST_SECONDS_MAX, writer);
-    var vaults = swarm.nodes().stream().map(node -> node.home().vault()).toList();
-    boolean silent = !tells(vaults);
+    var vaults = cluster.nodes().stream().map(node -> node.home().vault()).toList();
+    boolean silent = !leaksPlaintext(vaults);
     boolean fromAll = round % 2 == 1;
-    var risen = rise(spare, recipient, fromAll ? vaults : List.of(any(vaults, random)), origin);
-    boolean right = silent && risen.whole && (!fromAll || risen.steps >= Math.max(saved, old));
+    var restored = restoreCluster(spare, recipient, fromAll ? vaults : List.of(any(vaults, random)), origin);
+    boolean right = silent && restored.isComplete && (!fromAll || restored.steps >= Math.max(saved, old));
     System.out.printf(
         Locale.ROOT,
         "RESULT backup-kills round=%d right=%b vaults=%d edits=%d called_saved=%d older_edits=%d"
@@ -122,18 +122,18 @@ final class BackupSoak implements Callable<Integer> {
         writer.steps(),
         saved,
         old,
-        risen.steps,
-        risen.whole,
+        restored.steps,
+        restored.isComplete,
         !silent);
-    for (NodeProcess node : swarm.nodes()) {
+    for (NodeProcess node : cluster.nodes()) {
       node.start();
     }
-    swarm.awaitWhole();
+    cluster.awaitWhole();
     return right;
   }
 
-  private static List<NodeProcess> survivors(SwarmProcesses swarm, NodeProcess victim) {
-    return swarm.nodes().stream().filter(node -> node != victim).toList();
+  private static List<NodeProcess> survivors(SwarmProcesses cluster, NodeProcess victim) {
+    return cluster.nodes().stream().filter(node -> node != victim).toList();
   }
 
   /// How long ago the last edits were made that some node calls saved.
@@ -158,11 +158,11 @@ final class BackupSoak implements Callable<Integer> {
     return vaults.get(random.nextInt(vaults.size()));
   }
 
-  private static boolean tells(List<Path> vaults) throws IOException {
+  private static boolean leaksPlaintext(List<Path> vaults) throws IOException {
     for (Path vault : vaults) {
       try (var files = Files.walk(vault)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(PLANTED)) {
+          if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(PLAINTEXT_MARKER)) {
             System.out.println("  WRONG: " + file + " tells of a zone");
             return true;
           }
@@ -173,19 +173,19 @@ final class BackupSoak implements Callable<Integer> {
   }
 
   /// Lets a swarm of one rise from some vaults.
-  private Risen rise(NodeHome home, BackupRecipient recipient, List<Path> vaults, String origin)
+  private RestoredChain restoreCluster(NodeHome home, BackupRecipient recipient, List<Path> vaults, String origin)
       throws IOException, InterruptedException {
     SwarmProcesses.empty(home.directory());
-    var program = BackupRecipient.knowing(bed.program(bench));
+    var program = BackupRecipient.knowing(testbed.program(bench));
     try (var node = NodeProcess.alone(program, home)) {
       var _ = node.restore(vaults, recipient.key(), "--incomplete");
       node.start();
       Await.until("the restored node is ready", SwarmProcesses.PATIENCE, node::isReady);
       if (!node.answers(origin)) {
-        return new Risen(0, true); // the zone is newer than what one vault has
+        return new RestoredChain(0, true); // the zone is newer than what one vault has
       }
       int steps = StepCheck.stepsAt(node, origin);
-      return new Risen(steps, StepCheck.isChain(node, origin, steps));
+      return new RestoredChain(steps, StepCheck.isChain(node, origin, steps));
     }
   }
 }

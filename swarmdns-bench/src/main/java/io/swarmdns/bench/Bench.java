@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
       CommitBench.class,
       UpdateBench.class,
       FailoverBench.class,
-      DetectBench.class,
+      FailureDetectionBench.class,
       JoinBench.class,
       RestoreBench.class,
       StartBench.class,
@@ -60,13 +60,13 @@ import picocli.CommandLine.Spec;
       RoutingBench.class,
       RelayBench.class,
       PartitionsSoak.class,
-      HostileSwarmSoak.class,
+      HostileClusterSoak.class,
       FaultsSoak.class,
       UpgradeSoak.class,
       BackupSoak.class,
-      DisastersSoak.class,
+      DisasterRecoverySoak.class,
       SteadySoak.class,
-      QuietSoak.class,
+      IdleSoak.class,
       OnCallSoak.class,
       DelayCommand.class,
       JmhBench.class,
@@ -128,7 +128,7 @@ public final class Bench implements Runnable {
       return new CommandLine.RunLast().execute(parsed);
     }
     try {
-      return new Beside(this, beside, turns).run(withoutBeside(arguments));
+      return new BuildComparison(this, beside, turns).run(withoutBeside(arguments));
     } catch (IOException e) {
       System.err.println(e.getMessage());
       return 1;
@@ -157,9 +157,9 @@ public final class Bench implements Runnable {
     throw new ParameterException(spec.commandLine(), "which benchmark?");
   }
 
-  BenchHome home() {
-    var home = BenchHome.of(Path.of("").toAbsolutePath());
-    return install == null ? home : new BenchHome(home.project(), install.toAbsolutePath());
+  BenchPaths home() {
+    var home = BenchPaths.of(Path.of("").toAbsolutePath());
+    return install == null ? home : new BenchPaths(home.project(), install.toAbsolutePath());
   }
 
   /// The port of the echo.
@@ -167,12 +167,12 @@ public final class Bench implements Runnable {
     return firstPort;
   }
 
-  int port(Contestant kind) {
+  int port(BenchServer kind) {
     return firstPort + kind.portOffset();
   }
 
   /// Writes a server's configuration for one zone, into an empty directory of its own.
-  Path configure(Contestant kind, BenchZone zone, Path zoneFile, Cookies cookies)
+  Path configure(BenchServer kind, BenchZone zone, Path zoneFile, CookieMode cookies)
       throws IOException {
     return kind.configure(zone, zoneFile, cookies, home().templates(), freshHome(kind), port(kind));
   }
@@ -189,25 +189,25 @@ public final class Bench implements Runnable {
   /// Starts a server on all cores and waits for its first answer.
   ///
   /// @param before the command that starts it, such as `env` with variables
-  RunningContestant start(Contestant kind, BenchZone zone, Path configuration, String... before)
+  BenchServerProcess start(BenchServer kind, BenchZone zone, Path configuration, String... before)
       throws IOException, InterruptedException {
     return start(kind, zone, configuration, () -> {}, before);
   }
 
   /// The same for a server that must be told something first.
-  RunningContestant start(
-      Contestant kind,
+  BenchServerProcess start(
+      BenchServer kind,
       BenchZone zone,
       Path configuration,
-      RunningContestant.FirstWords first,
+      BenchServerProcess.StartupAction first,
       String... before)
       throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(before));
     command.addAll(kind.command(home().install(), configuration));
-    return RunningContestant.start(kind, zone, configuration, port(kind), command, first);
+    return BenchServerProcess.start(kind, zone, configuration, port(kind), command, first);
   }
 
-  /// Unpacks another build's archive as [BenchHome#install] is this one's.
+  /// Unpacks another build's archive as [BenchPaths#install] is this one's.
   ///
   /// @param name of its directory
   Path unpack(Path archive, String name) throws IOException, InterruptedException {
@@ -220,7 +220,7 @@ public final class Bench implements Runnable {
   }
 
   /// An empty directory for a server's state.
-  Path freshHome(Contestant kind) throws IOException {
+  Path freshHome(BenchServer kind) throws IOException {
     return freshDirectory(kind.label());
   }
 

@@ -43,7 +43,7 @@ record BenchZone(
   static final int HOSTERS = 5000;
 
   /// What is measured unless others are asked for.
-  static final List<BenchZone> USUAL = List.of(HOSTER, TOP_LEVEL);
+  static final List<BenchZone> DEFAULTS = List.of(HOSTER, TOP_LEVEL);
 
   private static final List<BenchZone> ALL =
       List.of(HOSTER, TOP_LEVEL, LARGE_TOP_LEVEL, MANY_SMALL);
@@ -78,8 +78,8 @@ record BenchZone(
 
   /// The zone's file below the directory, made if it is not there yet. Those of many zones are
   /// beside the first one's.
-  Path file(Path directory, Signing signing) throws IOException, InterruptedException {
-    return signing == Signing.UNSIGNED ? plainFile(directory) : signedFile(directory, signing);
+  Path file(Path directory, SigningMode signing) throws IOException, InterruptedException {
+    return signing == SigningMode.UNSIGNED ? plainFile(directory) : signedFile(directory, signing);
   }
 
   /// The file of one of many zones.
@@ -150,7 +150,7 @@ record BenchZone(
   }
 
   /// The zone's file below the directory in signed form, made if it is not there yet.
-  private Path signedFile(Path directory, Signing signing)
+  private Path signedFile(Path directory, SigningMode signing)
       throws IOException, InterruptedException {
     Path file = directory.resolve(signing.label() + "-" + name).resolve(origin() + "zone");
     if (!Files.exists(file)) {

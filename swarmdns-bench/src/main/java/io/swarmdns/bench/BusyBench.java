@@ -32,7 +32,7 @@ final class BusyBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "3 turns of 4 seconds instead of 8 of 10")
   boolean quick;
@@ -44,49 +44,49 @@ final class BusyBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     int turns = quick ? 3 : 8;
     double seconds = quick ? 4 : 10;
     Path home = bench.freshDirectory("busy");
-    Path file = zone.file(bench.home().data(), Signing.UNSIGNED);
-    var homes = bed.homes(bench, home, 4);
-    try (var alone = startAlone(homes.getLast(), file);
-        var swarm = SwarmProcesses.found(bed.program(bench), homes.subList(0, 3))) {
-      swarm.node(0).admin().importZone(zone.origin(), file);
-      swarm.edit(RecordEdits.create(EDITED));
-      compare(swarm, alone, turns, seconds);
+    Path file = zone.file(bench.home().data(), SigningMode.UNSIGNED);
+    var homes = testbed.homes(bench, home, 4);
+    try (var standalone = startStandalone(homes.getLast(), file);
+        var cluster = SwarmProcesses.found(testbed.program(bench), homes.subList(0, 3))) {
+      cluster.node(0).admin().importZone(zone.origin(), file);
+      cluster.edit(RecordEdits.create(EDITED));
+      compare(cluster, standalone, turns, seconds);
     }
     return 0;
   }
 
-  private NodeProcess startAlone(NodeHome home, Path zoneFile)
+  private NodeProcess startStandalone(NodeHome home, Path zoneFile)
       throws IOException, InterruptedException {
     Path zones = Files.createDirectories(home.directory().resolve("zones"));
     Files.copy(zoneFile, zones.resolve(zoneFile.getFileName()));
     var node =
         NodeProcess.alone(
-            bed.program(bench), home.withMore("zones:\n  directory: \"" + zones + "\"\n"));
+            testbed.program(bench), home.withMore("zones:\n  directory: \"" + zones + "\"\n"));
     node.start();
     Await.until(
         "the node alone answers", SwarmProcesses.PATIENCE, () -> node.answers(zone.origin()));
     return node;
   }
 
-  private void compare(SwarmProcesses swarm, NodeProcess alone, int turns, double seconds)
+  private void compare(SwarmProcesses cluster, NodeProcess standalone, int turns, double seconds)
       throws IOException, InterruptedException {
     // A follower: it pays for answers and for what it applies, not for leading.
-    var leader = swarm.leader().orElseThrow(() -> new IOException("no leader"));
+    var leader = cluster.leader().orElseThrow(() -> new IOException("no leader"));
     var follower =
-        swarm.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
-    Path queries = Mix.MIXED.file(zone, bench.home().data());
+        cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
+    Path queries = QueryMix.MIXED.file(zone, bench.home().data());
     var generator = bench.home().loadGenerator();
     generator.run(follower.home().dns(), queries, WARM_UP_SECONDS, 0);
-    generator.run(alone.home().dns(), queries, WARM_UP_SECONDS, 0);
-    double rate = generator.rateAt(LOAD_SHARE, alone.home().dns(), queries, alone.pid());
-    var alonePerQuery = new Samples();
-    var swarmPerQuery = new Samples();
+    generator.run(standalone.home().dns(), queries, WARM_UP_SECONDS, 0);
+    double rate = generator.rateAt(LOAD_SHARE, standalone.home().dns(), queries, standalone.pid());
+    var alonePerQuery = new Measurements();
+    var swarmPerQuery = new Measurements();
     for (int turn = 0; turn < turns; turn++) {
-      alonePerQuery.add(microsPerQuery(alone, queries, seconds, rate));
+      alonePerQuery.add(microsPerQuery(standalone, queries, seconds, rate));
       try (var edits = SteadyEdits.start(leader, EDITED, editsPerSecond)) {
         swarmPerQuery.add(microsPerQuery(follower, queries, seconds, rate));
         edits.end();

@@ -31,13 +31,13 @@ final class CatalogBench implements Callable<Integer> {
   private static final String CATALOG = "catalog.test.";
   private static final String APEX =
       "$TTL 3600\n@ SOA ns.test. host.test. 1 14400 3600 1209600 300\n@ NS ns.test.\n";
-  private static final Duration PATIENCE = Duration.ofMinutes(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   @ParentCommand
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--members", description = "zones in the catalog; default: ${DEFAULT-VALUE}")
   int members = 100_000;
@@ -51,7 +51,7 @@ final class CatalogBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     Path home = bench.freshDirectory("catalog");
     var text = APEX + "version TXT 2\n" + lines(members, "m%1$d.zones PTR z%1$d.test.\n");
     var catalog = new ZoneFile(CATALOG, Files.writeString(home.resolve("catalog"), text));
@@ -63,15 +63,15 @@ final class CatalogBench implements Callable<Integer> {
                 "zone:\n  name: z%d.test.\n  zonefile: member\n" + NsdPrimary.ALLOW_TRANSFER));
     int port = FreePort.choose();
     try (var _ = RunningServer.start(primary, home, port, List.of(catalog));
-        var swarm =
-            SwarmProcesses.found(bed.program(bench, "-Xmx" + heap), bed.homes(bench, home, 3))) {
-      measure(swarm, "127.0.0.1:" + port);
+        var cluster =
+            SwarmProcesses.found(testbed.program(bench, "-Xmx" + heap), testbed.homes(bench, home, 3))) {
+      measure(cluster, "127.0.0.1:" + port);
     }
     return 0;
   }
 
-  private void measure(SwarmProcesses swarm, String primary) throws Exception {
-    var first = swarm.node(0).admin();
+  private void measure(SwarmProcesses cluster, String primary) throws Exception {
+    var first = cluster.node(0).admin();
     long term = first.status().getTerm();
     var source =
         FollowPrimariesRequest.newBuilder()
@@ -81,22 +81,22 @@ final class CatalogBench implements Callable<Integer> {
     first.once(
         admin -> admin.followCatalog(FollowCatalogRequest.newBuilder().setSource(source).build()));
     long begun = System.nanoTime();
-    long cpuMicros = swarm.cpuMicros();
-    Await.until("all nodes have all zones", PATIENCE, () -> haveAll(swarm));
+    long cpuMicros = cluster.cpuMicros();
+    Await.until("all nodes have all zones", TIMEOUT, () -> allNodesHaveAllZones(cluster));
     System.out.printf(
         Locale.ROOT,
         "RESULT catalog case=%d seconds=%.0f cpu_s=%.0f mb=%d leader_changes=%d%n",
         members,
         (System.nanoTime() - begun) / 1e9,
-        (swarm.cpuMicros() - cpuMicros) / 1e6,
-        ProcessMemory.kibibytes(swarm.node(0).pid(), "status", "VmRSS") >> 10,
+        (cluster.cpuMicros() - cpuMicros) / 1e6,
+        ProcessMemory.kibibytes(cluster.node(0).pid(), "status", "VmRSS") >> 10,
         first.status().getTerm() - term);
   }
 
-  private boolean haveAll(SwarmProcesses swarm) throws InterruptedException {
+  private boolean allNodesHaveAllZones(SwarmProcesses cluster) throws InterruptedException {
     Thread.sleep(Duration.ofSeconds(5));
     var zones =
-        swarm.nodes().stream()
+        cluster.nodes().stream()
             .map(node -> SwarmProcesses.status(node).map(SwarmStatus::getZones).orElse(0L))
             .toList();
     System.out.println("zones at the nodes: " + zones);

@@ -37,7 +37,7 @@ final class CommitBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "3 seconds each instead of 15; 100,000 records")
   boolean quick;
@@ -62,37 +62,37 @@ final class CommitBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     double seconds = quick ? 3 : 15;
     int imported = records >= 0 ? records : quick ? 100_000 : 1_000_000;
     Path home = bench.freshDirectory("commit");
     double sync = DiskSync.p50Millis(home, SYNCS);
     System.out.printf(
         Locale.ROOT, "the disk: 4 KiB appended and synced in %.2f ms (median)%n", sync);
-    var powerDns = noPeers ? PeerRates.NONE : PeerRates.powerDns(home, bench, writers, seconds);
-    var knot = noPeers ? PeerRates.NONE : PeerRates.knot(home, bench, writers, seconds);
-    try (var swarm = bed.found(bench, home, nodes)) {
-      swarm.edit(RecordEdits.create(ORIGIN));
-      measure(swarm, 8, Wait.COMMITTED, seconds); // compiles the code
+    var powerDns = noPeers ? PeerEditRates.NONE : PeerEditRates.powerDns(home, bench, writers, seconds);
+    var knot = noPeers ? PeerEditRates.NONE : PeerEditRates.knot(home, bench, writers, seconds);
+    try (var cluster = testbed.createCluster(bench, home, nodes)) {
+      cluster.edit(RecordEdits.create(ORIGIN));
+      measure(cluster, 8, Wait.COMMITTED, seconds); // compiles the code
       for (int count : writers) {
-        var committed = measure(swarm, count, Wait.COMMITTED, seconds);
-        var live = measure(swarm, count, Wait.LIVE, seconds);
+        var committed = measure(cluster, count, Wait.COMMITTED, seconds);
+        var live = measure(cluster, count, Wait.LIVE, seconds);
         print(count, committed, live, sync, powerDns.of(count), knot.of(count));
       }
-      swarm.awaitEqual(ORIGIN);
+      cluster.awaitEqual(ORIGIN);
       if (imported > 0) {
-        measureImport(swarm, home, imported, LARGE_ORIGIN, "import");
-        measureImport(swarm, home, imported, LARGE_AGAIN_ORIGIN, "import-again"); // code compiled
+        measureImport(cluster, home, imported, LARGE_ORIGIN, "import");
+        measureImport(cluster, home, imported, LARGE_AGAIN_ORIGIN, "import-again"); // code compiled
       }
     }
     return 0;
   }
 
   private static ClosedLoop.Outcome measure(
-      SwarmProcesses swarm, int count, Wait wait, double seconds)
+      SwarmProcesses cluster, int count, Wait wait, double seconds)
       throws IOException, InterruptedException {
 
-    try (var edits = new EditsAtNode(swarm.nodes().getLast(), ORIGIN, count, wait)) {
+    try (var edits = new EditsAtNode(cluster.nodes().getLast(), ORIGIN, count, wait)) {
       return ClosedLoop.run(edits.writers(), seconds);
     }
   }
@@ -134,17 +134,17 @@ final class CommitBench implements Callable<Integer> {
   }
 
   private static void measureImport(
-      SwarmProcesses swarm, Path home, int records, String origin, String name) throws Exception {
+      SwarmProcesses cluster, Path home, int records, String origin, String name) throws Exception {
     Path file = home.resolve("large.zone");
     writeLarge(file, records);
     long begun = System.nanoTime();
-    swarm.nodes().getLast().admin().importZone(origin, file);
+    cluster.nodes().getLast().admin().importZone(origin, file);
     double seconds = (System.nanoTime() - begun) / 1e9;
     System.out.printf(
         Locale.ROOT, "a zone of %d records is live on all after %.1f s%n", records, seconds);
     System.out.printf(
         Locale.ROOT, "RESULT commit case=%s-%d live_s=%.2f%n", name, records, seconds);
-    swarm.awaitEqual(origin);
+    cluster.awaitEqual(origin);
     Files.delete(file);
   }
 

@@ -47,7 +47,7 @@ final class DeletionBench implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     boolean linear = true;
     for (var order : Order.values()) {
       var _ = microsPerName(order, names); // warms up the JIT compiler

@@ -26,7 +26,7 @@ final class EditBench implements Callable<Integer> {
   private static final double RELOAD_SECONDS = 6;
 
   private static final long RELOAD_DELAY_MILLIS = 500;
-  private static final double FOLD_LOOK_SECONDS = 2;
+  private static final double FOLD_POLL_SECONDS = 2;
 
   @ParentCommand
   @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -51,18 +51,18 @@ final class EditBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     rounds = rounds > 0 ? rounds : quick ? 3 : 5;
-    Path queries = Mix.MIXED.file(zone, bench.home().data());
-    Path home = bench.freshHome(Contestant.OURS);
+    Path queries = QueryMix.MIXED.file(zone, bench.home().data());
+    Path home = bench.freshHome(BenchServer.OURS);
     var small = new SmallZones(Files.createDirectories(home.resolve("zones")), RELOADED_ZONES);
     small.write(1);
     try (var server = start(home, small.directory())) {
       server.pinToFirstCore();
       var load = new SteadyLoad(bench.home().loadGenerator(), server.port(), queries);
       warmUp(load, server);
-      var figures = new EditFigures();
-      var rates = new Samples();
+      var figures = new EditBenchResults();
+      var rates = new Measurements();
       for (int round = 0; round < rounds; round++) {
         double rate = rate(load, server, rates);
         measureEdits(server, load, rate, figures);
@@ -74,36 +74,36 @@ final class EditBench implements Callable<Integer> {
         small.requireServed(server.port(), generation);
       }
       figures.print(zone.name(), rates.median(), editsPerSecond, RELOADED_ZONES);
-      return figures.allRight() ? 0 : 1;
+      return figures.passed() ? 0 : 1;
     }
   }
 
-  private RunningContestant start(Path home, Path directory)
+  private BenchServerProcess start(Path home, Path directory)
       throws IOException, InterruptedException {
-    Path original = zone.file(bench.home().data(), Signing.UNSIGNED);
+    Path original = zone.file(bench.home().data(), SigningMode.UNSIGNED);
     Path zoneFile = directory.resolve(original.getFileName());
     Files.copy(original, zoneFile);
-    int port = bench.port(Contestant.OURS);
+    int port = bench.port(BenchServer.OURS);
     Path templates = bench.home().templates();
     Path configuration =
-        Contestant.OURS.configure(zone, zoneFile, Cookies.IGNORED, templates, home, port);
+        BenchServer.OURS.configure(zone, zoneFile, CookieMode.IGNORED, templates, home, port);
     var command = EditServer.command(configuration, port, zone);
-    return RunningContestant.start(Contestant.OURS, zone, configuration, port, command, () -> {});
+    return BenchServerProcess.start(BenchServer.OURS, zone, configuration, port, command, () -> {});
   }
 
   /// Has the answering of unedited and of edited zones compiled, which a node that starts from its
   /// recording (`swarmdnsd prepare`) has at once; this one runs in a process of its own kind.
-  private void warmUp(SteadyLoad load, RunningContestant server)
+  private void warmUp(SteadyLoad load, BenchServerProcess server)
       throws IOException, InterruptedException {
-    load.flatOut(WARM_UP_SECONDS);
+    load.saturate(WARM_UP_SECONDS);
     load.during(
         load.rateAt(loadShare, server.pid()),
         WARM_UP_SECONDS,
-        () -> server.tell("edit " + editsPerSecond + " " + WARM_UP_SECONDS / 2));
+        () -> server.sendCommand("edit " + editsPerSecond + " " + WARM_UP_SECONDS / 2));
   }
 
   /// What takes the share of the core now: a virtual machine's speed changes from minute to minute.
-  private double rate(SteadyLoad load, RunningContestant server, Samples rates)
+  private double rate(SteadyLoad load, BenchServerProcess server, Measurements rates)
       throws IOException, InterruptedException {
     double rate = load.rateAt(loadShare, server.pid());
     rates.add(rate);
@@ -112,40 +112,40 @@ final class EditBench implements Callable<Integer> {
   }
 
   private void measureEdits(
-      RunningContestant server, SteadyLoad load, double rate, EditFigures figures)
+      BenchServerProcess server, SteadyLoad load, double rate, EditBenchResults figures)
       throws IOException, InterruptedException {
     double seconds = quick ? 4 : 25;
-    figures.calm(load.during(rate, seconds, () -> ""));
-    figures.edited(
-        load.during(rate, seconds, () -> server.tell("edit " + editsPerSecond + " " + seconds)));
+    figures.addBaseline(load.during(rate, seconds, () -> ""));
+    figures.addEditRound(
+        load.during(rate, seconds, () -> server.sendCommand("edit " + editsPerSecond + " " + seconds)));
   }
 
   /// Folding a large zone takes longer than anybody knows before.
   private static void measureFold(
-      RunningContestant server, SteadyLoad load, double rate, EditFigures figures)
+      BenchServerProcess server, SteadyLoad load, double rate, EditBenchResults figures)
       throws IOException, InterruptedException {
-    var folding = new FutureTask<>(() -> server.tell("fold"));
+    var folding = new FutureTask<>(() -> server.sendCommand("fold"));
     Thread.ofVirtual().start(folding);
     while (!folding.isDone()) {
-      figures.whileFolding(load.during(rate, FOLD_LOOK_SECONDS, () -> "").queries());
+      figures.addFoldQueries(load.during(rate, FOLD_POLL_SECONDS, () -> "").queries());
     }
     try {
-      figures.folded(folding.get());
+      figures.addFoldResult(folding.get());
     } catch (ExecutionException e) {
       throw new IOException(e.getCause());
     }
   }
 
   private static void measureReload(
-      RunningContestant server, SteadyLoad load, double rate, EditFigures figures)
+      BenchServerProcess server, SteadyLoad load, double rate, EditBenchResults figures)
       throws IOException, InterruptedException {
-    figures.reloaded(
+    figures.addReloadRound(
         load.during(
             rate,
             RELOAD_SECONDS,
             () -> {
               TimeUnit.MILLISECONDS.sleep(RELOAD_DELAY_MILLIS);
-              return server.tell("reload");
+              return server.sendCommand("reload");
             }));
   }
 }

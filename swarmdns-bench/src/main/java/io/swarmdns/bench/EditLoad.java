@@ -79,7 +79,7 @@ final class EditLoad {
       throw new IllegalStateException("refused: " + refused.errors());
     }
     if (host) {
-      look(edit, begun, outcome);
+      verifyByQuery(edit, begun, outcome);
     }
   }
 
@@ -104,8 +104,8 @@ final class EditLoad {
   }
 
   /// Asks for a host's address; without EDNS it is the end of the answer.
-  private void look(RRsetEdit edit, long begun, Outcome outcome) throws IOException {
-    var answer = client.ask(new Question(edit.owner().toString(), Question.A).message());
+  private void verifyByQuery(RRsetEdit edit, long begun, Outcome outcome) throws IOException {
+    var answer = client.ask(new BenchQuery(edit.owner().toString(), BenchQuery.A).message());
     if (answer.isEmpty()) {
       outcome.unanswered++;
       return;

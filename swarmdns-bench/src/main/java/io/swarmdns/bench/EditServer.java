@@ -48,13 +48,13 @@ final class EditServer {
       node.start();
       var edits = new EditLoad(node.store(), zone, client);
       for (var line = commands.readLine(); line != null; line = commands.readLine()) {
-        System.out.println(obey(line.split(" ", -1), node, configuration, edits));
+        System.out.println(execute(line.split(" ", -1), node, configuration, edits));
       }
     }
     Logging.close();
   }
 
-  private static String obey(
+  private static String execute(
       String[] command, Node node, Configuration configuration, EditLoad edits)
       throws IOException, InterruptedException {
     return switch (command[0]) {

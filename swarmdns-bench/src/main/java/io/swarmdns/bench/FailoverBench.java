@@ -29,7 +29,7 @@ final class FailoverBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "10 kills, 3 power cuts")
   boolean quick;
@@ -44,7 +44,7 @@ final class FailoverBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     int kills = rounds >= 0 ? rounds : quick ? 10 : 100;
     int cuts = powerCuts >= 0 ? powerCuts : quick ? 3 : 20;
     boolean right = true;
@@ -59,8 +59,8 @@ final class FailoverBench implements Callable<Integer> {
 
   private boolean kill(int count) throws IOException, InterruptedException {
     Path home = bench.freshDirectory("failover");
-    try (var swarm = bed.found(bench, home, 3)) {
-      return repeat("kill", swarm, new Blow.LeaderKill(), count);
+    try (var cluster = testbed.createCluster(bench, home, 3)) {
+      return repeat("kill", cluster, new Blow.LeaderKill(), count);
     }
   }
 
@@ -73,32 +73,32 @@ final class FailoverBench implements Callable<Integer> {
     Path home = bench.freshDirectory("powercut");
     try (var cut = new PowerCut(bench.home().powerCut())) {
       var homes = new ArrayList<NodeHome>();
-      for (NodeHome each : bed.homes(bench, home, 3)) {
+      for (NodeHome each : testbed.homes(bench, home, 3)) {
         homes.add(cut.onItsOwnDisk(each));
       }
-      try (var swarm = SwarmProcesses.found(bed.program(bench), homes)) {
-        return repeat("power-cut", swarm, cut, count);
+      try (var cluster = SwarmProcesses.found(testbed.program(bench), homes)) {
+        return repeat("power-cut", cluster, cut, count);
       }
     }
   }
 
-  private static boolean repeat(String name, SwarmProcesses swarm, Blow blow, int count)
+  private static boolean repeat(String name, SwarmProcesses cluster, Blow fault, int count)
       throws IOException, InterruptedException {
     var all = new ArrayList<BlowRound.Outcome>();
     for (int round = 1; round <= count; round++) {
       try {
-        var outcome = BlowRound.run(swarm, blow, round);
+        var outcome = BlowRound.run(cluster, fault, round);
         all.add(outcome);
-        tell(name, round, outcome);
+        printRound(name, round, outcome);
       } catch (IOException e) {
-        throw new IOException(name + " " + round + ":\n" + swarm.logTails(), e);
+        throw new IOException(name + " " + round + ":\n" + cluster.logTails(), e);
       }
     }
     print(name, all);
     return all.stream().allMatch(BlowRound.Outcome::isRight);
   }
 
-  private static void tell(String name, int round, BlowRound.Outcome outcome) {
+  private static void printRound(String name, int round, BlowRound.Outcome outcome) {
     System.out.printf(
         Locale.ROOT,
         "%s %d: %d edits, %d lost, %d doubled; no edit for %.0f ms; %d of %d queries lost%n",
@@ -114,7 +114,7 @@ final class FailoverBench implements Callable<Integer> {
   }
 
   private static void print(String name, List<BlowRound.Outcome> all) {
-    var gaps = new Samples();
+    var gaps = new Measurements();
     all.forEach(outcome -> gaps.add(outcome.gapMillis()));
     System.out.printf(
         Locale.ROOT,

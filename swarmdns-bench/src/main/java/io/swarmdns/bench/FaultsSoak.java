@@ -43,7 +43,7 @@ final class FaultsSoak implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--nodes", description = "of the swarm, at least 3; default: ${DEFAULT-VALUE}")
   int nodes = 3;
@@ -74,13 +74,13 @@ final class FaultsSoak implements Callable<Integer> {
   @Nullable Path sum;
 
   /// An empty directory for nodes with small disks, whatever an earlier run has left there.
-  static Path emptied(Bench bench, String name) throws IOException, InterruptedException {
+  static Path resetDirectory(Bench bench, String name) throws IOException, InterruptedException {
     SmallDisk.unmountBelow(bench.home().servers().resolve(name));
     return bench.freshDirectory(name);
   }
 
   /// The same with less of the machine for each node.
-  static Program modest(Program program) {
+  static Program lightweight(Program program) {
     return program.behind(List.of("env", "SWARMDNS_JAVA_OPTS=" + JAVA_OPTIONS));
   }
 
@@ -97,14 +97,14 @@ final class FaultsSoak implements Callable<Integer> {
     }
     System.out.printf(
         "%d faults at %d nodes in %d groups, with --seed %d%n", count, nodes, groups, seed);
-    try (var _ = OrderlyEnd.begin();
+    try (var _ = GracefulShutdown.install();
         var network = Namespaces.make(nodes)) {
       var run =
           new FaultRun(
-              modest(bed.program(bench)),
+              lightweight(testbed.program(bench)),
               network,
-              bed.ports(bench),
-              emptied(bench, "faults"),
+              testbed.ports(bench),
+              resetDirectory(bench, "faults"),
               groups);
       var result = run.run(List.copyOf(kinds), count, seed);
       System.out.println(result);

@@ -27,7 +27,7 @@ final class HosterBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(
       names = "--zones",
@@ -56,7 +56,7 @@ final class HosterBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     for (int count : counts) {
       Path home = bench.freshDirectory("hoster").toAbsolutePath();
       var zones = new HostedZones(count, RECORDS);
@@ -64,16 +64,16 @@ final class HosterBench implements Callable<Integer> {
       var peers =
           noPeers
               ? Map.<String, String>of()
-              : new HosterPeers(zones, home, bench.firstPort + 20).figures();
-      var program = bed.program(bench, java);
-      var homes = bed.homes(bench, home, 4);
-      try (var swarm = SwarmProcesses.found(program, homes.subList(0, 3))) {
+              : new HosterBaselines(zones, home, bench.firstPort + 20).measure();
+      var program = testbed.program(bench, java);
+      var homes = testbed.homes(bench, home, 4);
+      try (var cluster = SwarmProcesses.found(program, homes.subList(0, 3))) {
         Path swarmctl = bench.home().install().resolve("bin/swarmctl");
-        var day = new HosterDay(swarm, zones, home, swarmctl, peers, new AtomicInteger());
-        day.allZones(byCalls);
+        var day = new HosterWorkload(cluster, zones, home, swarmctl, peers, new AtomicInteger());
+        day.measureBulkOperations(byCalls);
         if (seconds > 0) {
-          day.smallBesideBulk();
-          day.customers(seconds, () -> swarm.prepare(program, homes.getLast()).start());
+          day.measureSmallEditsDuringBulk();
+          day.measureChurn(seconds, () -> cluster.prepare(program, homes.getLast()).start());
           day.spread();
         }
       }

@@ -58,18 +58,18 @@ final class HostileBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
-    Path queries = Mix.POSITIVE.file(ZONE, bench.home().data());
+    IdleMachineCheck.warnIfBusy();
+    Path queries = QueryMix.POSITIVE.file(ZONE, bench.home().data());
     Path flood = bench.freshDirectory("hostile-packets").resolve("queries");
     writeFlood(queries, flood);
     Path configuration =
         bench.configure(
-            Contestant.OURS,
+            BenchServer.OURS,
             ZONE,
-            ZONE.file(bench.home().data(), Signing.UNSIGNED),
-            Cookies.IGNORED);
+            ZONE.file(bench.home().data(), SigningMode.UNSIGNED),
+            CookieMode.IGNORED);
     bench.append("silent", configuration);
-    try (var server = bench.start(Contestant.OURS, ZONE, configuration)) {
+    try (var server = bench.start(BenchServer.OURS, ZONE, configuration)) {
       server.pinToFirstCore();
       return measure(server.port(), queries, flood) ? 0 : 1;
     }
@@ -78,19 +78,19 @@ final class HostileBench implements Callable<Integer> {
   private boolean measure(int port, Path queries, Path flood)
       throws IOException, InterruptedException {
     var generator = bench.home().loadGenerator();
-    var _ = generator.flatOut(port, queries, WARM_UP_SECONDS);
+    var _ = generator.saturate(port, queries, WARM_UP_SECONDS);
     var _ = generator.run(port, flood, WARM_UP_SECONDS, allPerSecond());
     double seconds = quick ? 2 : 20;
-    var alone = new Samples();
-    var flooded = new Samples();
+    var alone = new Measurements();
+    var flooded = new Measurements();
     long hostile = 0;
     long lost = 0;
     long wrong = 0;
     int closed = 0;
     for (int turn = 0; turn < TURNS; turn++) {
       alone.add(generator.run(port, queries, seconds, QUERIES).p99());
-      try (var first = SilentConnections.open(bench.home().silent(), port, SILENT);
-          var second = SilentConnections.open(bench.home().silent(), port, SILENT)) {
+      try (var first = IdleConnections.open(bench.home().silent(), port, SILENT);
+          var second = IdleConnections.open(bench.home().silent(), port, SILENT)) {
         TimeUnit.SECONDS.sleep(REST_SECONDS);
         var outcome = generator.run(port, flood, seconds, allPerSecond());
         flooded.add(outcome.p99());

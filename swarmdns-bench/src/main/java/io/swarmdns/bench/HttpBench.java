@@ -39,7 +39,7 @@ final class HttpBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--zones", description = "in the list; default: ${DEFAULT-VALUE}")
   int zones = 200_000;
@@ -48,7 +48,7 @@ final class HttpBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     Path home = bench.freshDirectory("http").toAbsolutePath();
     int port = bench.firstPort + 20;
     var hosted = new HostedZones(zones, 0);
@@ -58,26 +58,26 @@ final class HttpBench implements Callable<Integer> {
         doh: {enabled: true, addresses: ["127.0.0.1:%d"], tls: always}
         """
             .formatted(port, port + 1);
-    try (var swarm =
+    try (var cluster =
         SwarmProcesses.found(
-            bed.program(bench, "-Xmx1g"),
-            List.of(bed.homes(bench, home, 1).getFirst().withMore(configuration)))) {
-      hosted.create(swarm);
+            testbed.program(bench, "-Xmx1g"),
+            List.of(testbed.homes(bench, home, 1).getFirst().withMore(configuration)))) {
+      hosted.create(cluster);
       var key =
-          swarm
+          cluster
               .node(0)
               .admin()
               .soon()
               .createApiKey(
                   ApiKey.newBuilder().setName("bench").setLevel(AdminPolicy.Level.EDITOR).build());
-      try (var edits = new ApiEdits(port, key.getSecret())) {
-        edits.begin();
+      try (var edits = new PdnsApiEditClient(port, key.getSecret())) {
+        edits.createZone();
         var _ = patches(edits, WRITERS.getFirst(), WARM_UP_SECONDS);
         measure("ours", edits, home);
       }
       var _ = queries(port + 1, hosted.origin(0), WARM_UP_SECONDS);
-      swarm.node(0).pin("0");
-      note("doh", "ours_qps", queries(port + 1, hosted.origin(0), SECONDS));
+      cluster.node(0).pin("0");
+      addResult("doh", "ours_qps", queries(port + 1, hosted.origin(0), SECONDS));
     }
     measureBind(home, port + 2, hosted);
     for (var backend : PowerDnsServer.Backend.values()) {
@@ -90,17 +90,17 @@ final class HttpBench implements Callable<Integer> {
     return 0;
   }
 
-  private void measure(String server, ApiEdits edits, Path home)
+  private void measure(String server, PdnsApiEditClient edits, Path home)
       throws IOException, InterruptedException {
     for (int writers : WRITERS) {
-      note("patch-" + writers, server + "_eps", patches(edits, writers, SECONDS));
+      addResult("patch-" + writers, server + "_eps", patches(edits, writers, SECONDS));
     }
     for (var turn : List.of("list-", "list-again-")) {
-      note(turn + zones, server + "_s", edits.listSeconds(zones, home.resolve("list")));
+      addResult(turn + zones, server + "_s", edits.listSeconds(zones, home.resolve("list")));
     }
   }
 
-  private static double patches(ApiEdits edits, int writers, int seconds)
+  private static double patches(PdnsApiEditClient edits, int writers, int seconds)
       throws IOException, InterruptedException {
     return ClosedLoop.run(IntStream.range(0, writers).mapToObj(edits::writer).toList(), seconds)
         .perSecond();
@@ -128,7 +128,7 @@ final class HttpBench implements Callable<Integer> {
             home.resolve("named.log"),
             List.of("taskset", "-c", "0", named, "-g", "-n1", "-c" + configuration))) {
       bind.await(() -> queries(port, hosted.origin(0), 1));
-      note("doh", "bind_qps", queries(port, hosted.origin(0), SECONDS));
+      addResult("doh", "bind_qps", queries(port, hosted.origin(0), SECONDS));
     }
   }
 
@@ -155,7 +155,7 @@ final class HttpBench implements Callable<Integer> {
     return Double.parseDouble(answered.group(1)) / seconds;
   }
 
-  private void note(String name, String figure, double value) {
+  private void addResult(String name, String figure, double value) {
     var text = String.format(Locale.ROOT, " %s=%.2f", figure, value);
     System.out.println(name + ":" + text);
     results.merge(name, text, String::concat);

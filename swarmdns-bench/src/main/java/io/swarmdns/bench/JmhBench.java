@@ -19,7 +19,7 @@ final class JmhBench implements Callable<Integer> {
   String[] zones = {"135k", "2100k"};
 
   @Option(names = "--mix", split = ",", description = "default: all")
-  Mix[] mixes = Mix.values();
+  QueryMix[] mixes = QueryMix.values();
 
   @Option(
       names = "--threads",

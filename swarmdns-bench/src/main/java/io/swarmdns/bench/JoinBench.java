@@ -36,7 +36,7 @@ final class JoinBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "100,000 records instead of 1,000,000")
   boolean quick;
@@ -46,21 +46,21 @@ final class JoinBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     int count = records >= 0 ? records : quick ? 100_000 : 1_000_000;
     Path home = bench.freshDirectory("join");
     Path file = home.resolve("large.zone");
     CommitBench.writeLarge(file, count);
-    var homes = bed.homes(bench, home, 4);
-    try (var swarm = SwarmProcesses.found(bed.program(bench), homes.subList(0, 3))) {
-      swarm.edit(RecordEdits.create(EDITED));
-      swarm.node(0).admin().importZone(LARGE, file);
-      var before = During.of(swarm.nodes(), () -> Thread.sleep(quick ? 5_000 : 20_000));
-      var fourth = swarm.prepare(bed.program(bench), homes.getLast());
-      var others = swarm.nodes().subList(0, 3);
-      var seconds = new Samples();
-      var meanwhile = During.of(others, () -> seconds.add(startAndAwait(fourth)));
-      swarm.awaitEqual(LARGE);
+    var homes = testbed.homes(bench, home, 4);
+    try (var cluster = SwarmProcesses.found(testbed.program(bench), homes.subList(0, 3))) {
+      cluster.edit(RecordEdits.create(EDITED));
+      cluster.node(0).admin().importZone(LARGE, file);
+      var before = LoadResult.of(cluster.nodes(), () -> Thread.sleep(quick ? 5_000 : 20_000));
+      var fourth = cluster.prepare(testbed.program(bench), homes.getLast());
+      var others = cluster.nodes().subList(0, 3);
+      var seconds = new Measurements();
+      var meanwhile = LoadResult.of(others, () -> seconds.add(startAndAwait(fourth)));
+      cluster.awaitEqual(LARGE);
       print(count, seconds.max(), before, meanwhile);
     }
     return 0;
@@ -76,7 +76,7 @@ final class JoinBench implements Callable<Integer> {
     return (System.nanoTime() - begun) / 1e9;
   }
 
-  private static void print(int count, double readySeconds, During before, During meanwhile) {
+  private static void print(int count, double readySeconds, LoadResult before, LoadResult meanwhile) {
     System.out.printf(
         Locale.ROOT,
         "%d records: READY after %.1f s. Meanwhile at the others 99 %% of queries within %.0f µs"
@@ -108,14 +108,14 @@ final class JoinBench implements Callable<Integer> {
   /// What queries and edits at some nodes have met while something went on.
   ///
   /// @param queryP99Micros at the worst of the nodes
-  private record During(double queryP99Micros, long lostQueries, SteadyEdits.Figures edits) {
+  private record LoadResult(double queryP99Micros, long lostQueries, SteadyEdits.Figures edits) {
     /// Something that takes its time.
     @FunctionalInterface
     interface Work {
       void run() throws IOException, InterruptedException;
     }
 
-    static During of(List<NodeProcess> nodes, Work work) throws IOException, InterruptedException {
+    static LoadResult of(List<NodeProcess> nodes, Work work) throws IOException, InterruptedException {
       var streams = new ArrayList<PacedQueries>();
       for (NodeProcess node : nodes) {
         streams.add(PacedQueries.start(node.home().dns(), List.of(LARGE), QUERIES_PER_SECOND));
@@ -132,7 +132,7 @@ final class JoinBench implements Callable<Integer> {
         p99 = Math.max(p99, outcome.p99Micros());
         lost += outcome.lost();
       }
-      return new During(p99, lost, edited);
+      return new LoadResult(p99, lost, edited);
     }
   }
 }

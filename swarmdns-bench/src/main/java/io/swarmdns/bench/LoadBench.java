@@ -36,24 +36,24 @@ final class LoadBench implements Callable<Integer> {
       names = "--server",
       split = ",",
       description = "of ${COMPLETION-CANDIDATES}; default: the first three")
-  List<Contestant> servers = Contestant.USUAL;
+  List<BenchServer> servers = BenchServer.DEFAULTS;
 
   /// What the rounds have measured of one server.
-  private record Measured(Samples seconds, Samples mebibytes, Samples peak) {
+  private record Measured(Measurements seconds, Measurements mebibytes, Measurements peak) {
     Measured() {
-      this(new Samples(), new Samples(), new Samples());
+      this(new Measurements(), new Measurements(), new Measurements());
     }
   }
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
-    Path file = zone.file(bench.home().data(), Signing.UNSIGNED);
-    Map<Contestant, Measured> measured = new EnumMap<>(Contestant.class);
-    var restart = new Samples();
+    IdleMachineCheck.warnIfBusy();
+    Path file = zone.file(bench.home().data(), SigningMode.UNSIGNED);
+    Map<BenchServer, Measured> measured = new EnumMap<>(BenchServer.class);
+    var restart = new Measurements();
     for (int round = 0; round < (quick ? 3 : 5); round++) {
-      for (Contestant kind : servers) {
-        Path configuration = bench.configure(kind, zone, file, Cookies.IGNORED);
+      for (BenchServer kind : servers) {
+        Path configuration = bench.configure(kind, zone, file, CookieMode.IGNORED);
         var of = measured.computeIfAbsent(kind, _ -> new Measured());
         try (var server = bench.start(kind, zone, configuration)) {
           of.seconds.add(server.startSeconds());
@@ -61,7 +61,7 @@ final class LoadBench implements Callable<Integer> {
           of.mebibytes.add((double) server.memoryMebibytes());
           of.peak.add((double) server.peakMebibytes());
         }
-        if (kind == Contestant.OURS) {
+        if (kind == BenchServer.OURS) {
           try (var server = bench.start(kind, zone, configuration)) {
             restart.add(server.startSeconds());
           }
@@ -72,7 +72,7 @@ final class LoadBench implements Callable<Integer> {
     return 0;
   }
 
-  private void print(Map<Contestant, Measured> measured, double restartSeconds) {
+  private void print(Map<BenchServer, Measured> measured, double restartSeconds) {
     System.out.printf("%n%s records%n", zone.name());
     System.out.printf("  %-6s %14s %10s %10s%n", "", "first answer", "memory", "at most");
     var result = new StringBuilder();
@@ -94,13 +94,13 @@ final class LoadBench implements Callable<Integer> {
               seconds,
               mebibytes,
               peak));
-      if (entry.getKey() != Contestant.OURS) {
+      if (entry.getKey() != BenchServer.OURS) {
         bestSeconds = Math.min(bestSeconds, seconds);
         bestMebibytes = Math.min(bestMebibytes, mebibytes);
         bestPeak = Math.min(bestPeak, peak);
       }
     }
-    var ours = Objects.requireNonNull(measured.get(Contestant.OURS));
+    var ours = Objects.requireNonNull(measured.get(BenchServer.OURS));
     System.out.printf(Locale.ROOT, "  ours, started again: %.2f s%n", restartSeconds);
     if (measured.size() > 1) {
       result.append(

@@ -25,7 +25,7 @@ record LoadGenerator(Path program, int sockets) {
   private static final int PROBES = 5;
 
   /// A share that is so near to the wanted one is good enough.
-  private static final double MISS_MAX = 0.05;
+  private static final double RATE_TOLERANCE = 0.05;
 
   /// Of what is answered flat out: where to begin.
   private static final double PROBE_SHARE = 0.3;
@@ -51,7 +51,7 @@ record LoadGenerator(Path program, int sockets) {
       double p999) {}
 
   /// Asks as fast as the server answers.
-  Outcome flatOut(int port, Path queries, double seconds) throws IOException, InterruptedException {
+  Outcome saturate(int port, Path queries, double seconds) throws IOException, InterruptedException {
     return run(port, queries, seconds, 0);
   }
 
@@ -95,7 +95,7 @@ record LoadGenerator(Path program, int sockets) {
       throws IOException, InterruptedException {
     double rate = run(server, queries, PROBE_SECONDS, 0).qps() * PROBE_SHARE;
     double miss = 1;
-    for (int probe = 0; probe < PROBES && Math.abs(miss) > MISS_MAX; probe++) {
+    for (int probe = 0; probe < PROBES && Math.abs(miss) > RATE_TOLERANCE; probe++) {
       var before = clock.now();
       var _ = run(server, queries, PROBE_SECONDS, rate);
       double wanted = share * PROBE_SECONDS * 1e6 / clock.now().minus(before).micros();

@@ -44,18 +44,18 @@ final class OnCallSoak implements Callable<Integer> {
       System.err.println("SKIPPED: " + missing.get());
       return 0;
     }
-    Path home = FaultsSoak.emptied(bench, "oncall");
+    Path home = FaultsSoak.resetDirectory(bench, "oncall");
     Path install = bench.home().install();
-    try (var _ = OrderlyEnd.begin();
-        var swarm =
+    try (var _ = GracefulShutdown.install();
+        var cluster =
             new WatchedSwarm(home, from == null ? install : bench.unpack(from, "oncall-from"))) {
       System.out.println("the nodes' files are in " + home);
       if (minutes == 0) {
-        return new MishapRun(swarm, until).run(faults) ? 0 : 1;
+        return new MishapRun(cluster, until).run(faults) ? 0 : 1;
       }
       Path large = home.resolve("large.zone");
       CommitBench.writeLarge(large, LARGE_RECORDS);
-      return new OrdinaryWork(swarm, install, large).run(Duration.ofMinutes(minutes)) ? 0 : 1;
+      return new OrdinaryWork(cluster, install, large).run(Duration.ofMinutes(minutes)) ? 0 : 1;
     }
   }
 }

@@ -45,7 +45,7 @@ final class PartitionsSoak implements Callable<Integer> {
   private static final double REFUSAL_SECONDS_MAX = 2;
 
   /// After a cut, until the node that is cut off must know: longer than a leader's patience.
-  private static final long KNOWS_MILLIS = 3_000;
+  private static final long DETECTION_MILLIS = 3_000;
 
   private static final long ATTEMPT_MILLIS = 10_000;
   private static final int LOSS_PERCENT = 30;
@@ -55,7 +55,7 @@ final class PartitionsSoak implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--rounds", description = "of each kind; default: ${DEFAULT-VALUE}")
   int rounds = 3;
@@ -88,7 +88,7 @@ final class PartitionsSoak implements Callable<Integer> {
   }
 
   private int number;
-  private boolean right = true;
+  private boolean passed = true;
 
   @Override
   public Integer call() throws Exception {
@@ -99,63 +99,63 @@ final class PartitionsSoak implements Callable<Integer> {
     }
     try (var network = Namespaces.make(NODES)) {
       if (!EnumSet.of(Case.REGIONS).containsAll(cases)) {
-        try (var swarm = found(network)) {
-          attack(swarm, network);
+        try (var cluster = createCluster(network)) {
+          attack(cluster, network);
         }
       }
       if (cases.contains(Case.REGIONS)) {
-        right &= new RegionsSoak(bench, bed, network, minutes).run();
+        passed &= new RegionsSoak(bench, testbed, network, minutes).run();
       }
     }
-    return right ? 0 : 1;
+    return passed ? 0 : 1;
   }
 
-  private SwarmProcesses found(Namespaces network) throws IOException, InterruptedException {
+  private SwarmProcesses createCluster(Namespaces network) throws IOException, InterruptedException {
     Path home = bench.freshDirectory("partitions");
     var homes = new ArrayList<NodeHome>();
     for (int i = 1; i <= NODES; i++) {
-      homes.add(NodeHome.of("n" + i, network.address(i), bed.ports(bench), home.resolve("n" + i)));
+      homes.add(NodeHome.of("n" + i, network.address(i), testbed.ports(bench), home.resolve("n" + i)));
     }
     return SwarmProcesses.found(
-        homes, each -> bed.program(bench).behind(network.inside(homes.indexOf(each) + 1)));
+        homes, each -> testbed.program(bench).behind(network.inside(homes.indexOf(each) + 1)));
   }
 
-  private void attack(SwarmProcesses swarm, Namespaces network)
+  private void attack(SwarmProcesses cluster, Namespaces network)
       throws IOException, InterruptedException {
     try {
-      swarm.edit(RecordEdits.create(ORIGIN));
+      cluster.edit(RecordEdits.create(ORIGIN));
       if (cases.contains(Case.CUTS)) {
-        cuts(swarm, network);
+        partitions(cluster, network);
       }
       if (cases.contains(Case.FREEZE)) {
-        repeat("freeze", swarm, new Freeze(freezeSeconds));
+        repeat("freeze", cluster, new Freeze(freezeSeconds));
       }
       if (cases.contains(Case.LOSS)) {
-        loss(swarm, network);
+        packetLoss(cluster, network);
       }
       if (cases.contains(Case.RESTART)) {
-        restart(swarm);
+        restart(cluster);
       }
     } catch (IOException e) {
-      throw new IOException(swarm.logTails(), e);
+      throw new IOException(cluster.logTails(), e);
     }
   }
 
-  private void cuts(SwarmProcesses swarm, Namespaces network)
+  private void partitions(SwarmProcesses cluster, Namespaces network)
       throws IOException, InterruptedException {
-    for (var whom : Cut.Whom.values()) {
-      refusal(swarm, network, whom);
+    for (var target : Cut.Whom.values()) {
+      checkMinorityRejectsEdits(cluster, network, target);
       for (var direction : Namespaces.Direction.values()) {
-        repeat("cut-" + whom + "-" + direction, swarm, new Cut(network, whom, direction));
+        repeat("cut-" + target + "-" + direction, cluster, new Cut(network, target, direction));
       }
     }
   }
 
-  private void repeat(String name, SwarmProcesses swarm, Blow blow)
+  private void repeat(String name, SwarmProcesses cluster, Blow fault)
       throws IOException, InterruptedException {
     for (int round = 1; round <= rounds; round++) {
-      var outcome = BlowRound.run(swarm, blow, ++number);
-      right &= outcome.isRight();
+      var outcome = BlowRound.run(cluster, fault, ++number);
+      passed &= outcome.isRight();
       System.out.printf(
           Locale.ROOT,
           "RESULT partitions case=%s edits=%d lost_edits=%d doubled_edits=%d wrong=%d gap_ms=%.0f"
@@ -173,13 +173,13 @@ final class PartitionsSoak implements Callable<Integer> {
   }
 
   /// A node that is cut off answers, and says clearly and soon that it takes no edits.
-  private void refusal(SwarmProcesses swarm, Namespaces network, Cut.Whom whom)
+  private void checkMinorityRejectsEdits(SwarmProcesses cluster, Namespaces network, Cut.Whom target)
       throws IOException, InterruptedException {
-    var cut = new Cut(network, whom, Namespaces.Direction.BOTH);
-    var leaderBefore = swarm.leader();
-    cut.strike(swarm);
-    TimeUnit.MILLISECONDS.sleep(KNOWS_MILLIS);
-    var node = cutOff(swarm, whom, leaderBefore.orElseThrow());
+    var cut = new Cut(network, target, Namespaces.Direction.BOTH);
+    var leaderBefore = cluster.leader();
+    cut.strike(cluster);
+    TimeUnit.MILLISECONDS.sleep(DETECTION_MILLIS);
+    var node = isolatedNode(cluster, target, leaderBefore.orElseThrow());
     long begun = System.nanoTime();
     var outcome =
         Attempt.at(
@@ -190,37 +190,37 @@ final class PartitionsSoak implements Callable<Integer> {
             && refused.getKind() == Refused.Kind.NO_LEADER
             && refused.getProblemsCount() > 0;
     boolean answers = node.answers(ORIGIN);
-    right &= clear && answers && seconds <= REFUSAL_SECONDS_MAX;
+    passed &= clear && answers && seconds <= REFUSAL_SECONDS_MAX;
     System.out.println("the node that is cut off says: " + outcome);
     System.out.printf(
         Locale.ROOT,
         "RESULT partitions case=refusal-%s refused_s=%.2f clear=%s answers=%s%n",
-        whom.name().toLowerCase(Locale.ROOT),
+        target.name().toLowerCase(Locale.ROOT),
         seconds,
         clear,
         answers);
-    cut.mend(swarm);
-    swarm.awaitWhole();
-    swarm.awaitEqual(ORIGIN);
+    cut.mend(cluster);
+    cluster.awaitWhole();
+    cluster.awaitEqual(ORIGIN);
   }
 
   /// As [Cut.Whom] has chosen it.
-  private static NodeProcess cutOff(SwarmProcesses swarm, Cut.Whom whom, NodeProcess leaderBefore) {
-    return whom == Cut.Whom.LEADER
+  private static NodeProcess isolatedNode(SwarmProcesses cluster, Cut.Whom target, NodeProcess leaderBefore) {
+    return target == Cut.Whom.LEADER
         ? leaderBefore
-        : swarm.nodes().stream()
+        : cluster.nodes().stream()
             .filter(node -> !node.equals(leaderBefore))
             .findFirst()
             .orElseThrow();
   }
 
-  private void loss(SwarmProcesses swarm, Namespaces network)
+  private void packetLoss(SwarmProcesses cluster, Namespaces network)
       throws IOException, InterruptedException {
     for (int node = 1; node <= NODES; node++) {
       network.lose(node, LOSS_PERCENT);
     }
-    try (var edits = SteadyEdits.start(swarm.node(1), ORIGIN, EDITS_PER_SECOND)) {
-      int falseDeaths = Sightings.falseDeaths(swarm, Math.min(minutes, 1) * 60);
+    try (var edits = SteadyEdits.start(cluster.node(1), ORIGIN, EDITS_PER_SECOND)) {
+      int falsePositives = Sightings.falseDeaths(cluster, Math.min(minutes, 1) * 60);
       var figures = edits.end();
       System.out.printf(
           Locale.ROOT,
@@ -231,21 +231,21 @@ final class PartitionsSoak implements Callable<Integer> {
           figures.failed(),
           figures.p50Millis(),
           figures.p99Millis(),
-          falseDeaths);
+          falsePositives);
     }
     for (int node = 1; node <= NODES; node++) {
       network.heal(node);
     }
-    swarm.awaitWhole();
-    swarm.awaitEqual(ORIGIN);
+    cluster.awaitWhole();
+    cluster.awaitEqual(ORIGIN);
   }
 
   /// Each node answers from its disk when no other is there.
-  private static void restart(SwarmProcesses swarm) throws IOException, InterruptedException {
-    for (NodeProcess node : swarm.nodes()) {
+  private static void restart(SwarmProcesses cluster) throws IOException, InterruptedException {
+    for (NodeProcess node : cluster.nodes()) {
       node.kill();
     }
-    for (NodeProcess node : swarm.nodes()) {
+    for (NodeProcess node : cluster.nodes()) {
       long begun = System.nanoTime();
       node.start();
       Await.until(
@@ -259,11 +259,11 @@ final class PartitionsSoak implements Callable<Integer> {
           (System.nanoTime() - begun) / 1e9);
       node.kill();
     }
-    for (NodeProcess node : swarm.nodes()) {
+    for (NodeProcess node : cluster.nodes()) {
       node.start();
     }
-    swarm.awaitWhole();
-    swarm.awaitEqual(ORIGIN);
+    cluster.awaitWhole();
+    cluster.awaitEqual(ORIGIN);
     System.out.println("RESULT partitions case=restart-all equal=true");
   }
 }

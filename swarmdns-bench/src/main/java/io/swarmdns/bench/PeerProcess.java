@@ -20,14 +20,14 @@ record PeerProcess(Process process, Path log) implements AutoCloseable {
 
   /// Tries until it works.
   @FunctionalInterface
-  interface Trial {
+  interface Probe {
     void run() throws IOException, InterruptedException;
   }
 
   /// Waits until a first edit works.
   ///
   /// @throws IOException when none does, with the log
-  void await(Trial trial) throws IOException, InterruptedException {
+  void await(Probe trial) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
     while (true) {
       try {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// PowerDNS with a database and its HTTP API. Each edit is one transaction that is made durable.
-record PowerDnsServer(PeerProcess process, ApiEdits edits) implements AutoCloseable {
+record PowerDnsServer(PeerProcess process, PdnsApiEditClient edits) implements AutoCloseable {
 
   static final Program SERVER = new Program("pdns_server", "pdns-server pdns-backend-sqlite3");
   static final Program UTILITY = new Program("pdnsutil", "pdns-server");
@@ -51,8 +51,8 @@ record PowerDnsServer(PeerProcess process, ApiEdits edits) implements AutoClosea
     var server =
         new PowerDnsServer(
             PeerProcess.start(home.resolve("log"), List.of(SERVER.path(), directory)),
-            new ApiEdits(port + 1, "bench"));
-    server.process.await(server.edits::begin);
+            new PdnsApiEditClient(port + 1, "bench"));
+    server.process.await(server.edits::createZone);
     return server;
   }
 

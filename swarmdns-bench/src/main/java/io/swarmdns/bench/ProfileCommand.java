@@ -25,7 +25,7 @@ final class ProfileCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin BusyServer busy = new BusyServer();
+  @Mixin ProfilingWorkload busy = new ProfilingWorkload();
 
   @Option(names = "--seconds", description = "how long; default: ${DEFAULT-VALUE}")
   int seconds = 5;
@@ -36,11 +36,11 @@ final class ProfileCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Path configuration = busy.configure(bench);
-    try (var server = bench.start(Contestant.OURS, busy.zone, configuration)) {
+    try (var server = bench.start(BenchServer.OURS, busy.zone, configuration)) {
       var load = busy.warmUp(bench, server);
       Path samples = configuration.resolveSibling("perf.data");
       var recorder = record(server.pid(), samples);
-      var outcome = load.flatOut(seconds);
+      var outcome = load.saturate(seconds);
       recorder.waitFor();
       System.out.printf(
           Locale.ROOT,

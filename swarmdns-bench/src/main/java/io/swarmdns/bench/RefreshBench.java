@@ -40,22 +40,22 @@ final class RefreshBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--zones", description = "with a silent primary; default: ${DEFAULT-VALUE}")
   int zones = 5_000;
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     Path home = bench.freshDirectory("refresh");
     var text = "@ 60 SOA ns.test. host.test. 1 4h 1h 2w 5m\n@ 60 NS ns.test.\n";
     var zone = new ZoneFile(ZONE, Files.writeString(home.resolve("zone"), text));
     int port = FreePort.choose();
     var silent = new ArrayList<DatagramSocket>();
     try (var _ = RunningServer.start(new NsdPrimary(""), home, port, List.of(zone));
-        var swarm = bed.found(bench, home, 1)) {
-      var admin = swarm.node(0).admin();
+        var cluster = testbed.createCluster(bench, home, 1)) {
+      var admin = cluster.node(0).admin();
       var primary =
           FollowPrimariesRequest.newBuilder().setOrigin(ZONE).addAddresses("127.0.0.1:" + port);
       admin.once(stub -> stub.followPrimaries(primary.setMustBeNew(true).build()));
@@ -83,9 +83,9 @@ final class RefreshBench implements Callable<Integer> {
     }
   }
 
-  private static Samples refreshMillis(NodeAdmin admin) throws StatusException {
+  private static Measurements refreshMillis(NodeAdmin admin) throws StatusException {
     var zone = ZoneRequest.newBuilder().setOrigin(ZONE).build();
-    var millis = new Samples();
+    var millis = new Measurements();
     for (int round = 0; round < ROUNDS; round++) {
       long startNanos = System.nanoTime();
       long request = admin.soon().refreshZone(zone).getSource().getAsked();

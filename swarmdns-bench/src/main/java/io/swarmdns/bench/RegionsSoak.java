@@ -26,13 +26,13 @@ final class RegionsSoak {
   private static final int EDITS_PER_SECOND = 20;
 
   private final Bench bench;
-  private final SwarmBed bed;
+  private final ClusterTestbed testbed;
   private final Namespaces network;
   private final double minutes;
 
-  RegionsSoak(Bench bench, SwarmBed bed, Namespaces network, double minutes) {
+  RegionsSoak(Bench bench, ClusterTestbed testbed, Namespaces network, double minutes) {
     this.bench = bench;
-    this.bed = bed;
+    this.testbed = testbed;
     this.network = network;
     this.minutes = minutes;
   }
@@ -51,10 +51,10 @@ final class RegionsSoak {
       for (int node = 1; node <= NODES; node++) {
         homes.add(home(node, home.resolve("n" + node)));
       }
-      try (var swarm =
+      try (var cluster =
           SwarmProcesses.found(
-              homes, each -> bed.program(bench).behind(network.inside(homes.indexOf(each) + 1)))) {
-        return measure(swarm);
+              homes, each -> testbed.program(bench).behind(network.inside(homes.indexOf(each) + 1)))) {
+        return measure(cluster);
       }
     } finally {
       proxies.forEach(Process::destroy);
@@ -66,7 +66,7 @@ final class RegionsSoak {
         "n" + node,
         ADVERTISED + node,
         network.address(node),
-        bed.ports(bench),
+        testbed.ports(bench),
         directory,
         directory.resolve("data"),
         "  region: r" + node + "\n  profile: wan\n");
@@ -90,7 +90,7 @@ final class RegionsSoak {
       // To itself without a delay: nodes know themselves by the address that others use, too.
       double delay = other == node ? 0 : roundTripMillis(node, other) / 2;
       for (int i = 0; i < PORTS; i++) {
-        int port = bed.ports(bench).control() + i;
+        int port = testbed.ports(bench).control() + i;
         command.add("%s,%s,%d,%s".formatted(advertised, network.address(other), port, delay));
       }
     }
@@ -107,27 +107,27 @@ final class RegionsSoak {
     return one == NODES || other == NODES ? FAR_MILLIS : NEAR_MILLIS;
   }
 
-  private boolean measure(SwarmProcesses swarm) throws IOException, InterruptedException {
+  private boolean measure(SwarmProcesses cluster) throws IOException, InterruptedException {
     try {
-      swarm.edit(RecordEdits.create(ORIGIN));
-      try (var edits = SteadyEdits.start(swarm.node(1), ORIGIN, EDITS_PER_SECOND)) {
-        int falseDeaths = Sightings.falseDeaths(swarm, minutes * 60);
+      cluster.edit(RecordEdits.create(ORIGIN));
+      try (var edits = SteadyEdits.start(cluster.node(1), ORIGIN, EDITS_PER_SECOND)) {
+        int falsePositives = Sightings.falseDeaths(cluster, minutes * 60);
         var figures = edits.end();
         System.out.printf(
             Locale.ROOT,
             "RESULT partitions case=regions-20-80 minutes=%.1f false_deaths=%d edits=%d failed=%d"
                 + " commit_p50_ms=%.0f commit_p99_ms=%.0f%n",
             minutes,
-            falseDeaths,
+            falsePositives,
             figures.edits(),
             figures.failed(),
             figures.p50Millis(),
             figures.p99Millis());
-        swarm.awaitEqual(ORIGIN);
-        return falseDeaths == 0 && figures.failed() == 0;
+        cluster.awaitEqual(ORIGIN);
+        return falsePositives == 0 && figures.failed() == 0;
       }
     } catch (IOException e) {
-      throw new IOException(swarm.logTails(), e);
+      throw new IOException(cluster.logTails(), e);
     }
   }
 }

@@ -29,8 +29,8 @@ final class RelayBench implements Callable<Integer> {
   private static final int GROUPS = 8;
   private static final int COPIES = 3;
   private static final int ZONES = 64;
-  private static final List<Trouble> TROUBLES = List.of(Trouble.values());
-  private static final String AT_RANDOM = "relay:\n  compared-peers: 1\n";
+  private static final List<Trouble> FAULTS = List.of(Trouble.values());
+  private static final String RANDOM_ROUTING = "relay:\n  compared-peers: 1\n";
 
   /// What can be measured.
   enum Part {
@@ -48,7 +48,7 @@ final class RelayBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "phases of 3 seconds instead of 10")
   boolean quick;
@@ -67,22 +67,22 @@ final class RelayBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     double seconds = quick ? 3 : 10;
-    boolean troubles = parts.contains(Part.TROUBLE);
-    if (troubles || parts.contains(Part.FLOOD)) {
-      var trails = measure("trails", "", parts, seconds);
+    boolean withFaults = parts.contains(Part.TROUBLE);
+    if (withFaults || parts.contains(Part.FLOOD)) {
+      var pheromone = measure("trails", "", parts, seconds);
       var random =
-          troubles ? measure("random", AT_RANDOM, EnumSet.of(Part.TROUBLE), seconds) : trails;
-      for (int i = 0; i < trails.size(); i++) {
-        compare(TROUBLES.get(i), trails.get(i), random.get(i));
+          withFaults ? measure("random", RANDOM_ROUTING, EnumSet.of(Part.TROUBLE), seconds) : pheromone;
+      for (int i = 0; i < pheromone.size(); i++) {
+        compare(FAULTS.get(i), pheromone.get(i), random.get(i));
       }
     }
     if (parts.contains(Part.COST)) {
-      new RelayCost(bench, bed).measure(seconds);
+      new RelayCost(bench, testbed).measure(seconds);
     }
     if (parts.contains(Part.MOVES)) {
-      new MovesUnderLoad(bench, bed, perSecond).measure(quick);
+      new RebalanceUnderLoad(bench, testbed, perSecond).measure(quick);
     }
     return 0;
   }
@@ -92,25 +92,25 @@ final class RelayBench implements Callable<Integer> {
       throws IOException, StatusException, InterruptedException {
     Path home = bench.freshDirectory("relay-" + name);
     List<NodeHome> homes =
-        bed.crowdedHomes(bench, home, NODES).stream().map(each -> each.withMore(more)).toList();
-    try (var swarm = SwarmProcesses.found(bed.modestProgram(bench), homes)) {
-      var zones = PlacedZones.make(swarm, GROUPS, COPIES, ZONES, home);
-      swarm.awaitCalm();
+        testbed.oversubscribedHomes(bench, home, NODES).stream().map(each -> each.withMore(more)).toList();
+    try (var cluster = SwarmProcesses.found(testbed.lightweightProgram(bench), homes)) {
+      var zones = PlacedZones.make(cluster, GROUPS, COPIES, ZONES, home);
+      cluster.awaitCalm();
       var outcomes = new ArrayList<Trouble.Outcome>();
-      for (Trouble trouble : wanted.contains(Part.TROUBLE) ? TROUBLES : List.<Trouble>of()) {
-        outcomes.add(trouble.befall(swarm, swarm.node(NODES - 1), zones, perSecond, seconds));
-        swarm.awaitWhole();
-        zones.awaitAnswers(swarm);
+      for (Trouble fault : wanted.contains(Part.TROUBLE) ? FAULTS : List.<Trouble>of()) {
+        outcomes.add(fault.befall(cluster, cluster.node(NODES - 1), zones, perSecond, seconds));
+        cluster.awaitWhole();
+        zones.awaitAnswers(cluster);
       }
       if (wanted.contains(Part.FLOOD)) {
-        new RelayFlood(bench.home().loadGenerator(), swarm, zones, home).measure(seconds);
+        new RelayFlood(bench.home().loadGenerator(), cluster, zones, home).measure(seconds);
       }
       return outcomes;
     }
   }
 
-  private static void compare(Trouble trouble, Trouble.Outcome ours, Trouble.Outcome random) {
-    String name = trouble.name().toLowerCase(Locale.ROOT);
+  private static void compare(Trouble fault, Trouble.Outcome ours, Trouble.Outcome random) {
+    String name = fault.name().toLowerCase(Locale.ROOT);
     System.out.printf(
         Locale.ROOT,
         "RESULT relay case=%s lost_first_s=%d lost_after_1s=%d p99_before_us=%.0f"

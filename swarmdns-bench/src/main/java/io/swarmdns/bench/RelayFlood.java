@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// and the flood, all others share the first one, with their clients.
 ///
 /// @param home for the flood's queries
-record RelayFlood(LoadGenerator generator, SwarmProcesses swarm, PlacedZones zones, Path home) {
+record RelayFlood(LoadGenerator generator, SwarmProcesses cluster, PlacedZones zones, Path home) {
   private static final double FLOOD_PER_SECOND = 200_000;
   private static final int CLIENTS_PER_SECOND = 500;
   private static final int TURNS = 5;
@@ -24,8 +24,8 @@ record RelayFlood(LoadGenerator generator, SwarmProcesses swarm, PlacedZones zon
   private static final String SECOND_CORE = "1";
 
   void measure(double seconds) throws IOException, InterruptedException {
-    var flooded = swarm.node(swarm.nodes().size() - 1);
-    var others = swarm.nodes().subList(0, swarm.nodes().size() - 1);
+    var flooded = cluster.node(cluster.nodes().size() - 1);
+    var others = cluster.nodes().subList(0, cluster.nodes().size() - 1);
     flooded.pin(SECOND_CORE);
     for (NodeProcess node : others) {
       node.pin(FIRST_CORE);
@@ -44,7 +44,7 @@ record RelayFlood(LoadGenerator generator, SwarmProcesses swarm, PlacedZones zon
       sent += flood(flooded, queries, seconds).sent();
       streams.forEach(PacedQueries::nextPhase);
     }
-    tell(streams, sent / (TURNS * seconds));
+    report(streams, sent / (TURNS * seconds));
     Tool.pinThisProcess(FIRST_CORE + "," + SECOND_CORE);
   }
 
@@ -53,7 +53,7 @@ record RelayFlood(LoadGenerator generator, SwarmProcesses swarm, PlacedZones zon
     return generator.flood(node.home().dns(), queries, seconds, FLOOD_PER_SECOND);
   }
 
-  private static void tell(ArrayList<PacedQueries> streams, double sentPerSecond)
+  private static void report(ArrayList<PacedQueries> streams, double sentPerSecond)
       throws InterruptedException {
     var phases = new ArrayList<PacedQueries.Outcome>();
     for (PacedQueries stream : streams) {
@@ -66,8 +66,8 @@ record RelayFlood(LoadGenerator generator, SwarmProcesses swarm, PlacedZones zon
         }
       }
     }
-    var quiet = new Samples();
-    var flooded = new Samples();
+    var quiet = new Measurements();
+    var flooded = new Measurements();
     long lost = 0;
     for (int i = 0; i < 2 * TURNS; i++) {
       (i % 2 == 0 ? quiet : flooded).add(phases.get(i).p99Micros());

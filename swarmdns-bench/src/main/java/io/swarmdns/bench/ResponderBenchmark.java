@@ -68,7 +68,7 @@ public class ResponderBenchmark {
       "SIGNED_NSEC",
       "COOKIES"
     })
-    Mix mix = Mix.MIXED;
+    QueryMix mix = QueryMix.MIXED;
 
     /// Whether one client's answers are counted, which both event loops then write down.
     @Param("false")
@@ -81,7 +81,7 @@ public class ResponderBenchmark {
     /// Loads the zone and the queries.
     @Setup
     public void prepare() throws IOException, InterruptedException {
-      var home = BenchHome.of(Path.of("").toAbsolutePath());
+      var home = BenchPaths.of(Path.of("").toAbsolutePath());
       var benchZone = BenchZone.named(zone);
       Path file = benchZone.file(home.data(), mix.signing());
       var reader = new ZoneFileReader(file.toAbsolutePath().resolveSibling("."));

@@ -35,7 +35,7 @@ final class RestoreBench implements Callable<Integer> {
   private static final int RECORDS_PER_ZONE = 100;
   private static final int PACE_MILLIS = 20;
   private static final long EDITING_MILLIS = 5_000;
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /// Zones that are asked for until one is answered.
   private static final int PROBES = 16;
@@ -44,7 +44,7 @@ final class RestoreBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "100,000 records instead of 1,000,000")
   boolean quick;
@@ -58,27 +58,27 @@ final class RestoreBench implements Callable<Integer> {
   /// @param texts of all zones but the edited one
   /// @param edits acknowledged more than a second before the end
   /// @param lastEdits acknowledged after that
-  private record Left(
+  private record SurvivingBackup(
       Path vault, BackupRecipient recipient, ZoneTexts texts, int edits, int lastEdits) {}
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     int count = records >= 0 ? records : quick ? 100_000 : 1_000_000;
     var zones = new HostedZones(Math.max(1, count / RECORDS_PER_ZONE), RECORDS_PER_ZONE);
     Path home = bench.freshDirectory("restore");
-    var homes = bed.homes(bench, home, 4);
-    var left = loseSwarm(zones, homes.subList(0, 3), home);
-    return rise(zones, left, homes.getLast()) ? 0 : 1;
+    var homes = testbed.homes(bench, home, 4);
+    var left = destroyCluster(zones, homes.subList(0, 3), home);
+    return restoreCluster(zones, left, homes.getLast()) ? 0 : 1;
   }
 
-  private Left loseSwarm(HostedZones zones, List<NodeHome> homes, Path directory)
+  private SurvivingBackup destroyCluster(HostedZones zones, List<NodeHome> homes, Path directory)
       throws IOException, StatusException, InterruptedException {
     Path vault = directory.resolve("vault");
-    try (var swarm = SwarmProcesses.found(bed.program(bench), homes)) {
-      zones.create(swarm);
-      swarm.edit(RecordEdits.create(EDITED));
-      var first = swarm.node(0);
+    try (var cluster = SwarmProcesses.found(testbed.program(bench), homes)) {
+      zones.create(cluster);
+      cluster.edit(RecordEdits.create(EDITED));
+      var first = cluster.node(0);
       var recipient = BackupRecipient.make(bench.home().install(), first, directory);
       long begun = System.nanoTime();
       var saved = BackupRecipient.saveNow(first).getFirst();
@@ -90,9 +90,9 @@ final class RestoreBench implements Callable<Integer> {
           (System.nanoTime() - begun) / 1e9,
           saved.getBytes() / 1e6);
       var texts = ZoneTexts.of(first, zones.origins());
-      var writer = StepWriter.start(EDITED, swarm.admins(), PACE_MILLIS);
+      var writer = StepWriter.start(EDITED, cluster.admins(), PACE_MILLIS);
       Thread.sleep(EDITING_MILLIS);
-      swarm.kill();
+      cluster.kill();
       long killed = System.nanoTime();
       writer.abandon();
       long[] acknowledged = writer.acknowledged();
@@ -100,16 +100,16 @@ final class RestoreBench implements Callable<Integer> {
       while (early < acknowledged.length && killed - acknowledged[early] > 1e9) {
         early++;
       }
-      Files.move(swarm.nodes().getLast().home().vault(), vault);
-      swarm.deleteData();
-      return new Left(vault, recipient, texts, early, acknowledged.length - early);
+      Files.move(cluster.nodes().getLast().home().vault(), vault);
+      cluster.deleteData();
+      return new SurvivingBackup(vault, recipient, texts, early, acknowledged.length - early);
     }
   }
 
   /// @return whether all of it is there
-  private boolean rise(HostedZones zones, Left left, NodeHome home)
+  private boolean restoreCluster(HostedZones zones, SurvivingBackup left, NodeHome home)
       throws IOException, InterruptedException {
-    var program = BackupRecipient.knowing(bed.program(bench));
+    var program = BackupRecipient.knowing(testbed.program(bench));
     try (var node = NodeProcess.alone(program, home)) {
       long begun = System.nanoTime();
       System.out.print(node.restore(left.vault, left.recipient.key()));
@@ -117,15 +117,15 @@ final class RestoreBench implements Callable<Integer> {
       long started = System.nanoTime();
       node.start();
       Await.until(
-          "a zone is answered", PATIENCE, () -> zones.answered(home.dns(), zones.some(PROBES)) > 0);
+          "a zone is answered", TIMEOUT, () -> zones.answered(home.dns(), zones.some(PROBES)) > 0);
       double first = secondsSince(started);
       var all = IntStream.range(0, zones.count()).boxed().toList();
       Await.until(
           "all zones are answered",
-          PATIENCE,
+          TIMEOUT,
           () -> zones.answered(home.dns(), all) == zones.count());
       double last = secondsSince(started);
-      Await.until("it is ready", PATIENCE, node::isReady);
+      Await.until("it is ready", TIMEOUT, node::isReady);
       int different = left.texts.differentAt(node);
       int edits = StepCheck.stepsAt(node, EDITED);
       int missing = Math.max(0, left.edits - edits);

@@ -23,17 +23,17 @@ final class ServeCommand implements Callable<Integer> {
   BenchZone zone;
 
   @Option(names = "--signing", description = "of ${COMPLETION-CANDIDATES}; default: unsigned")
-  Signing signing = Signing.UNSIGNED;
+  SigningMode signing = SigningMode.UNSIGNED;
 
   @Option(names = "--server", description = "of ${COMPLETION-CANDIDATES}; default: ours")
-  Contestant kind = Contestant.OURS;
+  BenchServer kind = BenchServer.OURS;
 
   @Override
   public Integer call() throws Exception {
     var data = bench.home().data();
     var zoneFile = zone.file(data, signing);
     try (var server =
-        bench.start(kind, zone, bench.configure(kind, zone, zoneFile, Cookies.ANSWERED))) {
+        bench.start(kind, zone, bench.configure(kind, zone, zoneFile, CookieMode.ANSWERED))) {
       server.pinToFirstCore();
       System.out.printf(
           "%s answers for %s on 127.0.0.1 port %d (process %d)%n",

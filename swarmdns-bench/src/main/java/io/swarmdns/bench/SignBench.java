@@ -41,16 +41,16 @@ final class SignBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     var zone = quick ? BenchZone.HOSTER : BenchZone.TOP_LEVEL;
-    Path file = zone.file(bench.home().data(), Signing.UNSIGNED).toAbsolutePath();
-    var others = List.of(OtherSigner.values()).stream().filter(OtherSigner::isHere).toList();
+    Path file = zone.file(bench.home().data(), SigningMode.UNSIGNED).toAbsolutePath();
+    var others = List.of(ThirdPartySigner.values()).stream().filter(ThirdPartySigner::isInstalled).toList();
     for (var algorithm : algorithms) {
       Map<String, SigningTime> times = new LinkedHashMap<>();
       for (var other : others) {
         times.put(other.label(), other.sign(zone, file, algorithm, home()));
       }
-      var command = OurSigner.command(zone, file, algorithm, EDIT_SECONDS);
+      var command = SwarmdnsSigner.command(zone, file, algorithm, EDIT_SECONDS);
       var ours = KeyValues.parse(Tool.run(home(), command.toArray(String[]::new)));
       print(zone, algorithm, ours, times);
     }
@@ -70,8 +70,8 @@ final class SignBench implements Callable<Integer> {
         "RESULT sign case=zone algorithm=%d records=%d%s%s%n",
         algorithm.number(),
         zone.records(),
-        figures("s", "ratio", ours, others, SigningTime::seconds),
-        figures("cpu_s", "cpu_ratio", ours, others, SigningTime::cpuSeconds));
+        formatResults("s", "ratio", ours, others, SigningTime::seconds),
+        formatResults("cpu_s", "cpu_ratio", ours, others, SigningTime::cpuSeconds));
     System.out.printf(
         Locale.ROOT,
         "RESULT sign case=resign algorithm=%d resign_per_second=%.0f edits_per_second=%.0f%n",
@@ -81,7 +81,7 @@ final class SignBench implements Callable<Integer> {
   }
 
   /// @param ratio names the best of the others' figures divided by ours: above 1 ours is better
-  private static String figures(
+  private static String formatResults(
       String unit,
       String ratio,
       KeyValues ours,

@@ -50,22 +50,22 @@ final class SignedBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     Path home = bench.freshDirectory("signed");
     Path text = home.resolve("text");
     CommitBench.writeLarge(text, EDITED_RECORDS);
-    try (var swarm = bed.found(bench, home, 1)) {
-      var node = swarm.node(0);
+    try (var cluster = testbed.createCluster(bench, home, 1)) {
+      var node = cluster.node(0);
       node.admin().importZone(UNSIGNED, text);
       sign(node, SIGNED, text);
       for (int writers : List.of(1, 64)) {
         edits(node, writers);
       }
-      swarm.edit(RecordEdits.remove(SIGNED));
+      cluster.edit(RecordEdits.remove(SIGNED));
       refresh(node, BenchZone.HOSTER);
     }
     return 0;
@@ -89,8 +89,8 @@ final class SignedBench implements Callable<Integer> {
 
   private static void edits(NodeProcess node, int writers)
       throws IOException, InterruptedException {
-    var signed = new Samples();
-    var unsigned = new Samples();
+    var signed = new Measurements();
+    var unsigned = new Measurements();
     for (int round = 0; round < ROUNDS; round++) {
       signed.add(editsPerSecond(node, SIGNED, writers));
       unsigned.add(editsPerSecond(node, UNSIGNED, writers));
@@ -113,15 +113,15 @@ final class SignedBench implements Callable<Integer> {
 
   /// The node has one core, the load generator the other.
   private void refresh(NodeProcess node, BenchZone zone) throws Exception {
-    sign(node, zone.origin(), zone.file(bench.home().data(), Signing.UNSIGNED));
-    Path queries = Mix.SIGNED_NSEC.file(zone, bench.home().data());
+    sign(node, zone.origin(), zone.file(bench.home().data(), SigningMode.UNSIGNED));
+    Path queries = QueryMix.SIGNED_NSEC.file(zone, bench.home().data());
     var generator = bench.home().loadGenerator();
     var server = node.home().dns();
     var _ =
         generator.during(server, queries, WARM_UP_RATE, () -> signByNewKey(node, zone.origin()));
     node.pin("0");
     double rate = generator.rateAt(LOAD_SHARE, server, queries, node.pid());
-    var calm = generator.run(server, queries, WINDOW_SECONDS, rate);
+    var baseline = generator.run(server, queries, WINDOW_SECONDS, rate);
     // Signatures that are to hold for longer are all due at once, and take longer than is measured.
     var longer =
         SigningPolicySetting.newBuilder()
@@ -129,25 +129,25 @@ final class SignedBench implements Callable<Integer> {
             .setPolicy(SigningPolicy.newBuilder().setSignatureDays(LONG_DAYS));
     int serial = info(node, zone.origin()).getSerial();
     node.admin().once(admin -> admin.setSigningPolicy(longer.build()));
-    print("refresh", calm, generator.run(server, queries, WINDOW_SECONDS, rate));
+    print("refresh", baseline, generator.run(server, queries, WINDOW_SECONDS, rate));
     if (info(node, zone.origin()).getSerial() == serial) {
       throw new IOException("no signatures were renewed");
     }
     print(
         "rollover",
-        calm,
+        baseline,
         generator.during(server, queries, rate, () -> signByNewKey(node, zone.origin())));
   }
 
-  private static void print(String name, LoadGenerator.Outcome calm, LoadGenerator.Outcome during) {
+  private static void print(String name, LoadGenerator.Outcome baseline, LoadGenerator.Outcome during) {
     System.out.printf(
         Locale.ROOT,
         "RESULT signed case=%s qps=%.0f calm_p99_us=%.0f p99_us=%.0f p99_change=%.2f lost=%d wrong=%d%n",
         name,
         during.qps(),
-        calm.p99(),
+        baseline.p99(),
         during.p99(),
-        during.p99() / calm.p99(),
+        during.p99() / baseline.p99(),
         during.lost(),
         during.wrong());
   }

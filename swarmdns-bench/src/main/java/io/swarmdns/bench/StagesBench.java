@@ -32,17 +32,17 @@ final class StagesBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin BusyServer busy = new BusyServer();
+  @Mixin ProfilingWorkload busy = new ProfilingWorkload();
 
   @Option(names = "--seconds", description = "how long; default: ${DEFAULT-VALUE}")
   int seconds = 10;
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     Path configuration = busy.configure(bench);
     Path recording = configuration.resolveSibling("stages.jfr");
-    try (var server = bench.start(Contestant.OURS, busy.zone, configuration, "env", EXACT)) {
+    try (var server = bench.start(BenchServer.OURS, busy.zone, configuration, "env", EXACT)) {
       var load = busy.warmUp(bench, server);
       Tool.jcmd(
           server.pid(),
@@ -52,7 +52,7 @@ final class StagesBench implements Callable<Integer> {
           "jdk.CPUTimeSample#enabled=true",
           "jdk.CPUTimeSample#throttle=1000/s");
       var before = server.cpuTime();
-      var outcome = load.flatOut(seconds);
+      var outcome = load.saturate(seconds);
       var used = server.cpuTime().minus(before);
       Tool.jcmd(server.pid(), "JFR.stop", "name=stages");
       double micros = (double) (used.userMicros() + used.systemMicros()) / outcome.answered();

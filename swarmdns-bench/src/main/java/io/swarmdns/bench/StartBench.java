@@ -36,18 +36,18 @@ import picocli.CommandLine.ParentCommand;
     footer = "%nExample:%n  scripts/bench start --quick")
 final class StartBench implements Callable<Integer> {
   private static final String LARGE = "large.test.";
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration ANSWER_MAX = Duration.ofMillis(50);
   private static final int WRITERS = 64;
   private static final double EDITING_SECONDS = 0.5;
-  private static final long NOTHING = -1;
+  private static final long NO_RESPONSE = -1;
   private static final long NO_SERIAL = -2;
 
   @ParentCommand
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "100,000 records and 1,500 edits")
   boolean quick;
@@ -64,12 +64,12 @@ final class StartBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     int size = records >= 0 ? records : quick ? 100_000 : 1_000_000;
     int behind = edits >= 0 ? edits : quick ? 1_500 : 15_000;
     Path home = bench.freshDirectory("start");
-    try (var swarm = bed.found(bench, home, 1)) {
-      var node = swarm.node(0);
+    try (var cluster = testbed.createCluster(bench, home, 1)) {
+      var node = cluster.node(0);
       Path file = home.resolve("large.zone");
       CommitBench.writeLarge(file, size);
       node.admin().importZone(LARGE, file);
@@ -125,36 +125,36 @@ final class StartBench implements Callable<Integer> {
     node.start();
     int wrong = 0;
     while (true) {
-      var answer = ask(node);
+      var answer = querySerial(node);
       if (answer == serial) {
         break;
       }
-      wrong += answer == NOTHING ? 0 : 1;
-      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+      wrong += answer == NO_RESPONSE ? 0 : 1;
+      if (System.nanoTime() - begun > TIMEOUT.toNanos()) {
         throw new IOException("no right answer\n" + node.logTail());
       }
       Thread.sleep(2);
     }
     double first = (System.nanoTime() - begun) / 1e9;
-    Await.until("it is ready", PATIENCE, node::isReady);
+    Await.until("it is ready", TIMEOUT, node::isReady);
     return new Started(first, (System.nanoTime() - begun) / 1e9, wrong);
   }
 
-  /// The zone's serial as the node answers; [#NOTHING] without an answer, [#NO_SERIAL] when the
+  /// The zone's serial as the node answers; [#NO_RESPONSE] without an answer, [#NO_SERIAL] when the
   /// answer has none.
-  private static long ask(NodeProcess node) throws IOException {
+  private static long querySerial(NodeProcess node) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(LARGE), Type.SOA, DClass.IN));
     try (var client = new UdpClient(node.home().dns(), ANSWER_MAX, 1)) {
       var bytes = client.ask(query.toWire());
       return bytes.isEmpty()
-          ? NOTHING
+          ? NO_RESPONSE
           : new Message(bytes.get())
               .getSection(Section.ANSWER).stream()
                   .mapToLong(record -> (int) ((SOARecord) record).getSerial())
                   .findFirst()
                   .orElse(NO_SERIAL);
     } catch (PortUnreachableException e) {
-      return NOTHING;
+      return NO_RESPONSE;
     }
   }
 

@@ -20,11 +20,11 @@ record SteadyLoad(LoadGenerator generator, int port, Path queries) {
   private static final double RATE_HELD_MIN = 0.99;
 
   /// What came of the queries, and what the other work said.
-  record Both(Outcome queries, String said) {}
+  record LoadResult(Outcome queries, String output) {}
 
   /// Asks as fast as the server answers.
-  Outcome flatOut(double seconds) throws IOException, InterruptedException {
-    return generator.flatOut(port, queries, seconds);
+  Outcome saturate(double seconds) throws IOException, InterruptedException {
+    return generator.saturate(port, queries, seconds);
   }
 
   /// [LoadGenerator#rateAt].
@@ -36,7 +36,7 @@ record SteadyLoad(LoadGenerator generator, int port, Path queries) {
   /// Asks at the rate, begins the other work at the same time, and waits for both.
   ///
   /// @param rate queries a second
-  Both during(double rate, double seconds, Callable<String> work)
+  LoadResult during(double rate, double seconds, Callable<String> work)
       throws IOException, InterruptedException {
     var other = new FutureTask<>(work);
     Thread.ofVirtual().start(other);
@@ -49,7 +49,7 @@ record SteadyLoad(LoadGenerator generator, int port, Path queries) {
           outcome.sent() / seconds);
     }
     try {
-      return new Both(outcome, other.get());
+      return new LoadResult(outcome, other.get());
     } catch (ExecutionException e) {
       throw new IOException(e.getCause());
     }

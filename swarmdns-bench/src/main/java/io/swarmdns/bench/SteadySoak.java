@@ -55,7 +55,7 @@ final class SteadySoak implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--minutes", description = "default: ${DEFAULT-VALUE}")
   int minutes = 60;
@@ -71,25 +71,25 @@ final class SteadySoak implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     Path home = bench.freshDirectory("steady");
     Path pauses = home.resolve("gc.log");
     // From its start: the JVM is to know how many cores it has.
     var program =
-        bed.program(bench, "-Xlog:gc:file=" + pauses).behind(List.of("taskset", "-c", NODE_CORE));
-    var homes = List.of(bed.homes(bench, home, 1).getFirst().withMore(BACKUP));
-    try (var swarm = SwarmProcesses.found(program, homes)) {
-      var node = swarm.node(0);
+        testbed.program(bench, "-Xlog:gc:file=" + pauses).behind(List.of("taskset", "-c", NODE_CORE));
+    var homes = List.of(testbed.homes(bench, home, 1).getFirst().withMore(BACKUP));
+    try (var cluster = SwarmProcesses.found(program, homes)) {
+      var node = cluster.node(0);
       var _ = BackupRecipient.make(bench.home().install(), node, home);
-      node.admin().importZone(zone.origin(), zone.file(bench.home().data(), Signing.UNSIGNED));
-      swarm.edit(RecordEdits.create(EDITED));
+      node.admin().importZone(zone.origin(), zone.file(bench.home().data(), SigningMode.UNSIGNED));
+      cluster.edit(RecordEdits.create(EDITED));
       return run(node, pauses) ? 0 : 1;
     }
   }
 
   private boolean run(NodeProcess node, Path pauses) throws Exception {
     var generator = bench.home().loadGenerator();
-    Path queries = Mix.MIXED.file(zone, bench.home().data());
+    Path queries = QueryMix.MIXED.file(zone, bench.home().data());
     var server = node.home().dns();
     generator.run(server, queries, WARM_UP_SECONDS, 0);
     if (rate == 0) {
@@ -99,12 +99,12 @@ final class SteadySoak implements Callable<Integer> {
     long lost = 0;
     var mebibytes = new ArrayList<Long>();
     try (var edits = SteadyEdits.start(node, EDITED, EDITS_PER_SECOND);
-        var streams = StreamQueries.start(server, zone.origin())) {
+        var streams = TcpQueries.start(server, zone.origin())) {
       long begun = System.nanoTime();
       long cpuBefore = node.cpuMicros();
       for (int minute = 1; minute <= minutes; minute++) {
         node.admin()
-            .importZone(reloaded.origin(), reloaded.file(bench.home().data(), Signing.UNSIGNED));
+            .importZone(reloaded.origin(), reloaded.file(bench.home().data(), SigningMode.UNSIGNED));
         var outcome = generator.run(server, queries, MINUTE, rate);
         lost += outcome.lost();
         mebibytes.add(ProcessMemory.kibibytes(node.pid(), "status", "RssAnon:") / 1024);
@@ -115,7 +115,7 @@ final class SteadySoak implements Callable<Integer> {
             outcome.answered(),
             outcome.lost(),
             outcome.p99(),
-            streams.asked.get(),
+            streams.sent.get(),
             streams.lost.get(),
             mebibytes.getLast());
       }
@@ -126,9 +126,9 @@ final class SteadySoak implements Callable<Integer> {
   }
 
   private boolean report(
-      long lost, StreamQueries streams, SteadyEdits.Figures edits, double growth, Path pauses)
+      long lost, TcpQueries streams, SteadyEdits.Figures edits, double growth, Path pauses)
       throws IOException {
-    var millis = new Samples();
+    var millis = new Measurements();
     for (String line : Files.readAllLines(pauses)) {
       var pause = PAUSE.matcher(line);
       if (pause.find()) {
@@ -145,7 +145,7 @@ final class SteadySoak implements Callable<Integer> {
         right,
         rate,
         lost,
-        streams.asked.get(),
+        streams.sent.get(),
         streams.lost.get(),
         edits.edits(),
         edits.failed(),
@@ -164,25 +164,25 @@ final class SteadySoak implements Callable<Integer> {
   }
 
   private static double median(List<Long> values) {
-    var samples = new Samples();
+    var samples = new Measurements();
     values.forEach(samples::add);
     return samples.median();
   }
 
   /// Asks over TCP, a connection for each query, until closed.
-  private static final class StreamQueries implements AutoCloseable {
-    private final AtomicLong asked = new AtomicLong();
+  private static final class TcpQueries implements AutoCloseable {
+    private final AtomicLong sent = new AtomicLong();
     private final AtomicLong lost = new AtomicLong();
     private volatile boolean ended;
 
-    static StreamQueries start(InetSocketAddress server, String origin) {
-      var queries = new StreamQueries();
-      byte[] query = new Question(origin, Question.SOA).message();
-      Thread.ofVirtual().start(() -> queries.ask(server, query));
+    static TcpQueries start(InetSocketAddress server, String origin) {
+      var queries = new TcpQueries();
+      byte[] query = new BenchQuery(origin, BenchQuery.SOA).message();
+      Thread.ofVirtual().start(() -> queries.queryLoop(server, query));
       return queries;
     }
 
-    private void ask(InetSocketAddress server, byte[] query) {
+    private void queryLoop(InetSocketAddress server, byte[] query) {
       while (!ended) {
         try (var client = new TcpClient(server, TCP_TIMEOUT)) {
           if (client.ask(query).isEmpty()) {
@@ -194,7 +194,7 @@ final class SteadySoak implements Callable<Integer> {
         } catch (InterruptedException e) {
           return;
         }
-        asked.incrementAndGet();
+        sent.incrementAndGet();
       }
     }
 

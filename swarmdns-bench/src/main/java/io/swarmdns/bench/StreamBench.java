@@ -49,44 +49,44 @@ final class StreamBench implements Callable<Integer> {
   @Option(names = "--quick", description = "3 rounds of 2 seconds each instead of 5 of 4 seconds")
   boolean quick;
 
-  private record Rates(Samples perSecond, Samples perCore) {}
+  private record Rates(Measurements perSecond, Measurements perCore) {}
 
   /// What is measured, in the order of the report.
-  private final Map<String, Map<Contestant, Rates>> rates = new LinkedHashMap<>();
+  private final Map<String, Map<BenchServer, Rates>> rates = new LinkedHashMap<>();
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
-    Path zoneFile = ZONE.file(bench.home().data(), Signing.UNSIGNED);
+    IdleMachineCheck.warnIfBusy();
+    Path zoneFile = ZONE.file(bench.home().data(), SigningMode.UNSIGNED);
     Path names = names();
-    var running = new ArrayList<RunningContestant>();
+    var running = new ArrayList<BenchServerProcess>();
     try {
-      for (Contestant kind : Contestant.USUAL) {
+      for (BenchServer kind : BenchServer.DEFAULTS) {
         System.out.println(kind.label() + ": " + kind.version(bench.home().install()));
         Path home = bench.freshHome(kind);
         makeCertificate(home);
         Path templates = bench.home().templates().resolve("streams");
         Path configuration =
-            kind.configure(ZONE, zoneFile, Cookies.IGNORED, templates, home, bench.port(kind));
+            kind.configure(ZONE, zoneFile, CookieMode.IGNORED, templates, home, bench.port(kind));
         running.add(bench.start(kind, ZONE, configuration));
       }
       for (var server : running) {
         server.pinToFirstCore();
         // Once for our compilers.
-        ask(server, names, server.kind() == Contestant.OURS ? 5 : 1);
+        measure(server, names, server.kind() == BenchServer.OURS ? 5 : 1);
       }
       rates.clear();
       for (int round = 0; round < (quick ? 3 : 5); round++) {
         for (var server : running) {
-          ask(server, names, quick ? 2 : 4);
+          measure(server, names, quick ? 2 : 4);
         }
       }
       rates.forEach(StreamBench::print);
       for (var server : running) {
-        holdMany(server, names, quick ? 2 : 4);
+        measureIdleConnections(server, names, quick ? 2 : 4);
       }
     } finally {
-      running.forEach(RunningContestant::close);
+      running.forEach(BenchServerProcess::close);
     }
     return 0;
   }
@@ -110,13 +110,13 @@ final class StreamBench implements Callable<Integer> {
     Tool.run(home, "chmod", "600", "tls.key");
   }
 
-  private void ask(RunningContestant server, Path names, int seconds)
+  private void measure(BenchServerProcess server, Path names, int seconds)
       throws IOException, InterruptedException {
     int port = server.port();
-    int tlsPort = Contestant.tlsPort(port);
+    int tlsPort = BenchServer.tlsPort(port);
     add("tcp/one-query-each", server, () -> connections(port, seconds));
     add("tcp/100-pipelined", server, () -> queries(port, names, seconds, "tcp", 100, 2_000));
-    if (server.kind() != Contestant.KNOT) {
+    if (server.kind() != BenchServer.KNOT) {
       add("tls/100-pipelined", server, () -> queries(tlsPort, names, seconds, "dot", 100, 2_000));
       add("tls/handshakes", server, () -> handshakes(tlsPort, seconds, "-new"));
       add("tls/handshakes-resumed", server, () -> handshakes(tlsPort, seconds, "-reuse"));
@@ -134,7 +134,7 @@ final class StreamBench implements Callable<Integer> {
 
   /// The rate, and what a core of the server would do that had nothing else to do: where the
   /// clients take longer than the server, only that tells.
-  private void add(String name, RunningContestant server, Clients clients)
+  private void add(String name, BenchServerProcess server, Clients clients)
       throws IOException, InterruptedException {
     var before = server.cpuTime();
     var done = clients.run();
@@ -142,7 +142,7 @@ final class StreamBench implements Callable<Integer> {
     var of =
         rates
             .computeIfAbsent(name, _ -> new LinkedHashMap<>())
-            .computeIfAbsent(server.kind(), _ -> new Rates(new Samples(), new Samples()));
+            .computeIfAbsent(server.kind(), _ -> new Rates(new Measurements(), new Measurements()));
     of.perSecond.add(done.perSecond);
     of.perCore.add(done.all * 1e6 / (used.userMicros() + used.systemMicros()));
   }
@@ -158,7 +158,7 @@ final class StreamBench implements Callable<Integer> {
                 SECOND_CORE,
                 bench.home().connections().toString(),
                 "" + port,
-                Mix.POSITIVE.file(ZONE, bench.home().data()).toString(),
+                QueryMix.POSITIVE.file(ZONE, bench.home().data()).toString(),
                 "" + seconds,
                 "" + SHORT_CONNECTIONS));
     if (values.number("wrong") > 0) {
@@ -169,13 +169,13 @@ final class StreamBench implements Callable<Integer> {
 
   /// Queries on connections that stay open.
   private static Done queries(
-      int port, Path names, int seconds, String transport, int clients, int underWay)
+      int port, Path names, int seconds, String transport, int clients, int inFlight)
       throws IOException, InterruptedException {
     var command =
         new ArrayList<>(
             List.of("taskset", "-c", SECOND_CORE, "dnsperf", "-s", "127.0.0.1", "-p", "" + port));
     command.addAll(List.of("-m", transport, "-d", names.toString(), "-l", "" + seconds));
-    command.addAll(List.of("-c", "" + clients, "-q", "" + underWay));
+    command.addAll(List.of("-c", "" + clients, "-q", "" + inFlight));
     String output = Tool.run(Path.of("."), command.toArray(String[]::new));
     if (find(LOST, output) > 0) {
       System.out.println("port " + port + ", " + transport + ": queries were lost\n" + output);
@@ -215,7 +215,7 @@ final class StreamBench implements Callable<Integer> {
   }
 
   /// Many connections, of which one in a hundred asks.
-  private void holdMany(RunningContestant server, Path names, int seconds)
+  private void measureIdleConnections(BenchServerProcess server, Path names, int seconds)
       throws IOException, InterruptedException {
     var idle = new ArrayList<Socket>();
     try {
@@ -244,7 +244,7 @@ final class StreamBench implements Callable<Integer> {
     }
   }
 
-  private static void print(String name, Map<Contestant, Rates> byServer) {
+  private static void print(String name, Map<BenchServer, Rates> byServer) {
     var line = new StringBuilder("RESULT stream case=" + name);
     double ours = 0;
     double best = 0;
@@ -257,7 +257,7 @@ final class StreamBench implements Callable<Integer> {
               entry.getKey().label(),
               entry.getValue().perSecond.median(),
               perCore));
-      if (entry.getKey() == Contestant.OURS) {
+      if (entry.getKey() == BenchServer.OURS) {
         ours = perCore;
       } else {
         best = Math.max(best, perCore);

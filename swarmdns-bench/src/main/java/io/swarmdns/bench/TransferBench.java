@@ -49,19 +49,19 @@ final class TransferBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     rounds = rounds > 0 ? rounds : quick ? 2 : 7;
-    Path queries = Mix.MIXED.file(zone, bench.home().data());
-    var processes = new ArrayList<RunningContestant>();
-    try (var primary = EditedPrimary.start(bench, zone, bench.firstPort + PRIMARY_OFFSET)) {
-      var secondaries = new Secondaries(bench, zone, primary.port());
-      for (var kind : Contestant.USUAL) {
+    Path queries = QueryMix.MIXED.file(zone, bench.home().data());
+    var processes = new ArrayList<BenchServerProcess>();
+    try (var primary = KnotPrimary.start(bench, zone, bench.firstPort + PRIMARY_OFFSET)) {
+      var secondaries = new BenchSecondaries(bench, zone, primary.port());
+      for (var kind : BenchServer.DEFAULTS) {
         processes.add(secondaries.start(kind));
       }
-      var servers = new ArrayList<TransferServer>();
+      var servers = new ArrayList<TransferBenchTarget>();
       for (var process : processes) {
         servers.add(
-            TransferServer.of(process, zone, bench.home().loadGenerator(), queries, loadShare));
+            TransferBenchTarget.of(process, zone, bench.home().loadGenerator(), queries, loadShare));
       }
       boolean allRight = true;
       for (var transfer : cases) {
@@ -69,33 +69,33 @@ final class TransferBench implements Callable<Integer> {
       }
       return allRight ? 0 : 1;
     } finally {
-      processes.forEach(RunningContestant::close);
+      processes.forEach(BenchServerProcess::close);
     }
   }
 
   private boolean measure(
-      TransferCase transfer, EditedPrimary primary, List<TransferServer> servers)
+      TransferCase transfer, KnotPrimary primary, List<TransferBenchTarget> servers)
       throws IOException, InterruptedException {
     System.out.println(transfer + ":");
-    var clients = servers.stream().map(TransferServer::client).toList();
-    var figures = new TransferFigures();
+    var clients = servers.stream().map(TransferBenchTarget::client).toList();
+    var figures = new TransferBenchResults();
     for (int round = 0; round < rounds; round++) {
       transfer.prepare(primary, clients);
       for (var server : servers) {
         if (round == 0) {
           server.warmUp(transfer, primary.serial());
         }
-        figures.alone(server.kind(), server.alone(transfer, primary.serial()));
+        figures.addIdle(server.kind(), server.measureIdle(transfer, primary.serial()));
       }
       transfer.prepare(primary, clients);
       for (var server : servers) {
-        var calm = server.calm();
-        var seconds = new Samples();
-        var busy = server.busy(transfer, primary.serial(), seconds);
-        figures.beside(server.kind(), calm, busy, seconds);
+        var baseline = server.measureBaseline();
+        var seconds = new Measurements();
+        var busy = server.measureUnderLoad(transfer, primary.serial(), seconds);
+        figures.addUnderLoad(server.kind(), baseline, busy, seconds);
       }
     }
     figures.print(transfer.toString(), zone);
-    return figures.allRight();
+    return figures.passed();
   }
 }

@@ -9,50 +9,50 @@ enum TransferCase {
   /// A client gets the whole zone.
   AXFR_OUT(1) {
     @Override
-    void prepare(EditedPrimary primary, List<ZoneClient> servers) {}
+    void prepare(KnotPrimary primary, List<BenchXfrClient> servers) {}
 
     @Override
-    void run(ZoneClient server, BenchZone zone, int serial) throws IOException {
-      server.whole(zone.records());
+    void run(BenchXfrClient server, BenchZone zone, int serial) throws IOException {
+      server.axfr(zone.records());
     }
   },
   /// A client gets what 1,000 edits have changed.
   IXFR_OUT(50) {
     @Override
-    void prepare(EditedPrimary primary, List<ZoneClient> servers)
+    void prepare(KnotPrimary primary, List<BenchXfrClient> servers)
         throws IOException, InterruptedException {
       primary.edit(EDITS);
       for (var server : servers) {
-        server.follow(primary.serial());
+        server.notifyAndAwait(primary.serial());
       }
     }
 
     @Override
-    void run(ZoneClient server, BenchZone zone, int serial) throws IOException {
-      server.since(serial - 1, 4 + 2 * EDITS); // the old records and the new ones, each with SOAs
+    void run(BenchXfrClient server, BenchZone zone, int serial) throws IOException {
+      server.ixfr(serial - 1, 4 + 2 * EDITS); // the old records and the new ones, each with SOAs
     }
   },
   /// The server gets a whole zone from its primary, and answers with it.
   AXFR_IN(1) {
     @Override
-    void prepare(EditedPrimary primary, List<ZoneClient> servers)
+    void prepare(KnotPrimary primary, List<BenchXfrClient> servers)
         throws IOException, InterruptedException {
       primary.replaceAll();
     }
 
     @Override
-    void run(ZoneClient server, BenchZone zone, int serial)
+    void run(BenchXfrClient server, BenchZone zone, int serial)
         throws IOException, InterruptedException {
-      server.follow(serial);
+      server.notifyAndAwait(serial);
     }
   };
 
   private static final int EDITS = 1_000;
 
-  private final int times;
+  private final int repetitions;
 
-  TransferCase(int times) {
-    this.times = times;
+  TransferCase(int repetitions) {
+    this.repetitions = repetitions;
   }
 
   /// As options name it.
@@ -62,22 +62,22 @@ enum TransferCase {
   }
 
   /// How often it is done for one figure.
-  int times() {
-    return times;
+  int repetitions() {
+    return repetitions;
   }
 
   /// Whether a server can do it again without preparation.
-  boolean repeats() {
+  boolean isRepeatable() {
     return this != AXFR_IN;
   }
 
   /// Makes that all servers can do it once more.
-  abstract void prepare(EditedPrimary primary, List<ZoneClient> servers)
+  abstract void prepare(KnotPrimary primary, List<BenchXfrClient> servers)
       throws IOException, InterruptedException;
 
   /// Has a server do it.
   ///
   /// @param serial that the primary has
-  abstract void run(ZoneClient server, BenchZone zone, int serial)
+  abstract void run(BenchXfrClient server, BenchZone zone, int serial)
       throws IOException, InterruptedException;
 }

@@ -26,7 +26,7 @@ final class UpdateBench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(names = "--quick", description = "3 seconds each instead of 15")
   boolean quick;
@@ -40,14 +40,14 @@ final class UpdateBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
+    IdleMachineCheck.warnIfBusy();
     double seconds = quick ? 3 : 15;
     Path home = bench.freshDirectory("update");
     double sync = DiskSync.p50Millis(home, SYNCS);
     System.out.printf(
         Locale.ROOT, "the disk: 4 KiB appended and synced in %.2f ms (median)%n", sync);
-    var knot = PeerRates.knot(home, bench, writers, seconds);
-    var bind = PeerRates.bind(home, bench, writers, seconds);
+    var knot = PeerEditRates.knot(home, bench, writers, seconds);
+    var bind = PeerEditRates.bind(home, bench, writers, seconds);
     var ours = ours(home, seconds);
     for (int count : writers) {
       System.out.printf(
@@ -64,14 +64,14 @@ final class UpdateBench implements Callable<Integer> {
     return 0;
   }
 
-  private PeerRates ours(Path home, double seconds) throws Exception {
-    try (var swarm = bed.found(bench, home, 1)) {
-      swarm.edit(RecordEdits.create(UpdateClients.ZONE));
-      var node = swarm.node(0);
+  private PeerEditRates ours(Path home, double seconds) throws Exception {
+    try (var cluster = testbed.createCluster(bench, home, 1)) {
+      cluster.edit(RecordEdits.create(UpdateClients.ZONE));
+      var node = cluster.node(0);
       node.admin().grant(Grant.Verb.UPDATE, "127.0.0.0/8");
       try (var clients = new UpdateClients(node.home().dns())) {
-        PeerRates.measure("SwarmDNS", clients::writer, List.of(8), seconds); // compiles the code
-        return PeerRates.measure("SwarmDNS", clients::writer, writers, seconds);
+        PeerEditRates.measure("SwarmDNS", clients::writer, List.of(8), seconds); // compiles the code
+        return PeerEditRates.measure("SwarmDNS", clients::writer, writers, seconds);
       }
     }
   }

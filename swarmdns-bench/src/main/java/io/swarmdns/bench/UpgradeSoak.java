@@ -23,7 +23,7 @@ final class UpgradeSoak implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   Bench bench;
 
-  @Mixin SwarmBed bed = new SwarmBed();
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
 
   @Option(
       names = "--from",
@@ -41,15 +41,15 @@ final class UpgradeSoak implements Callable<Integer> {
       return 0;
     }
     var old = Program.installed(bench.unpack(from, "upgrade-from"));
-    try (var _ = OrderlyEnd.begin();
+    try (var _ = GracefulShutdown.install();
         var network = Namespaces.make(NODES)) {
       var run =
           new UpgradeRun(
-              FaultsSoak.modest(old),
-              FaultsSoak.modest(bed.program(bench)),
+              FaultsSoak.lightweight(old),
+              FaultsSoak.lightweight(testbed.program(bench)),
               network,
-              bed.ports(bench),
-              FaultsSoak.emptied(bench, "upgrade"));
+              testbed.ports(bench),
+              FaultsSoak.resetDirectory(bench, "upgrade"));
       return run.run() ? 0 : 1;
     }
   }

@@ -41,40 +41,40 @@ final class WarmupBench implements Callable<Integer> {
   /// A way to start, and what each second after it has shown.
   ///
   /// @param prefix of the command
-  private record Start(String label, List<String> prefix, List<Samples> bySecond) {
+  private record Start(String label, List<String> prefix, List<Measurements> bySecond) {
     Start(String label, String... prefix) {
-      this(label, List.of(prefix), Stream.generate(Samples::new).limit(SECONDS).toList());
+      this(label, List.of(prefix), Stream.generate(Measurements::new).limit(SECONDS).toList());
     }
   }
 
   @Override
   public Integer call() throws Exception {
-    Quiet.warnUnless();
-    Path queries = Mix.MIXED.file(zone, bench.home().data());
-    Path zoneFile = zone.file(bench.home().data(), Signing.UNSIGNED);
+    IdleMachineCheck.warnIfBusy();
+    Path queries = QueryMix.MIXED.file(zone, bench.home().data());
+    Path zoneFile = zone.file(bench.home().data(), SigningMode.UNSIGNED);
     // With the recording of `swarmdnsd prepare`, and without.
     var starts =
         List.of(
             new Start("recorded"), new Start("plain", "env", "SWARMDNS_JAVA_OPTS=-XX:AOTMode=off"));
     for (int round = 0; round < (quick ? 1 : 5); round++) {
       for (Start start : starts) {
-        ask(start, zoneFile, queries);
+        measure(start, zoneFile, queries);
       }
     }
     starts.forEach(WarmupBench::print);
     return 0;
   }
 
-  private void ask(Start start, Path zoneFile, Path queries)
+  private void measure(Start start, Path zoneFile, Path queries)
       throws IOException, InterruptedException {
-    var ours = Contestant.OURS;
-    Path configuration = bench.configure(ours, zone, zoneFile, Cookies.IGNORED);
+    var ours = BenchServer.OURS;
+    Path configuration = bench.configure(ours, zone, zoneFile, CookieMode.IGNORED);
     var command = new ArrayList<>(start.prefix);
     command.addAll(ours.command(bench.home().install(), configuration));
     try (var server =
-        RunningContestant.start(ours, zone, configuration, bench.port(ours), command, () -> {})) {
+        BenchServerProcess.start(ours, zone, configuration, bench.port(ours), command, () -> {})) {
       for (var second : start.bySecond) {
-        var outcome = bench.home().loadGenerator().flatOut(server.port(), queries, 1);
+        var outcome = bench.home().loadGenerator().saturate(server.port(), queries, 1);
         if (outcome.wrong() > 0) {
           throw new IOException(outcome.wrong() + " wrong answers");
         }
@@ -84,8 +84,8 @@ final class WarmupBench implements Callable<Integer> {
   }
 
   private static void print(Start start) {
-    var qps = start.bySecond.stream().map(Samples::median).toList();
-    var last = new Samples();
+    var qps = start.bySecond.stream().map(Measurements::median).toList();
+    var last = new Measurements();
     qps.subList(SECONDS - STEADY_SECONDS, SECONDS).forEach(last::add);
     double steady = last.median();
     int after = SECONDS;

@@ -15,7 +15,7 @@ class BenchZoneTest {
 
   @Test
   void theSmallerZoneHas135000RecordsBesideItsApex() throws Exception {
-    try (var lines = Files.lines(BenchZone.HOSTER.file(directory, Signing.UNSIGNED))) {
+    try (var lines = Files.lines(BenchZone.HOSTER.file(directory, SigningMode.UNSIGNED))) {
       assertEquals(135_000 + APEX_RECORDS + DIRECTIVES, lines.count());
     }
   }
@@ -31,8 +31,8 @@ class BenchZoneTest {
   @Test
   void aZoneIsWrittenOnce() throws Exception {
     var zone = new BenchZone("tiny", 1, 3, 4, 2, 1);
-    Path file = zone.file(directory, Signing.UNSIGNED);
+    Path file = zone.file(directory, SigningMode.UNSIGNED);
     Files.writeString(file, "kept");
-    assertEquals("kept", Files.readString(zone.file(directory, Signing.UNSIGNED)));
+    assertEquals("kept", Files.readString(zone.file(directory, SigningMode.UNSIGNED)));
   }
 }

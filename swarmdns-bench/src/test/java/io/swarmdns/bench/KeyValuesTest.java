@@ -16,14 +16,14 @@ class KeyValuesTest {
   }
 
   @Test
-  void aMissingKeyIsNamedWithTheLine() throws IOException {
+  void aMissingKeyIsReportedWithTheLine() throws IOException {
     var values = KeyValues.parse("sent=12");
     var e = assertThrows(IOException.class, () -> values.number("lost"));
     assertEquals("no lost in: sent=12", e.getMessage());
   }
 
   @Test
-  void whatAProgramSaysInsteadOfFiguresIsShown() {
+  void unparsableOutputAppearsInTheError() {
     var e = assertThrows(IOException.class, () -> KeyValues.parse("connect: no route"));
     assertTrue(String.valueOf(e.getMessage()).contains("connect: no route"));
   }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class QueryStageTest {
   @Test
-  void theInnermostMethodThatBelongsToOneTells() {
+  void theInnermostMatchingFrameDeterminesTheStage() {
     assertEquals(
         QueryStage.HASH,
         QueryStage.of(List.of("Memory.getInt", "NameHash.mix", "Query.parse", "Responder.locate")));
@@ -17,7 +17,7 @@ class QueryStageTest {
   }
 
   @Test
-  void whatBelongsToNoneIsTheEventLoops() {
+  void unmatchedFramesCountForTheEventLoop() {
     assertEquals(QueryStage.LOOP, QueryStage.of(List.of("Native.epollWait", "EpollIoHandler.run")));
   }
 }

@@ -1,0 +1,154 @@
+package io.swarmdns.bench;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ProposedVersions;
+import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.backup.archive.ArchiveWriter;
+import io.swarmdns.backup.archive.Epoch;
+import io.swarmdns.backup.archive.EpochKeys;
+import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.keys.BackupIdentity;
+import io.swarmdns.backup.keys.IdentityFile;
+import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.ChangesetBatch;
+import io.swarmdns.proto.FinishedChangeset;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.ZoneResult;
+import io.swarmdns.proto.ZoneState;
+import io.swarmdns.zone.canonical.CanonicalZoneWriter;
+import io.swarmdns.zone.check.ZoneTextLoader;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneValidator;
+import io.swarmdns.zone.text.TextSource;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What backups are measured with in one process: the state of a swarm as a node has it on its
+/// disk, a vault with a backup of it, and an identity that opens that.
+///
+/// @param directory of all three
+record ArchiveFixture(Path directory) {
+  private static final ByteString CLUSTER_ID = ByteString.copyFrom(new byte[16]);
+  private static final PointSigner SIGNER = new PointSigner(CLUSTER_ID, new byte[] {1});
+
+  /// More than there are zones: each has come with an entry.
+  private static final long INDEX = 1 << 30;
+
+  private static final String PASSPHRASE = "benchmark";
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /// Makes it all.
+  static ArchiveFixture create(Path directory, HostedZones zones) throws IOException {
+    var material = new ArchiveFixture(directory);
+    var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
+    var state = new GroupState(store, new ProposedVersions(store));
+    var loader = new ZoneTextLoader(store.hasher(), InstantSource.system());
+    for (int zone = 0; zone < zones.count(); zone++) {
+      var text = TextSource.of(zones.origin(zone), zones.text(zone, 0));
+      state.apply(1, zone + 1, entry(DomainName.parse(zones.origin(zone)), text, loader));
+    }
+    try (var snapshot = state.snapshot().orElseThrow();
+        var out = new BufferedOutputStream(Files.newOutputStream(material.snapshot()))) {
+      snapshot.writeTo(out);
+    }
+    state.clear();
+    var identity = BackupIdentity.create(SIGNER.keys(), RANDOM);
+    Files.writeString(
+        material.key(), IdentityFile.write(identity, PASSPHRASE.toCharArray(), RANDOM));
+    material.save(material.vault(), identity, material.plain());
+    return material;
+  }
+
+  /// The entry of the log with which a zone begins.
+  private static byte[] entry(DomainName origin, TextSource text, ZoneTextLoader loader)
+      throws IOException {
+    var version = loader.load(text, origin, _ -> {}).version().orElseThrow();
+    var stream = ByteString.newOutput();
+    CanonicalZoneWriter.write(version, stream);
+    var after = ZoneState.newBuilder().setSerial(version.serial());
+    after.setDigest(ByteString.copyFrom(version.digest().bytes()));
+    version.release();
+    var result =
+        ZoneResult.newBuilder()
+            .setOrigin(ByteString.copyFrom(origin.wire()))
+            .setAfter(after)
+            .setStream(stream.toByteString());
+    var changeset = FinishedChangeset.newBuilder().addZones(result);
+    return LogEntry.newBuilder()
+        .setFormat(FeatureLevel.CURRENT)
+        .setChangesets(ChangesetBatch.newBuilder().addChangesets(changeset))
+        .build()
+        .toByteArray();
+  }
+
+  private Path snapshot() {
+    return directory.resolve("snapshot");
+  }
+
+  private Path key() {
+    return directory.resolve("identity");
+  }
+
+  /// The state's bytes.
+  byte[] plain() throws IOException {
+    return Files.readAllBytes(snapshot());
+  }
+
+  /// With one backup in it.
+  DirectoryVault vault() {
+    return new DirectoryVault(directory.resolve("vault"));
+  }
+
+  BackupIdentity identity() throws IOException {
+    return IdentityFile.read(Files.readString(key()), PASSPHRASE.toCharArray());
+  }
+
+  /// Makes a backup of a state, as a node does.
+  void save(DirectoryVault to, BackupIdentity identity, byte[] plain) throws IOException {
+    var epoch = Epoch.begin(to, SIGNER, List.of(identity.recipient()), RANDOM);
+    try (var archive = new ArchiveWriter(to, epoch, RANDOM)) {
+      SnapshotStreams.split(new ByteArrayInputStream(plain), into(archive));
+      var state = new Points.State(0, 1, ByteString.EMPTY, INDEX, 1, 1);
+      Points.add(to, epoch, state, archive.finish(), SIGNER);
+    }
+  }
+
+  private static SnapshotStreams.Sink into(ArchiveWriter archive) {
+    return new SnapshotStreams.Sink() {
+      @Override
+      public void begin(String name) {
+        archive.begin(name);
+      }
+
+      @Override
+      public OutputStream out() {
+        return archive;
+      }
+    };
+  }
+
+  /// The backup in the vault.
+  BackupPoint point() throws IOException {
+    return Points.signedBy(SIGNER.keys(), vault(), new ArrayList<>()).getFirst();
+  }
+
+  /// What opens it.
+  EpochKeys keys() throws IOException {
+    return EpochKeys.of(vault(), identity());
+  }
+}

@@ -1,0 +1,201 @@
+package io.swarmdns.bench;
+
+import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.testkit.peer.Bind;
+import io.swarmdns.testkit.peer.Knot;
+import io.swarmdns.testkit.peer.Nsd;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// A server to measure: how it is configured and started. The configurations are files beside the
+/// benchmark, in which `@...@` is filled in, and which include the list of zones.
+enum BenchServer {
+  OURS("swarmdns.yaml", 1) {
+    @Override
+    List<String> command(Path install, Path configuration) {
+      return List.of(
+          install.resolve("bin/swarmdnsd").toString(), "run", "--config", configuration.toString());
+    }
+
+    @Override
+    String zoneLines(String origin, Path file) {
+      return "";
+    }
+
+    @Override
+    String cookieSetting(CookieMode cookies) {
+      return "";
+    }
+
+    @Override
+    List<String> versionCommand(Path install) {
+      return List.of(install.resolve("bin/swarmdnsd").toString(), "--version");
+    }
+  },
+  NSD("nsd.conf", 2) {
+    @Override
+    List<String> command(Path install, Path configuration) {
+      return List.of(Nsd.PROGRAM.path(), "-d", "-c", configuration.toString());
+    }
+
+    @Override
+    String zoneLines(String origin, Path file) {
+      return "zone:\n  name: \"%s\"\n  zonefile: \"%s\"\n".formatted(origin, file);
+    }
+
+    @Override
+    String cookieSetting(CookieMode cookies) {
+      return cookies == CookieMode.ANSWERED ? "yes" : "no";
+    }
+
+    @Override
+    List<String> versionCommand(Path install) {
+      return List.of(Nsd.PROGRAM.path(), "-v");
+    }
+  },
+  KNOT("knot.conf", 3) {
+    @Override
+    List<String> command(Path install, Path configuration) {
+      return List.of(Knot.PROGRAM.path(), "-c", configuration.toString());
+    }
+
+    @Override
+    String zoneLines(String origin, Path file) {
+      return "zone:\n  - domain: \"%s\"\n    file: \"%s\"\n".formatted(origin, file);
+    }
+
+    @Override
+    String cookieSetting(CookieMode cookies) {
+      return "";
+    }
+
+    @Override
+    List<String> versionCommand(Path install) {
+      return List.of(Knot.PROGRAM.path(), "-V");
+    }
+  },
+  BIND("named.conf", 4) {
+    @Override
+    List<String> command(Path install, Path configuration) {
+      return List.of(Bind.PROGRAM.path(), "-g", "-n", "1", "-c", configuration.toString());
+    }
+
+    @Override
+    String zoneLines(String origin, Path file) {
+      return "zone \"%s\" { type master; file \"%s\"; };\n".formatted(origin, file);
+    }
+
+    @Override
+    String cookieSetting(CookieMode cookies) {
+      return cookies == CookieMode.ANSWERED ? "yes" : "no";
+    }
+
+    @Override
+    List<String> versionCommand(Path install) {
+      return List.of(Bind.PROGRAM.path(), "-v");
+    }
+  },
+  /// With its backend for BIND's zone files, which keeps them in memory.
+  POWERDNS("pdns.conf", 5) {
+    @Override
+    List<String> command(Path install, Path configuration) {
+      return List.of(
+          PowerDnsServer.SERVER.path(),
+          "--config-dir=" + configuration.resolveSibling("").toString());
+    }
+
+    @Override
+    String zoneLines(String origin, Path file) {
+      return BIND.zoneLines(origin, file);
+    }
+
+    @Override
+    String cookieSetting(CookieMode cookies) {
+      return "";
+    }
+
+    @Override
+    List<String> versionCommand(Path install) {
+      return List.of(PowerDnsServer.UTILITY.path(), "--version");
+    }
+  };
+
+  /// Us, and those whom we measure ourselves against.
+  static final List<BenchServer> DEFAULTS = List.of(OURS, NSD, KNOT);
+
+  private static final int TLS_PORT_OFFSET = 10;
+
+  private final String template;
+  private final int portOffset;
+
+  BenchServer(String template, int portOffset) {
+    this.template = template;
+    this.portOffset = portOffset;
+  }
+
+  /// Its port, counted from the first one of the benchmark; 0 is the echo's.
+  int portOffset() {
+    return portOffset;
+  }
+
+  String label() {
+    return name().toLowerCase(java.util.Locale.ROOT);
+  }
+
+  /// The command that runs the server in the foreground.
+  ///
+  /// @param install where our own archive is unpacked
+  abstract List<String> command(Path install, Path configuration);
+
+  /// What the configuration says of a zone.
+  abstract String zoneLines(String origin, Path file);
+
+  /// What the configuration says of cookies.
+  abstract String cookieSetting(CookieMode cookies);
+
+  abstract List<String> versionCommand(Path install);
+
+  /// Its version, in one line.
+  String version(Path install) throws IOException, InterruptedException {
+    String[] command = versionCommand(install).toArray(String[]::new);
+    return Tool.run(Path.of("."), command).lines().findFirst().orElse("");
+  }
+
+  /// The port of its DNS over TLS, where it has that.
+  ///
+  /// @param port of its plain DNS
+  static int tlsPort(int port) {
+    return port + TLS_PORT_OFFSET;
+  }
+
+  /// Writes the configuration for the zones, and a file `zones.conf` beside it that names them.
+  ///
+  /// @param templates the directory of the templates
+  /// @param home where the server keeps its state; empty at first
+  /// @param port to answer on, on the loopback address
+  Path configure(
+      BenchZone zone, Path zoneFile, CookieMode cookies, Path templates, Path home, int port)
+      throws IOException {
+    Files.createDirectories(home);
+    String text = Files.readString(templates.resolve(template));
+    text = fill(text, "PORT", "" + port);
+    text = fill(text, "TLS_PORT", "" + tlsPort(port));
+    text = fill(text, "HOME", home.toAbsolutePath().toString());
+    text = fill(text, "COOKIES", cookieSetting(cookies));
+    text = fill(text, "ZONES", zoneFile.toAbsolutePath().resolveSibling("").toString());
+    var zones = new StringBuilder();
+    for (int index = 0; index < zone.zones(); index++) {
+      zones.append(zoneLines(zone.origin(index), zone.sibling(zoneFile.toAbsolutePath(), index)));
+    }
+    Files.writeString(home.resolve("zones.conf"), zones);
+    Path file = home.resolve(template).toAbsolutePath();
+    Files.writeString(file, text);
+    return file;
+  }
+
+  private static String fill(String text, String key, String value) {
+    return text.replaceAll("@" + key + "@", java.util.regex.Matcher.quoteReplacement(value));
+  }
+}

@@ -1,0 +1,290 @@
+package io.swarmdns.bench;
+
+import io.grpc.StatusException;
+import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.BackupRecipient;
+import io.swarmdns.bench.swarm.NodeHome;
+import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.PlacedZones;
+import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.StepCheck;
+import io.swarmdns.bench.swarm.StepWriter;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParentCommand;
+
+/// What is left of a swarm after each of many disasters, and whether `restore` names all that is
+/// missing before it founds anything.
+@Command(
+    name = "disasters",
+    hidden = true,
+    description = "Swarms rise from whatever is left of one: what is missing must be named first.",
+    mixinStandardHelpOptions = true)
+final class DisasterRecoverySoak implements Callable<Integer> {
+  private static final int NODES = 5;
+  private static final int GROUPS = 3;
+  private static final int COPIES = 3;
+  private static final int ZONES = 12;
+
+  /// On every node.
+  private static final String ROOT_GROUP_ZONE = "everywhere.test.";
+
+  /// Until the swarm knows how far its journals are.
+  private static final long SETTLE_MILLIS = 12_000;
+
+  /// Edits of each zone.
+  private static final int STEPS = 2;
+
+  @ParentCommand
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  Bench bench;
+
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
+
+  /// What there was.
+  ///
+  /// @param vaults of the nodes
+  /// @param shared the vault that is no node's
+  /// @param recipient whose key is there
+  /// @param other can open the backups, too
+  /// @param savedFirst when all zones were saved with one step, and none had a second
+  /// @param groupOf all zones, with their placement groups
+  private record LostCluster(
+      List<Path> vaults,
+      Path shared,
+      BackupRecipient recipient,
+      BackupRecipient other,
+      Instant savedFirst,
+      Map<String, Integer> groupOf) {
+    /// The same where the first key is lost, too.
+    LostCluster withOtherKey() {
+      return new LostCluster(
+          vaults, shared, /* recipient= */ other, /* other= */ recipient, savedFirst, groupOf);
+    }
+  }
+
+  private int wrong;
+
+  @Override
+  public Integer call() throws Exception {
+    Path home = bench.freshDirectory("disasters");
+    Path shared = Files.createDirectory(home.resolve("shared"));
+    var homes = testbed.oversubscribedHomes(bench, home, NODES);
+    var saving =
+        homes.stream()
+            .map(each -> each.withMore("backup:\n  vaults:\n    - \"%s\"\n".formatted(shared)))
+            .toList();
+    var spare = testbed.homes(bench, home, NODES + 1).getLast();
+    try (var cluster = SwarmProcesses.found(testbed.lightweightProgram(bench), saving)) {
+      var lost = populate(cluster, home, shared);
+      restoreSingleZones(cluster, lost);
+      cluster.kill();
+      for (int i = 0; i < NODES; i++) {
+        String disk = "disk_of_n" + (i + 1);
+        restoreCluster(disk, lost, List.of(lost.vaults.get(i)), spare);
+        for (int j = i + 1; j < NODES; j++) {
+          restoreCluster(
+              disk + "_and_n" + (j + 1),
+              lost,
+              List.of(lost.vaults.get(i), lost.vaults.get(j)),
+              spare);
+        }
+      }
+      restoreCluster("vault", lost, List.of(shared), spare);
+      restoreCluster("vault_and_one_of_two_keys", lost.withOtherKey(), List.of(shared), spare);
+      wrongPassphrase(lost, spare);
+      restoreCluster("vault_without_the_last_seconds", lost, List.of(staleCopy(lost, home.resolve("cut"))), spare);
+      restoreCluster(
+          "vault_without_the_newest_files", lost, List.of(copyWithoutNewestSegments(lost, home.resolve("torn"))), spare);
+      oldNodeComesBack(lost, spare, cluster.node(1));
+    }
+    System.out.printf("RESULT disasters wrong=%d%n", wrong);
+    return wrong == 0 ? 0 : 1;
+  }
+
+  /// Zones in all groups; the last step of each is in the journals alone.
+  private LostCluster populate(SwarmProcesses cluster, Path home, Path shared)
+      throws IOException, StatusException, InterruptedException {
+    var placed = PlacedZones.make(cluster, GROUPS, COPIES, ZONES, home);
+    cluster.edit(RecordEdits.create(ROOT_GROUP_ZONE));
+    var groupOf = new TreeMap<>(placed.groupOf());
+    groupOf.put(ROOT_GROUP_ZONE, cluster.node(0).admin().zone(ROOT_GROUP_ZONE).getGroup());
+    step(cluster, groupOf.keySet(), 1);
+    var recipient = BackupRecipient.make(bench.home().install(), cluster.node(0), home);
+    var other = BackupRecipient.make(bench.home().install(), cluster.node(0), home, "bob");
+    var _ = BackupRecipient.saveNow(cluster.node(0));
+    Thread.sleep(SETTLE_MILLIS);
+    var savedFirst = Instant.now();
+    step(cluster, groupOf.keySet(), STEPS);
+    Thread.sleep(SETTLE_MILLIS);
+    var vaults = cluster.nodes().stream().map(node -> node.home().vault()).toList();
+    return new LostCluster(vaults, shared, recipient, other, savedFirst, groupOf);
+  }
+
+  private static void step(SwarmProcesses cluster, Set<String> origins, int step)
+      throws IOException, InterruptedException {
+    for (String origin : origins) {
+      cluster.edit(StepWriter.step(origin, step));
+    }
+  }
+
+  /// While the swarm lives: one zone is deleted, and another one spoilt.
+  private void restoreSingleZones(SwarmProcesses cluster, LostCluster lost)
+      throws IOException, StatusException, InterruptedException {
+    var before = Instant.now();
+    var origins = List.copyOf(lost.groupOf.keySet());
+    cluster.edit(RecordEdits.remove(origins.get(0)));
+    cluster.edit(RecordEdits.texts(origins.get(1), List.of("spoilt")));
+    Thread.sleep(SETTLE_MILLIS);
+    for (String origin : origins.subList(0, 2)) {
+      lost.recipient.restore(bench.home().install(), cluster.node(0), origin, before);
+      int steps = StepCheck.stepsAt(cluster.node(0), origin);
+      boolean spoilt = cluster.node(0).admin().text(origin).contains("spoilt");
+      report(
+          origin.equals(origins.get(0)) ? "zone_deleted" : "zone_spoilt",
+          0,
+          STEPS - steps,
+          "-",
+          spoilt ? 1 : 0);
+    }
+    Thread.sleep(SETTLE_MILLIS);
+  }
+
+  private void report(String disaster, int zones, int edits, String output, int unreported) {
+    wrong += unreported;
+    System.out.printf(
+        "RESULT disasters what=%s zones_missing=%d edits_missing=%d said=%s without_word=%d%n",
+        disaster, zones, edits, output, unreported);
+  }
+
+  /// Lets a swarm of one rise, and compares what it has with what was said before.
+  private void restoreCluster(String disaster, LostCluster lost, List<Path> vaults, NodeHome spare)
+      throws IOException, InterruptedException {
+    SwarmProcesses.empty(spare.directory());
+    var program = BackupRecipient.knowing(testbed.program(bench));
+    try (var node = NodeProcess.alone(program, spare)) {
+      String output;
+      boolean refused = false;
+      try {
+        output = node.restore(vaults, lost.recipient.key());
+      } catch (IOException e) {
+        output = String.valueOf(e.getMessage());
+        refused = true;
+        var _ = node.restore(vaults, lost.recipient.key(), "--incomplete");
+      }
+      node.start();
+      Await.until("the restored node is ready", SwarmProcesses.PATIENCE, node::isReady);
+      int zones = 0;
+      int edits = 0;
+      int unreported = 0;
+      for (var zone : lost.groupOf.entrySet()) {
+        if (!node.answers(zone.getKey())) {
+          zones++;
+          boolean isReported = output.contains(zone.getKey()) || reportsMissingEdits(output, zone.getValue());
+          unreported += isReported ? 0 : 1;
+        } else {
+          int missing = STEPS - StepCheck.stepsAt(node, zone.getKey());
+          edits += missing;
+          unreported += missing == 0 || reportsMissingEdits(output, zone.getValue()) ? 0 : 1;
+        }
+      }
+      if (unreported > 0) {
+        System.out.println("  WRONG: it said\n" + output);
+      }
+      report(disaster, zones, edits, refused ? "refused" : "shown", unreported);
+    }
+  }
+
+  /// Nothing is founded, and it says why.
+  private void wrongPassphrase(LostCluster lost, NodeHome spare) throws IOException, InterruptedException {
+    SwarmProcesses.empty(spare.directory());
+    var program = testbed.program(bench).behind(List.of("env", "SWARMDNS_PASSPHRASE=another"));
+    try (var node = NodeProcess.alone(program, spare)) {
+      var output = node.restore(lost.shared, lost.recipient.key());
+      System.out.println("  WRONG: it took another passphrase, and said\n" + output);
+      report("wrong_passphrase", 0, 0, "-", 1);
+    } catch (IOException e) {
+      boolean isNamed = String.valueOf(e.getMessage()).contains("the passphrase is another");
+      report("wrong_passphrase", 0, 0, "refused", isNamed ? 0 : 1);
+    }
+  }
+
+  /// Up to when edits are there, or that later ones are missing. A group of which nothing is there
+  /// has no such line.
+  private static boolean reportsMissingEdits(String output, int group) {
+    return output.lines()
+        .anyMatch(line ->
+            line.strip().startsWith("group " + group + ":")
+                && (line.contains("changed after") || line.contains("every edit up to")));
+  }
+
+  private static Path copy(LostCluster lost, Path to, Predicate<Path> wanted) throws IOException {
+    try (var files = Files.walk(lost.shared)) {
+      for (Path file : files.filter(Files::isRegularFile).filter(wanted).toList()) {
+        Path target = to.resolve(lost.shared.relativize(file).toString());
+        Files.createDirectories(Objects.requireNonNull(target.getParent()));
+        Files.copy(file, target);
+      }
+    }
+    return to;
+  }
+
+  /// As it was copied some seconds before the end.
+  private static Path staleCopy(LostCluster lost, Path to) throws IOException {
+    return copy(lost, to, file -> file.toFile().lastModified() < lost.savedFirst.toEpochMilli());
+  }
+
+  /// Without the newest part of each group's journal.
+  private static Path copyWithoutNewestSegments(LostCluster lost, Path to) throws IOException {
+    copy(lost, to, _ -> true);
+    try (var groups = Files.list(to.resolve("journal"))) {
+      for (Path group : groups.toList()) {
+        try (var files = Files.walk(group)) {
+          var newest =
+              files
+                  .filter(Files::isRegularFile)
+                  .max(
+                      Comparator.comparing(
+                          file -> file.getFileName().toString().replaceFirst(".*-", "")));
+          Files.delete(newest.orElseThrow());
+        }
+      }
+    }
+    return to;
+  }
+
+  /// A machine of the lost swarm starts again beside the restored one, with all that it had.
+  private void oldNodeComesBack(LostCluster lost, NodeHome spare, NodeProcess old)
+      throws IOException, InterruptedException {
+    SwarmProcesses.empty(spare.directory());
+    var program = BackupRecipient.knowing(testbed.program(bench));
+    try (var node = NodeProcess.alone(program, spare)) {
+      var _ = node.restore(lost.shared, lost.recipient.key());
+      node.start();
+      Await.until("the restored node is ready", SwarmProcesses.PATIENCE, node::isReady);
+      old.start();
+      Thread.sleep(2 * SETTLE_MILLIS);
+      var members = SwarmProcesses.status(node).orElseThrow().getNodesList();
+      boolean alone = members.size() == 1;
+      int missing = 0;
+      for (String origin : lost.groupOf.keySet()) {
+        missing += node.answers(origin) ? 0 : 1;
+      }
+      old.kill();
+      report("old_node_comes_back", missing, 0, "-", alone ? missing : missing + 1);
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package io.swarmdns.bench;
+
+import io.swarmdns.bench.HosterWorkload.Step;
+import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.HostedZones;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.testkit.peer.Knot;
+import io.swarmdns.testkit.peer.Program;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The first steps of a [HosterWorkload] at other servers, each alone.
+record HosterBaselines(HostedZones zones, Path home, int port) {
+  /// Zones that `pdnsutil`, a process for each, is timed with; the rest is reckoned.
+  private static final int SAMPLE = 100;
+
+  /// Runs them all.
+  ///
+  /// @return by the step's name, each peer's seconds as keys and values
+  Map<String, String> measure() throws Exception {
+    return Stream.of(knot(), powerDns())
+        .flatMap(List::stream)
+        .collect(Collectors.toMap(Figure::step, Figure::text, String::concat));
+  }
+
+  private record Figure(String step, String text) {}
+
+  /// Its zones are the files themselves, and members of a catalog; changes go to its journal.
+  private List<Figure> knot() throws Exception {
+    Path own = Files.createDirectory(home.resolve("knot"));
+    var text =
+        """
+        server:
+            listen: 127.0.0.1@%2$d
+            rundir: "%1$s"
+        control:
+            timeout: 0
+        database:
+            storage: "%1$s"
+        log:
+          - target: stderr
+            any: error
+        template:
+          - id: member
+            storage: "%1$s/../zones"
+            zonefile-sync: -1
+            catalog-role: member
+            catalog-zone: catalog.
+        zone:
+          - domain: catalog.
+            storage: "%1$s"
+            catalog-role: generate
+        """
+            .formatted(own, port);
+    Path file = Files.writeString(own.resolve("knot.conf"), text);
+    try (var knot =
+        PeerProcess.start(own.resolve("log"), List.of(Knot.PROGRAM.path(), "-c" + file))) {
+      knot.await(() -> knotc("status"));
+      Files.writeString(file, text + lines("  - domain: ZONE\n    template: member\n"));
+      var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+      var asked = zones.some(Math.min(SAMPLE, zones.count()));
+      return time(
+          "knot",
+          1,
+          () -> {
+            knotc("reload");
+            Await.until(
+                "Knot answers",
+                SwarmProcesses.PATIENCE,
+                () -> zones.answered(address, asked) == asked.size());
+          },
+          () -> {
+            knotc("zone-begin", "--");
+            knotc("zone-set", "--", "@", "3600", "MX", "10", "mail.example.net.");
+            knotc("zone-commit", "--");
+          },
+          () ->
+              knotc(
+                  "-b",
+                  "zone-flush",
+                  "+outdir",
+                  Files.createDirectory(own.resolve("exported")).toString()));
+    }
+  }
+
+  private void knotc(String... words) throws IOException, InterruptedException {
+    run(List.of(new Program("knotc", "knot").path(), "-t0", "-sknot/knot.sock"), words);
+  }
+
+  /// By SQL nothing is checked, no serial changes, and the export is one table.
+  private List<Figure> powerDns() throws Exception {
+    Files.writeString(
+        home.resolve("named.conf"),
+        lines("zone \"ZONE\" { type master; file \"" + home + "/zones/ZONEzone\"; };\n"));
+    try (var _ =
+        PowerDnsServer.start(home.resolve("pdns"), port, PowerDnsServer.Backend.SQLITE, 0)) {
+      var sql = List.of("sqlite3", "-bail", "-cmd", ".timeout 10000", "pdns/pdns.db");
+      var bySql =
+          time(
+              "powerdns",
+              1,
+              () ->
+                  run(
+                      sql,
+                      "begin",
+                      ".read '|zone2sql --gsqlite --named-conf=named.conf'",
+                      "commit"),
+              () ->
+                  run(
+                      sql,
+                      "insert into records (domain_id, name, type, prio, content, ttl) select id, name, 'MX', 10, 'mail.example.net', 3600 from domains"),
+              () ->
+                  run(
+                      sql,
+                      ".output pdns/exported",
+                      "select name, ttl, type, prio, content from records"));
+      if (Files.readAllLines(home.resolve("pdns/exported")).size()
+          < zones.count() * zones.records()) {
+        throw new IOException("zone2sql has not brought all records");
+      }
+      int count = Math.min(SAMPLE, zones.count());
+      var byTool =
+          time(
+              "pdnsutil",
+              (double) zones.count() / count,
+              () -> pdnsutil(count, "load-zone", "ZONE", "zones/ZONEzone"),
+              () -> pdnsutil(count, "replace-rrset", "ZONE", "@", "MX", "10 mail.example.net."),
+              () -> pdnsutil(count, "list-zone", "ZONE"));
+      return Stream.concat(bySql.stream(), byTool.stream()).toList();
+    }
+  }
+
+  private void pdnsutil(int count, String... words) throws IOException, InterruptedException {
+    for (var origin : zones.origins().subList(0, count)) {
+      run(
+          List.of(PowerDnsServer.UTILITY.path(), "--config-dir=pdns"),
+          Stream.of(words).map(word -> word.replace("ZONE", origin)).toArray(String[]::new));
+    }
+  }
+
+  private String lines(String ofZone) {
+    return zones.origins().stream()
+        .map(origin -> ofZone.replace("ZONE", origin))
+        .collect(Collectors.joining());
+  }
+
+  private void run(List<String> program, String... words) throws IOException, InterruptedException {
+    var _ =
+        Tool.run(home, Stream.concat(program.stream(), Stream.of(words)).toArray(String[]::new));
+  }
+
+  private static List<Figure> time(String peer, double factor, Step apply, Step mx, Step export)
+      throws Exception {
+    var figures = new ArrayList<Figure>();
+    for (var step :
+        List.of(Map.entry("apply", apply), Map.entry("mx", mx), Map.entry("export", export))) {
+      double seconds = factor * Step.seconds(step.getValue());
+      figures.add(
+          new Figure(step.getKey(), String.format(Locale.ROOT, " %s_s=%.2f", peer, seconds)));
+    }
+    return figures;
+  }
+}

@@ -1,0 +1,124 @@
+package io.swarmdns.bench;
+
+import io.grpc.StatusException;
+import io.swarmdns.bench.swarm.Await;
+import io.swarmdns.bench.swarm.CpuTime;
+import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.PlacedZones;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.ThreadUse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/// What the nodes of a swarm cost that has nothing to do.
+@Command(
+    name = "quiet",
+    hidden = true,
+    description = "Processor time, wake-ups and memory of nodes that nobody asks anything.",
+    mixinStandardHelpOptions = true)
+final class IdleSoak implements Callable<Integer> {
+  /// Primaries of a placement group.
+  private static final int COPIES = 3;
+
+  @ParentCommand
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  Bench bench;
+
+  @Mixin ClusterTestbed testbed = new ClusterTestbed();
+
+  @Option(names = "--nodes", description = "default: ${DEFAULT-VALUE}")
+  int nodes = 3;
+
+  @Option(names = "--groups", description = "that zones are spread over; default: one, of all")
+  int groups = 1;
+
+  @Option(names = "--minutes", description = "to measure for; default: ${DEFAULT-VALUE}")
+  int minutes = 10;
+
+  @Option(names = "--rest", description = "minutes before that; default: ${DEFAULT-VALUE}")
+  int rest = 1;
+
+  @Option(names = "--threads", description = "how many of each node's threads to list; default: 0")
+  int threads;
+
+  /// What a node has used so far.
+  private record Usage(CpuTime cpu, Map<String, ThreadUse> threads) {
+    static Usage of(NodeProcess node) throws IOException {
+      return new Usage(CpuTime.of(node.pid()), ThreadUse.of(node.pid()));
+    }
+
+    /// What each thread has used since then, but for those that have ended.
+    List<ThreadUse> threadsSince(Usage earlier) {
+      var none = new ThreadUse("", 0, 0);
+      return threads.entrySet().stream()
+          .map(now -> now.getValue().minus(earlier.threads.getOrDefault(now.getKey(), none)))
+          .sorted(Comparator.comparingLong(ThreadUse::nanos).reversed())
+          .toList();
+    }
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    try (var cluster = testbed.createCluster(bench, bench.freshDirectory("quiet"), nodes)) {
+      if (groups > 1) {
+        spread(cluster);
+      }
+      TimeUnit.MINUTES.sleep(rest);
+      var before = new ArrayList<Usage>();
+      for (NodeProcess node : cluster.nodes()) {
+        before.add(Usage.of(node));
+      }
+      long begun = System.nanoTime();
+      TimeUnit.MINUTES.sleep(minutes);
+      var leader = cluster.leader().map(NodeProcess::name).orElse("");
+      double seconds = (System.nanoTime() - begun) / 1e9;
+      for (int i = 0; i < nodes; i++) {
+        var node = cluster.node(i);
+        print(node, node.name().equals(leader), Usage.of(node), before.get(i), seconds);
+      }
+    }
+    return 0;
+  }
+
+  private void spread(SwarmProcesses cluster)
+      throws IOException, StatusException, InterruptedException {
+    var admin = cluster.node(0).admin();
+    admin.spread(groups, COPIES);
+    Await.until(
+        "placement groups are on their nodes",
+        SwarmProcesses.PATIENCE,
+        () -> PlacedZones.arePlaced(admin, groups, COPIES));
+  }
+
+  private void print(NodeProcess node, boolean isLeader, Usage now, Usage before, double seconds)
+      throws IOException {
+    var used = now.threadsSince(before);
+    System.out.printf(
+        Locale.ROOT,
+        "RESULT quiet case=%s leads=%b cpu_percent=%.2f wakeups_per_s=%.0f memory_mib=%d%n",
+        node.name(),
+        isLeader,
+        now.cpu().minus(before.cpu()).micros() / 1e4 / seconds,
+        used.stream().mapToLong(ThreadUse::wakeUps).sum() / seconds,
+        ProcessMemory.kibibytes(node.pid(), "status", "VmRSS:") / 1024);
+    used.stream()
+        .limit(threads)
+        .forEach(thread ->
+            System.out.printf(
+                Locale.ROOT,
+                "  %-15s %5.2f %% %6.1f wake-ups/s%n",
+                thread.name(),
+                thread.nanos() / 1e7 / seconds,
+                thread.wakeUps() / seconds));
+  }
+}

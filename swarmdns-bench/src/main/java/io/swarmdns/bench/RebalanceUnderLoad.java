@@ -1,0 +1,117 @@
+package io.swarmdns.bench;
+
+import io.grpc.StatusException;
+import io.swarmdns.bench.swarm.GroupMoves;
+import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.PacedQueries;
+import io.swarmdns.bench.swarm.PlacedZones;
+import io.swarmdns.bench.swarm.RecordEdits;
+import io.swarmdns.bench.swarm.StepCheck;
+import io.swarmdns.bench.swarm.StepWriter;
+import io.swarmdns.bench.swarm.SwarmProcesses;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Placement groups move because a node comes and another one goes, while all nodes are asked for
+/// all zones and records are added to some.
+record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSecond) {
+  private static final int NODES = 5;
+  private static final int GROUPS = 8;
+  private static final int COPIES = 3;
+  private static final int ZONES = 64;
+  private static final int WRITERS = 8;
+  private static final long WRITER_PACE_MILLIS = 400;
+
+  void measure(boolean quick) throws IOException, StatusException, InterruptedException {
+    Path home = bench.freshDirectory("relay-moves");
+    var homes = testbed.oversubscribedHomes(bench, home, NODES + 1);
+    try (var cluster = SwarmProcesses.found(testbed.lightweightProgram(bench), homes.subList(0, NODES))) {
+      var zones = PlacedZones.make(cluster, GROUPS, COPIES, ZONES, home);
+      importLarge(cluster, home, quick ? 5_000 : 50_000);
+      cluster.awaitCalm();
+      var writers = new ArrayList<StepWriter>();
+      for (int i = 0; i < WRITERS; i++) {
+        String origin = "edited" + i + ".test.";
+        cluster.edit(RecordEdits.create(origin));
+        writers.add(StepWriter.start(origin, cluster.admins().subList(0, 3), WRITER_PACE_MILLIS));
+      }
+      var moves = new GroupMoves(cluster, GROUPS, COPIES);
+
+      var fifth = cluster.node(NODES - 1);
+      var streams = startQueries(cluster.nodes(), zones);
+      long begun = System.nanoTime();
+      cluster.prepare(testbed.lightweightProgram(bench), homes.getLast()).start();
+      cluster.awaitWhole();
+      report("node-added", moves.await(begun), streams);
+
+      streams = startQueries(cluster.nodes().subList(0, NODES - 1), zones);
+      begun = System.nanoTime();
+      fifth.stop();
+      cluster.node(0).admin().remove(fifth.name());
+      report("node-removed", moves.await(begun), streams);
+      check(cluster, writers);
+    }
+  }
+
+  /// So that there is something to move.
+  private static void importLarge(SwarmProcesses cluster, Path home, int records)
+      throws IOException, StatusException, InterruptedException {
+    Path file = home.resolve("large.zone");
+    CommitBench.writeLarge(file, records);
+    for (int i = 0; i < GROUPS; i++) {
+      cluster.node(0).admin().importZone("large" + i + ".test.", file);
+    }
+  }
+
+  private List<PacedQueries> startQueries(List<NodeProcess> nodes, PlacedZones zones) throws IOException {
+    var streams = new ArrayList<PacedQueries>();
+    for (NodeProcess node : nodes) {
+      streams.add(PacedQueries.start(node.home().dns(), zones.origins(), queriesPerSecond));
+    }
+    return streams;
+  }
+
+  private static void report(String name, GroupMoves.Moved moved, List<PacedQueries> streams)
+      throws InterruptedException {
+    var outcomes = new ArrayList<PacedQueries.Outcome>();
+    for (PacedQueries stream : streams) {
+      outcomes.add(stream.end().getFirst());
+    }
+    var all = outcomes.stream().reduce(PacedQueries.Outcome::and).orElseThrow();
+    System.out.printf(
+        Locale.ROOT,
+        "RESULT relay case=%s seconds=%.1f groups_moved=%d moved_mb=%.1f queries=%d"
+            + " lost_queries=%d refused=%d p99_us=%.0f%n",
+        name,
+        moved.seconds(),
+        moved.groups(),
+        moved.bytes() / 1e6,
+        all.sent(),
+        all.lost(),
+        all.refused(),
+        all.p99Micros());
+  }
+
+  private static void check(SwarmProcesses cluster, List<StepWriter> writers)
+      throws IOException, InterruptedException {
+    int edits = 0;
+    int lost = 0;
+    int doubled = 0;
+    for (StepWriter writer : writers) {
+      writer.end();
+      if (writer.failure().isPresent()) {
+        throw new IOException(writer.origin(), writer.failure().get());
+      }
+      var found = StepCheck.at(cluster.node(1), writer);
+      edits += writer.steps();
+      lost += found.lost();
+      doubled += found.doubled();
+    }
+    System.out.printf(
+        "RESULT relay case=moved-edits edits=%d lost_edits=%d doubled_edits=%d%n",
+        edits, lost, doubled);
+  }
+}
