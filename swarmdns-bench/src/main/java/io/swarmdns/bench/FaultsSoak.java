@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.faults.Fault;
+import io.swarmdns.bench.faults.NodeFault;
 import io.swarmdns.bench.faults.FaultRun;
 import io.swarmdns.bench.swarm.Namespaces;
 import io.swarmdns.bench.swarm.Program;
@@ -65,7 +65,7 @@ final class FaultsSoak implements Callable<Integer> {
       names = "--kinds",
       split = ",",
       description = "some of ${COMPLETION-CANDIDATES}; default: all, each equally often")
-  Set<Fault> kinds = EnumSet.allOf(Fault.class);
+  Set<NodeFault> kinds = EnumSet.allOf(NodeFault.class);
 
   @Option(
       names = "--sum",
@@ -113,7 +113,7 @@ final class FaultsSoak implements Callable<Integer> {
         Files.writeString(sum, result + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         System.out.println("all runs in " + sum + ":\n" + FaultRun.sum(Files.readAllLines(sum)));
       }
-      return result.isRight() ? 0 : 1;
+      return result.passed() ? 0 : 1;
     }
   }
 }

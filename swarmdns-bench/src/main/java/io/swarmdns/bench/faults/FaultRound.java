@@ -35,32 +35,32 @@ final class FaultRound {
   /// Nodes that are READY are equal as soon as nobody edits; this much is for a busy machine.
   private static final double EQUAL_SECONDS_MAX = 15;
 
-  private final SoakSwarm swarm;
+  private final SoakCluster cluster;
   private final int number;
   private final List<String> problems = new ArrayList<>();
 
   /// What a fault has shown.
   ///
-  /// @param what befell whom, for people
+  /// @param description befell whom, for people
   /// @param gapMillis longest time without an acknowledgement to any client of a group's zones
   /// @param problems whatever was wrong, for people; empty when all is well
   record Outcome(
-      String what,
+      String description,
       int edits,
       int lostEdits,
       int doubledEdits,
       double gapMillis,
-      Asker.Findings queries,
+      QueryChecker.Findings queries,
       List<String> problems) {
-    boolean isRight() {
+    boolean passed() {
       return problems.isEmpty()
-          && lostEdits + doubledEdits + queries.unanswered() + queries.wrong() + queries.older()
+          && lostEdits + doubledEdits + queries.unanswered() + queries.wrong() + queries.serialRegressions()
               == 0;
     }
   }
 
-  private FaultRound(SoakSwarm swarm, int number) {
-    this.swarm = swarm;
+  private FaultRound(SoakCluster cluster, int number) {
+    this.cluster = cluster;
     this.number = number;
   }
 
@@ -69,23 +69,23 @@ final class FaultRound {
   /// @param number names the zones, and must be another one each time
   /// @throws IOException when the swarm does not become whole and equal again
   static Outcome run(
-      SoakSwarm swarm, SoakNode victim, Incident incident, SplittableRandom random, int number)
+      SoakCluster cluster, SoakNode victim, NodeDisruption incident, SplittableRandom random, int number)
       throws IOException, InterruptedException {
-    return new FaultRound(swarm, number).run(victim, incident, random);
+    return new FaultRound(cluster, number).run(victim, incident, random);
   }
 
-  private Outcome run(SoakNode victim, Incident incident, SplittableRandom random)
+  private Outcome run(SoakNode victim, NodeDisruption incident, SplittableRandom random)
       throws IOException, InterruptedException {
-    var processes = swarm.processes();
-    var groups = makeZones();
+    var processes = cluster.processes();
+    var groups = createZones();
     var writers = startWriters(List.copyOf(groups.keySet()));
     TimeUnit.MILLISECONDS.sleep(random.nextInt(BEFORE_MILLIS_MIN, BEFORE_MILLIS_MAX));
-    boolean led = processes.leader().filter(victim.process()::equals).isPresent();
-    long struck = System.nanoTime();
-    String what = victim.process().name() + (led ? " (leader) " : " ");
+    boolean wasLeader = processes.leader().filter(victim.process()::equals).isPresent();
+    long injected = System.nanoTime();
+    String what = victim.process().name() + (wasLeader ? " (leader) " : " ");
     try {
-      what += incident.befall(victim, random);
-      swarm.awaitWhole();
+      what += incident.inject(victim, random);
+      cluster.awaitHealthy();
       TimeUnit.MILLISECONDS.sleep(AFTER_MILLIS);
       end(writers);
     } catch (IOException e) {
@@ -94,21 +94,21 @@ final class FaultRound {
       }
       throw new IOException(what + ": " + e.getMessage(), e);
     }
-    double gap = gapMillis(writers, groups, struck, System.nanoTime());
-    String times = victim.takeStart() + awaitEqual(writers);
+    double gap = gapMillis(writers, groups, injected, System.nanoTime());
+    String times = victim.takeStartReport() + awaitEqual(writers);
     return check(what + times, writers, gap);
   }
 
   /// Makes a zone for each writer.
   ///
   /// @return their placement groups, by origin
-  private Map<String, Integer> makeZones() throws IOException, InterruptedException {
+  private Map<String, Integer> createZones() throws IOException, InterruptedException {
     var groups = new HashMap<String, Integer>();
-    for (int i = 0; i < Math.max(WRITERS, swarm.nodes().size()); i++) {
+    for (int i = 0; i < Math.max(WRITERS, cluster.nodes().size()); i++) {
       String origin = "w" + i + ".r" + number + ".test.";
-      swarm.processes().edit(RecordEdits.create(origin));
+      cluster.processes().edit(RecordEdits.create(origin));
       // Every node learns soon after that it is there, and where; then it is to be asked for it.
-      for (var node : swarm.processes().nodes()) {
+      for (var node : cluster.processes().nodes()) {
         Await.until(
             origin + " is known at " + node.name() + ", having been made",
             SwarmProcesses.PATIENCE,
@@ -119,7 +119,7 @@ final class FaultRound {
             });
       }
     }
-    swarm.names().begin(List.copyOf(groups.keySet()));
+    cluster.names().addZones(List.copyOf(groups.keySet()));
     return groups;
   }
 
@@ -134,7 +134,7 @@ final class FaultRound {
   /// Each node is the first that some of them turn to.
   private List<StepWriter> startWriters(List<String> origins) {
     var writers = new ArrayList<StepWriter>();
-    var admins = new ArrayList<>(swarm.processes().admins());
+    var admins = new ArrayList<>(cluster.processes().admins());
     for (String origin : origins) {
       Collections.rotate(admins, 1);
       writers.add(StepWriter.start(origin, admins, PACE_MILLIS));
@@ -152,7 +152,7 @@ final class FaultRound {
   private String awaitEqual(List<StepWriter> writers) throws IOException, InterruptedException {
     long begun = System.nanoTime();
     for (StepWriter writer : writers) {
-      swarm.processes().awaitEqual(writer.origin());
+      cluster.processes().awaitEqual(writer.origin());
     }
     double seconds = (System.nanoTime() - begun) / 1e9;
     if (seconds > EQUAL_SECONDS_MAX) {
@@ -172,7 +172,7 @@ final class FaultRound {
     int doubled = 0;
     for (StepWriter writer : writers) {
       edits += writer.steps();
-      for (var node : swarm.processes().nodes()) {
+      for (var node : cluster.processes().nodes()) {
         var found = StepCheck.at(node, writer);
         lost += found.lost();
         doubled += found.doubled();
@@ -181,13 +181,13 @@ final class FaultRound {
         }
       }
     }
-    swarm.names().settle(writers);
-    swarm.removeOldZones();
-    var queries = Asker.Findings.NONE;
-    for (SoakNode node : swarm.nodes()) {
+    cluster.names().addWrittenNames(writers);
+    cluster.removeOldZones();
+    var queries = QueryChecker.Findings.NONE;
+    for (SoakNode node : cluster.nodes()) {
       problems.addAll(node.takeProblems());
-      problems.addAll(node.asker().takeExamples());
-      queries = queries.plus(node.asker().takeFindings());
+      problems.addAll(node.checker().takeExamples());
+      queries = queries.plus(node.checker().takeFindings());
     }
     return new Outcome(what, edits, lost, doubled, gapMillis, queries, problems);
   }
@@ -195,7 +195,7 @@ final class FaultRound {
   /// The longest time without an acknowledgement in any placement group, of those that do not end
   /// before the fault. A group's zones have one leader.
   private static double gapMillis(
-      List<StepWriter> writers, Map<String, Integer> groups, long struckNanos, long endNanos) {
+      List<StepWriter> writers, Map<String, Integer> groups, long injectedNanos, long endNanos) {
     long longest = 0;
     for (Integer group : groups.values().stream().distinct().toList()) {
       long[] times =
@@ -204,7 +204,7 @@ final class FaultRound {
                       .filter(writer -> group.equals(groups.get(writer.origin())))
                       .flatMapToLong(writer -> Arrays.stream(writer.acknowledged())),
                   LongStream.of(endNanos))
-              .map(nanos -> nanos - struckNanos)
+              .map(nanos -> nanos - injectedNanos)
               .sorted()
               .toArray();
       for (int i = 1; i < times.length; i++) {

@@ -28,18 +28,18 @@ public record FaultRun(
   /// Runs so many faults and prints each.
   ///
   /// @param seed decides which kind befalls which node, and how
-  public FaultCount run(List<Fault> kinds, int count, long seed)
+  public FaultTotals run(List<NodeFault> kinds, int count, long seed)
       throws IOException, InterruptedException {
     var random = new SplittableRandom(seed);
-    var result = new FaultCount();
+    var result = new FaultTotals();
     int broken = 0;
     var faults = new ArrayDeque<>(shuffled(kinds, count, seed));
     while (!faults.isEmpty() && broken <= BROKEN_MAX) {
-      try (var swarm = SoakSwarm.found(program, network, ports, directory, groups)) {
-        if (!strike(swarm, faults, random, result)) {
+      try (var cluster = SoakCluster.create(program, network, ports, directory, groups)) {
+        if (!injectAll(cluster, faults, random, result)) {
           broken++;
           Path kept = directory.resolve("kept").resolve("fault-" + result.faults());
-          swarm.keep(kept);
+          cluster.saveDiagnostics(kept);
           System.out.println("  what its nodes had and logged is in " + kept);
         }
       }
@@ -48,8 +48,8 @@ public record FaultRun(
   }
 
   /// Each kind equally often.
-  private static List<Fault> shuffled(List<Fault> kinds, int count, long seed) {
-    var faults = new ArrayList<Fault>();
+  private static List<NodeFault> shuffled(List<NodeFault> kinds, int count, long seed) {
+    var faults = new ArrayList<NodeFault>();
     var random = new Random(seed);
     while (faults.size() < count) {
       var each = new ArrayList<>(kinds);
@@ -60,16 +60,16 @@ public record FaultRun(
   }
 
   /// @return whether the swarm has stood up again after each
-  private static boolean strike(
-      SoakSwarm swarm, ArrayDeque<Fault> faults, SplittableRandom random, FaultCount result)
+  private static boolean injectAll(
+      SoakCluster cluster, ArrayDeque<NodeFault> faults, SplittableRandom random, FaultTotals result)
       throws IOException, InterruptedException {
     while (!faults.isEmpty()) {
       var fault = faults.removeFirst();
       var begun = LocalTime.now(ZoneId.systemDefault());
       int number = result.faults() + 1;
       try {
-        var victim = swarm.nodes().get(random.nextInt(swarm.nodes().size()));
-        var outcome = FaultRound.run(swarm, victim, fault, random.split(), number);
+        var victim = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+        var outcome = FaultRound.run(cluster, victim, fault, random.split(), number);
         result.add(fault, outcome);
         System.out.printf(
             Locale.ROOT,
@@ -78,7 +78,7 @@ public record FaultRun(
             number,
             fault.label(),
             outcome.gapMillis() / 1e3,
-            outcome.what(),
+            outcome.description(),
             outcome.queries());
         outcome.problems().forEach(problem -> System.out.println("  WRONG: " + problem));
       } catch (IOException e) {
@@ -93,8 +93,8 @@ public record FaultRun(
   }
 
   /// What several runs have printed, together.
-  public static FaultCount sum(List<String> lines) {
-    var sum = new FaultCount();
+  public static FaultTotals sum(List<String> lines) {
+    var sum = new FaultTotals();
     lines.forEach(sum::add);
     return sum;
   }

@@ -17,29 +17,29 @@ final class SoakNode implements AutoCloseable {
   private static final long RESTART_SECONDS = 2;
 
   /// After which it is taken for broken.
-  private static final int ENDS_MAX = 5;
+  private static final int CRASHES_MAX = 5;
 
   private final NodeProcess process;
   private final SmallDisk disk;
   private final Namespaces network;
   private final int number;
-  private final Duty duty = new Duty();
-  private final Asker asker;
+  private final ExpectedAvailability availability = new ExpectedAvailability();
+  private final QueryChecker checker;
   private final List<String> problems = new ArrayList<>();
   private boolean starting;
   private long startedNanos;
   private String start = "";
-  private int ends;
+  private int crashes;
 
   /// @param process that runs and is READY
   /// @param number in the network, from 1
-  SoakNode(NodeProcess process, SmallDisk disk, Namespaces network, int number, Names names) {
+  SoakNode(NodeProcess process, SmallDisk disk, Namespaces network, int number, ExpectedNames names) {
     this.process = process;
     this.disk = disk;
     this.network = network;
     this.number = number;
-    asker = Asker.start(process.name(), process.home().dns(), duty, names);
-    duty.resume();
+    checker = QueryChecker.start(process.name(), process.home().dns(), availability, names);
+    availability.resume();
   }
 
   NodeProcess process() {
@@ -50,8 +50,8 @@ final class SoakNode implements AutoCloseable {
     return disk;
   }
 
-  Asker asker() {
-    return asker;
+  QueryChecker checker() {
+    return checker;
   }
 
   /// Lets it run another version of the program from its next start on.
@@ -60,53 +60,53 @@ final class SoakNode implements AutoCloseable {
   }
 
   void kill() throws InterruptedException {
-    duty.excuse();
+    availability.suspend();
     process.kill();
   }
 
   void stop() throws InterruptedException {
-    duty.excuse();
+    availability.suspend();
     if (!process.stop()) {
       problems.add(process.name() + " did not end when it was told to");
     }
   }
 
   void start() throws IOException {
-    duty.excuse();
+    availability.suspend();
     starting = true;
     startedNanos = System.nanoTime();
-    asker.nodeStarts();
+    checker.nodeStarts();
     process.start();
   }
 
   void freeze() throws IOException, InterruptedException {
-    duty.excuse();
+    availability.suspend();
     process.signal("STOP");
   }
 
   void thaw() throws IOException, InterruptedException {
     process.signal("CONT");
-    duty.resume();
+    availability.resume();
   }
 
-  void cut(Namespaces.Direction direction) throws IOException, InterruptedException {
-    duty.excuse();
+  void partition(Namespaces.Direction direction) throws IOException, InterruptedException {
+    availability.suspend();
     network.cut(number, direction);
   }
 
   void heal() throws IOException, InterruptedException {
     network.heal(number);
-    duty.resume();
+    availability.resume();
   }
 
   /// Starts it again when it has ended by itself, and notes when it is READY: to be called again
   /// and again.
   ///
   /// @throws IOException when it does not stay up
-  void lookAfter() throws IOException, InterruptedException {
+  void supervise() throws IOException, InterruptedException {
     if (!process.isRunning()) {
       problems.add(process.name() + " ended by itself with code " + process.exitCode().orElse(-1));
-      if (++ends > ENDS_MAX) {
+      if (++crashes > CRASHES_MAX) {
         String last = process.logTail().lines().reduce("", (_, line) -> line);
         throw new IOException(process.name() + " does not stay up: " + last);
       }
@@ -118,16 +118,16 @@ final class SoakNode implements AutoCloseable {
           String.format(
               Locale.ROOT,
               "; after its start %.1f s to the first right answer, %.1f s to READY",
-              asker.firstRightSeconds().orElse(seconds),
+              checker.firstCorrectSeconds().orElse(seconds),
               seconds);
       starting = false;
-      ends = 0;
-      duty.resume();
+      crashes = 0;
+      availability.resume();
     }
   }
 
   /// How long it took to start, if it has done so since this was asked the last time; for people.
-  String takeStart() {
+  String takeStartReport() {
     String taken = start;
     start = "";
     return taken;
@@ -143,6 +143,6 @@ final class SoakNode implements AutoCloseable {
   /// Nobody asks it any more.
   @Override
   public void close() {
-    asker.close();
+    checker.close();
   }
 }

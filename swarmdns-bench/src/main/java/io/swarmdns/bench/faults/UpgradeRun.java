@@ -38,19 +38,19 @@ public record UpgradeRun(
 
   /// @return whether nothing was lost, done twice or left unanswered
   public boolean run() throws IOException, InterruptedException {
-    try (var swarm = SoakSwarm.found(before, network, ports, directory, 1)) {
+    try (var cluster = SoakCluster.create(before, network, ports, directory, 1)) {
       boolean right = true;
       int number = 0;
       for (Step step : STEPS) {
-        Incident change =
+        NodeDisruption change =
             (node, _) -> {
               change(node, step.upgrade() ? after : before);
               return step.upgrade() ? "is upgraded" : "goes back";
             };
-        right &= run(swarm, step.node(), step.upgrade() ? "upgrade" : "back", change, ++number);
+        right &= run(cluster, step.node(), step.upgrade() ? "upgrade" : "back", change, ++number);
       }
-      Await.until("the leader raises the level", SwarmProcesses.PATIENCE, () -> isRaised(swarm));
-      right &= run(swarm, 0, "too-late", (node, _) -> tryBack(node), ++number);
+      Await.until("the leader raises the level", SwarmProcesses.PATIENCE, () -> isFeatureLevelRaised(cluster));
+      right &= run(cluster, 0, "too-late", (node, _) -> tryDowngrade(node), ++number);
       return right;
     }
   }
@@ -63,7 +63,7 @@ public record UpgradeRun(
   }
 
   /// What it was before does not follow any more, and says so; nothing is lost by trying.
-  private String tryBack(SoakNode node) throws IOException, InterruptedException {
+  private String tryDowngrade(SoakNode node) throws IOException, InterruptedException {
     change(node, before);
     Await.until(
         "the old program says that it is too old",
@@ -74,15 +74,15 @@ public record UpgradeRun(
                 .anyMatch(warning -> warning.contains(TOO_OLD)));
     node.stop();
     // What the old program has answered while it read a log that it cannot follow is not judged.
-    var _ = node.asker().takeFindings();
-    var _ = node.asker().takeExamples();
+    var _ = node.checker().takeFindings();
+    var _ = node.checker().takeExamples();
     node.install(after);
     node.start();
     return "goes back, is told that it is too old, and is upgraded again";
   }
 
-  private static boolean isRaised(SoakSwarm swarm) throws IOException {
-    for (SoakNode node : swarm.nodes()) {
+  private static boolean isFeatureLevelRaised(SoakCluster cluster) throws IOException {
+    for (SoakNode node : cluster.nodes()) {
       if (Files.readString(node.process().home().log()).contains(RAISED)) {
         return true;
       }
@@ -90,12 +90,12 @@ public record UpgradeRun(
     return false;
   }
 
-  private static boolean run(SoakSwarm swarm, int index, String name, Incident change, int number)
+  private static boolean run(SoakCluster cluster, int index, String name, NodeDisruption change, int number)
       throws IOException, InterruptedException {
-    var node = swarm.nodes().get(index);
-    var outcome = FaultRound.run(swarm, node, change, new SplittableRandom(), number);
+    var node = cluster.nodes().get(index);
+    var outcome = FaultRound.run(cluster, node, change, new SplittableRandom(), number);
     var queries = outcome.queries();
-    System.out.println(outcome.what());
+    System.out.println(outcome.description());
     outcome.problems().forEach(problem -> System.out.println("  " + problem));
     System.out.printf(
         Locale.ROOT,
@@ -106,14 +106,14 @@ public record UpgradeRun(
         outcome.edits(),
         outcome.lostEdits(),
         outcome.doubledEdits(),
-        queries.asked(),
+        queries.sent(),
         queries.unanswered(),
         queries.wrong(),
-        queries.older(),
+        queries.serialRegressions(),
         outcome.gapMillis());
     // The released program may answer from the past while it starts: that is not the upgrade's.
     boolean startedOld = !name.equals("upgrade");
     return outcome.lostEdits() + outcome.doubledEdits() + queries.unanswered() == 0
-        && (startedOld || queries.wrong() + queries.older() == 0);
+        && (startedOld || queries.wrong() + queries.serialRegressions() == 0);
   }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 
 /// A swarm each of whose nodes has a disk and a network of its own, and is asked all the time. For
 /// one thread.
-final class SoakSwarm implements AutoCloseable {
+final class SoakCluster implements AutoCloseable {
   private static final int DISK_MEBIBYTES = 256;
 
   /// Primaries of a placement group: any of them can fail.
@@ -26,13 +26,13 @@ final class SoakSwarm implements AutoCloseable {
   private final Namespaces network;
   private final Path directory;
   private final int groups;
-  private final Names names = new Names();
+  private final ExpectedNames names = new ExpectedNames();
   private final List<SmallDisk> disks = new ArrayList<>();
   private final List<SoakNode> nodes = new ArrayList<>();
-  private List<String> forgotten = List.of();
+  private List<String> expiredZones = List.of();
   private SwarmProcesses processes = new SwarmProcesses();
 
-  private SoakSwarm(Namespaces network, Path directory, int groups) {
+  private SoakCluster(Namespaces network, Path directory, int groups) {
     this.network = network;
     this.directory = directory;
     this.groups = groups;
@@ -42,15 +42,15 @@ final class SoakSwarm implements AutoCloseable {
   ///
   /// @param directory for the nodes' homes
   /// @param groups that zones are spread over; with 1 every node has every zone
-  static SoakSwarm found(
+  static SoakCluster create(
       Program program, Namespaces network, NodeHome.Ports ports, Path directory, int groups)
       throws IOException, InterruptedException {
-    var swarm = new SoakSwarm(network, directory, groups);
+    var cluster = new SoakCluster(network, directory, groups);
     try {
-      swarm.begin(program, ports, network.count());
-      return swarm;
+      cluster.begin(program, ports, network.count());
+      return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      swarm.close();
+      cluster.close();
       throw e;
     }
   }
@@ -100,36 +100,36 @@ final class SoakSwarm implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  Names names() {
+  ExpectedNames names() {
     return names;
   }
 
   /// Waits until all nodes are READY and agree, and starts meanwhile what ends.
   ///
   /// @throws IOException when that does not come about
-  void awaitWhole() throws IOException, InterruptedException {
+  void awaitHealthy() throws IOException, InterruptedException {
     Await.until(
         "all nodes are READY and agree",
         SwarmProcesses.PATIENCE,
         () -> {
           for (SoakNode node : nodes) {
-            node.lookAfter();
+            node.supervise();
           }
           return processes.isWhole() && isPlaced();
         });
   }
 
-  /// Removes the zones that [Names] has forgotten a round ago: nobody waits for answers from them.
+  /// Removes the zones that [ExpectedNames] has forgotten a round ago: nobody waits for answers from them.
   void removeOldZones() throws IOException, InterruptedException {
-    for (String origin : forgotten) {
+    for (String origin : expiredZones) {
       processes.edit(RecordEdits.remove(origin));
     }
-    forgotten = names.forget();
+    expiredZones = names.expireOldestRound();
   }
 
   /// Copies what the nodes have on disk, their logs, and what they say of the swarm, to a directory
   /// for whoever looks into it.
-  void keep(Path target) throws IOException {
+  void saveDiagnostics(Path target) throws IOException {
     Files.createDirectories(target);
     Files.writeString(target.resolve("status"), processes.statuses());
     for (SoakNode node : nodes) {

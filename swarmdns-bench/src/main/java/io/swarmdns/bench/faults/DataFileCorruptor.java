@@ -12,15 +12,15 @@ import java.util.SplittableRandom;
 /// The files in a stopped node's data directory, and what disks and people do to them.
 ///
 /// Its identity is left alone: without that it cannot be who it is.
-record DataFiles(Path data) {
-  private static final List<String> SPARED = List.of("identity", "lock");
+record DataFileCorruptor(Path data) {
+  private static final List<String> EXCLUDED = List.of("identity", "lock");
   private static final int ZEROED_MAX_BYTES = 4096;
 
   /// Damages one file that has content.
   ///
   /// @return what was done to which, for people
   String damageOne(SplittableRandom random) throws IOException {
-    Path file = one(random);
+    Path file = randomFile(random);
     int length = contentLength(file);
     String what;
     try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -29,8 +29,8 @@ record DataFiles(Path data) {
           switch (random.nextInt(4)) {
             case 0 -> flipBit(channel, at, random.nextInt(8));
             case 1 -> zero(channel, at, Math.min(ZEROED_MAX_BYTES, length - at));
-            case 2 -> cut(channel, at);
-            default -> cut(channel, 0);
+            case 2 -> truncate(channel, at);
+            default -> truncate(channel, 0);
           };
     }
     return data.relativize(file) + " (" + length + " bytes): " + what;
@@ -49,7 +49,7 @@ record DataFiles(Path data) {
     return count + " bytes from " + at + " on are zeros";
   }
 
-  private static String cut(FileChannel channel, int at) throws IOException {
+  private static String truncate(FileChannel channel, int at) throws IOException {
     channel.truncate(at);
     return at == 0 ? "emptied" : "cut off at " + at;
   }
@@ -58,12 +58,12 @@ record DataFiles(Path data) {
   ///
   /// @return its name, for people
   String deleteOne(SplittableRandom random) throws IOException {
-    Path file = one(random);
+    Path file = randomFile(random);
     Files.delete(file);
     return data.relativize(file).toString();
   }
 
-  private Path one(SplittableRandom random) throws IOException {
+  private Path randomFile(SplittableRandom random) throws IOException {
     var all = all();
     if (all.isEmpty()) {
       throw new IOException("no file to damage in " + data);
@@ -75,7 +75,7 @@ record DataFiles(Path data) {
     try (var files = Files.walk(data)) {
       return files
           .filter(Files::isRegularFile)
-          .filter(file -> !SPARED.contains(data.relativize(file).getName(0).toString()))
+          .filter(file -> !EXCLUDED.contains(data.relativize(file).getName(0).toString()))
           .filter(file -> file.toFile().length() > 0)
           .sorted()
           .toList();

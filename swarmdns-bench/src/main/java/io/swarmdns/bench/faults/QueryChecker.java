@@ -20,18 +20,18 @@ import java.util.concurrent.TimeUnit;
 /// Asks one node all the time for names that exist, and judges what it answers.
 ///
 /// It tells its [Findings] to one other thread.
-final class Asker implements AutoCloseable {
+final class QueryChecker implements AutoCloseable {
   /// Longer than resolvers wait: on a machine with other work, everybody is late at times.
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  private static final int AT_ONCE = 8;
+  private static final int BATCH_SIZE = 8;
   private static final long PAUSE_MILLIS = 100;
   private static final int EXAMPLES_MAX = 5;
 
   private final String node;
   private final InetSocketAddress address;
-  private final Duty duty;
-  private final Names names;
+  private final ExpectedAvailability availability;
+  private final ExpectedNames names;
   private final Thread thread;
 
   /// The newest serial that the node has answered, by zone. For this thread alone.
@@ -40,23 +40,23 @@ final class Asker implements AutoCloseable {
   private final ConcurrentLinkedQueue<String> examples = new ConcurrentLinkedQueue<>();
   private Findings found = Findings.NONE;
   private volatile long startedNanos;
-  private volatile long firstRightNanos;
+  private volatile long firstCorrectNanos;
   private volatile boolean ended;
 
   /// What was found since the last time.
   ///
   /// @param unanswered with silence or SERVFAIL, though the node had to answer
   /// @param wrong answers without the records that exist
-  /// @param older serials than the same node had answered before
-  record Findings(long asked, long unanswered, long wrong, long older) {
+  /// @param serialRegressions serials than the same node had answered before
+  record Findings(long sent, long unanswered, long wrong, long serialRegressions) {
     static final Findings NONE = new Findings(0, 0, 0, 0);
 
     Findings plus(Findings other) {
       return new Findings(
-          asked + other.asked,
+          sent + other.sent,
           unanswered + other.unanswered,
           wrong + other.wrong,
-          older + other.older);
+          serialRegressions + other.serialRegressions);
     }
 
     /// For people.
@@ -65,31 +65,31 @@ final class Asker implements AutoCloseable {
       return String.format(
           Locale.ROOT,
           "%d queries, %d unanswered, %d answered wrongly, %d with an older serial",
-          asked,
+          sent,
           unanswered,
           wrong,
-          older);
+          serialRegressions);
     }
   }
 
-  private Asker(String node, InetSocketAddress address, Duty duty, Names names) {
+  private QueryChecker(String node, InetSocketAddress address, ExpectedAvailability availability, ExpectedNames names) {
     this.node = node;
     this.address = address;
-    this.duty = duty;
+    this.availability = availability;
     this.names = names;
     thread = Thread.ofPlatform().daemon().name("asker of " + node).unstarted(this::work);
   }
 
-  static Asker start(String node, InetSocketAddress address, Duty duty, Names names) {
-    var asker = new Asker(node, address, duty, names);
-    asker.thread.start();
-    return asker;
+  static QueryChecker start(String node, InetSocketAddress address, ExpectedAvailability availability, ExpectedNames names) {
+    var checker = new QueryChecker(node, address, availability, names);
+    checker.thread.start();
+    return checker;
   }
 
   private void work() {
-    try (var client = new UdpClient(address, PATIENCE, 1)) {
+    try (var client = new UdpClient(address, TIMEOUT, 1)) {
       while (!ended) {
-        ask(client, names.some(AT_ONCE));
+        query(client, names.sample(BATCH_SIZE));
         TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(2 * PAUSE_MILLIS));
       }
     } catch (IOException e) {
@@ -99,21 +99,21 @@ final class Asker implements AutoCloseable {
     }
   }
 
-  private void ask(UdpClient client, List<Question> questions) {
-    long ticket = duty.ticket();
+  private void query(UdpClient client, List<SoakQuery> questions) {
+    long ticket = availability.generation();
     long begun = System.nanoTime();
     List<Optional<byte[]>> answers;
     try {
-      answers = client.ask(questions.stream().map(Question::message).toList());
+      answers = client.ask(questions.stream().map(SoakQuery::message).toList());
     } catch (IOException e) {
       answers = questions.stream().map(_ -> Optional.<byte[]>empty()).toList(); // nobody listens
     }
-    boolean hadTo = duty.heldSince(ticket);
+    boolean wasRequired = availability.wasRequiredSince(ticket);
     var newest = new HashMap<String, Long>();
     for (int i = 0; i < questions.size(); i++) {
       var question = questions.get(i);
-      var reply = answers.get(i).map(bytes -> Reply.to(question, bytes));
-      judge(question, reply, hadTo, begun);
+      var reply = answers.get(i).map(bytes -> SoakResponse.parse(question, bytes));
+      check(question, reply, wasRequired, begun);
       reply
           .filter(each -> each.serial() >= 0)
           .ifPresent(each -> newest.merge(question.origin(), each.serial(), Math::max));
@@ -121,41 +121,41 @@ final class Asker implements AutoCloseable {
     newest.forEach((origin, serial) -> serials.merge(origin, serial, Math::max));
   }
 
-  private void judge(Question question, Optional<Reply> reply, boolean hadTo, long askedNanos) {
-    if (reply.isEmpty() || reply.get().code() == Reply.SERVER_FAILURE) {
-      note(new Findings(1, hadTo ? 1 : 0, 0, 0));
-      if (hadTo) {
-        example(question, reply.isEmpty() ? "no answer" : "SERVFAIL", askedNanos);
+  private void check(SoakQuery question, Optional<SoakResponse> reply, boolean wasRequired, long sentNanos) {
+    if (reply.isEmpty() || reply.get().rcode() == SoakResponse.SERVFAIL) {
+      addFindings(new Findings(1, wasRequired ? 1 : 0, 0, 0));
+      if (wasRequired) {
+        addExample(question, reply.isEmpty() ? "no answer" : "SERVFAIL", sentNanos);
       }
-    } else if (!reply.get().isRight()) {
-      note(new Findings(1, 0, 1, 0));
-      example(question, reply.get().toString(), askedNanos);
+    } else if (!reply.get().isPositive()) {
+      addFindings(new Findings(1, 0, 1, 0));
+      addExample(question, reply.get().toString(), sentNanos);
     } else {
       long before = serials.getOrDefault(question.origin(), -1L);
-      boolean older = question.type() == Question.SOA && reply.get().serial() < before;
-      note(new Findings(1, 0, 0, older ? 1 : 0));
+      boolean older = question.type() == SoakQuery.SOA && reply.get().serial() < before;
+      addFindings(new Findings(1, 0, 0, older ? 1 : 0));
       if (older) {
-        example(question, "serial " + reply.get().serial() + " after " + before, askedNanos);
-      } else if (firstRightNanos == 0) {
-        firstRightNanos = System.nanoTime();
+        addExample(question, "serial " + reply.get().serial() + " after " + before, sentNanos);
+      } else if (firstCorrectNanos == 0) {
+        firstCorrectNanos = System.nanoTime();
       }
     }
   }
 
-  private void example(Question question, String what, long askedNanos) {
+  private void addExample(SoakQuery question, String what, long sentNanos) {
     if (examples.size() < EXAMPLES_MAX) {
       long started = startedNanos;
       String since =
           started == 0
               ? ""
               : String.format(
-                  Locale.ROOT, ", %.1f s after its start", (askedNanos - started) / 1e9);
+                  Locale.ROOT, ", %.1f s after its start", (sentNanos - started) / 1e9);
       String time = String.format(Locale.ROOT, "%tT.%<tL", LocalTime.now(ZoneId.systemDefault()));
       examples.add(time + " " + node + since + ": " + question + ": " + what);
     }
   }
 
-  private synchronized void note(Findings more) {
+  private synchronized void addFindings(Findings more) {
     found = found.plus(more);
   }
 
@@ -178,12 +178,12 @@ final class Asker implements AutoCloseable {
   /// Tells that the node starts now.
   void nodeStarts() {
     startedNanos = System.nanoTime();
-    firstRightNanos = 0;
+    firstCorrectNanos = 0;
   }
 
   /// Seconds from the node's start to its first right answer, empty before.
-  Optional<Double> firstRightSeconds() {
-    long first = firstRightNanos;
+  Optional<Double> firstCorrectSeconds() {
+    long first = firstCorrectNanos;
     return first == 0 ? Optional.empty() : Optional.of((first - startedNanos) / 1e9);
   }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What decides whether a swarm has stood a fault.
-class JudgeTest {
-  private static final Question SERIAL = Question.serialOf("example.test.");
+class FaultChecksTest {
+  private static final SoakQuery SERIAL = SoakQuery.serialOf("example.test.");
 
   /// An answer with one SOA record, whose owner is a pointer to the question.
   private static byte[] soa(int serial) {
@@ -23,7 +23,7 @@ class JudgeTest {
     return ByteBuffer.allocate(question.length + 34)
         .put(question)
         .putShort((short) 0xc00c)
-        .putShort((short) Question.SOA)
+        .putShort((short) SoakQuery.SOA)
         .putShort((short) 1)
         .putInt(300)
         .putShort((short) 22)
@@ -39,31 +39,31 @@ class JudgeTest {
 
   @Test
   void aSerialIsReadFromAnAnswer() {
-    assertEquals(new Reply(0, 1, 4_000_000_000L), Reply.to(SERIAL, soa((int) 4_000_000_000L)));
-    assertTrue(Reply.to(SERIAL, soa(7)).isRight());
+    assertEquals(new SoakResponse(0, 1, 4_000_000_000L), SoakResponse.parse(SERIAL, soa((int) 4_000_000_000L)));
+    assertTrue(SoakResponse.parse(SERIAL, soa(7)).isPositive());
   }
 
   @Test
-  void aNegativeAnswerIsNotRight() {
+  void aNegativeAnswerFailsTheCheck() {
     byte[] answer = SERIAL.message();
     answer[3] = 3;
-    assertFalse(Reply.to(SERIAL, answer).isRight());
+    assertFalse(SoakResponse.parse(SERIAL, answer).isPositive());
     answer[3] = 0; // no error, and no record
-    assertFalse(Reply.to(SERIAL, answer).isRight());
+    assertFalse(SoakResponse.parse(SERIAL, answer).isPositive());
   }
 
   @Test
-  void silenceCountsOnlyIfTheNodeHadToAnswerAllTheTime() {
-    var duty = new Duty();
-    assertFalse(duty.heldSince(duty.ticket()), "it has not started yet");
-    duty.resume();
-    long ticket = duty.ticket();
-    duty.resume();
-    assertTrue(duty.heldSince(ticket));
-    duty.excuse();
-    assertFalse(duty.heldSince(ticket));
-    duty.resume();
-    assertFalse(duty.heldSince(ticket), "it was frozen in between");
+  void aTimeoutCountsOnlyIfTheNodeWasExpectedToBeAvailable() {
+    var availability = new ExpectedAvailability();
+    assertFalse(availability.wasRequiredSince(availability.generation()), "it has not started yet");
+    availability.resume();
+    long ticket = availability.generation();
+    availability.resume();
+    assertTrue(availability.wasRequiredSince(ticket));
+    availability.suspend();
+    assertFalse(availability.wasRequiredSince(ticket));
+    availability.resume();
+    assertFalse(availability.wasRequiredSince(ticket), "it was frozen in between");
   }
 
   @Test
@@ -75,7 +75,7 @@ class JudgeTest {
                 "something else",
                 "RESULT faults faults=3 kill=1 cut=2 lost_edits=1 wrong_faults=1 gap_max_ms=700"));
     assertEquals(5, sum.faults());
-    assertFalse(sum.isRight());
+    assertFalse(sum.passed());
     assertTrue(sum.toString().contains(" kill=3 "), sum::toString);
     assertTrue(sum.toString().contains(" gap_max_ms=900"), sum::toString);
   }
@@ -85,7 +85,7 @@ class JudgeTest {
     Path key = Files.createDirectories(data.resolve("identity")).resolve("node.key");
     Files.writeString(key, "secret");
     Path members = Files.writeString(data.resolve("members.txt"), "n1 and n2");
-    var files = new DataFiles(data);
+    var files = new DataFileCorruptor(data);
     var _ = files.damageOne(new SplittableRandom(1));
     assertFalse(Files.readString(members).equals("n1 and n2"));
     assertEquals("secret", Files.readString(key));

@@ -8,14 +8,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /// What may befall a single node.
-public enum Fault implements Incident {
+public enum NodeFault implements NodeDisruption {
   /// `kill -9`, and a start some time later.
   KILL {
     @Override
-    public String befall(SoakNode node, SplittableRandom random)
+    public String inject(SoakNode node, SplittableRandom random)
         throws IOException, InterruptedException {
       node.kill();
-      String lasted = last(random, 0, 5);
+      String lasted = sleepRandomly(random, 0, 5);
       node.start();
       return "down" + lasted;
     }
@@ -24,11 +24,11 @@ public enum Fault implements Incident {
   /// SIGSTOP: its connections stay open, and nothing comes back.
   FREEZE {
     @Override
-    public String befall(SoakNode node, SplittableRandom random)
+    public String inject(SoakNode node, SplittableRandom random)
         throws IOException, InterruptedException {
       node.freeze();
       try {
-        return "stood still" + last(random, 0.5, 12);
+        return "stood still" + sleepRandomly(random, 0.5, 12);
       } finally {
         node.thaw();
       }
@@ -39,12 +39,12 @@ public enum Fault implements Incident {
   /// both.
   CUT {
     @Override
-    public String befall(SoakNode node, SplittableRandom random)
+    public String inject(SoakNode node, SplittableRandom random)
         throws IOException, InterruptedException {
       var direction = List.of(Direction.values()).get(random.nextInt(Direction.values().length));
-      node.cut(direction);
+      node.partition(direction);
       try {
-        return "cut off (" + direction.name().toLowerCase(Locale.ROOT) + ")" + last(random, 1, 12);
+        return "cut off (" + direction.name().toLowerCase(Locale.ROOT) + ")" + sleepRandomly(random, 1, 12);
       } finally {
         node.heal();
       }
@@ -54,11 +54,11 @@ public enum Fault implements Incident {
   /// Not a byte is free where its data are.
   FULL_DISK {
     @Override
-    public String befall(SoakNode node, SplittableRandom random)
+    public String inject(SoakNode node, SplittableRandom random)
         throws IOException, InterruptedException {
       node.disk().fill();
       try {
-        return "no space" + last(random, 2, 10);
+        return "no space" + sleepRandomly(random, 2, 10);
       } finally {
         node.disk().free();
       }
@@ -68,10 +68,10 @@ public enum Fault implements Incident {
   /// It is ended, one file in its data directory changes, and it starts again.
   DAMAGED_FILE {
     @Override
-    public String befall(SoakNode node, SplittableRandom random)
+    public String inject(SoakNode node, SplittableRandom random)
         throws IOException, InterruptedException {
-      String how = end(node, random);
-      String what = new DataFiles(node.disk().data()).damageOne(random);
+      String how = stopOrKill(node, random);
+      String what = new DataFileCorruptor(node.disk().data()).damageOne(random);
       node.start();
       return how + what;
     }
@@ -80,10 +80,10 @@ public enum Fault implements Incident {
   /// It is ended, one file in its data directory vanishes, and it starts again.
   MISSING_FILE {
     @Override
-    public String befall(SoakNode node, SplittableRandom random)
+    public String inject(SoakNode node, SplittableRandom random)
         throws IOException, InterruptedException {
-      String how = end(node, random);
-      String what = new DataFiles(node.disk().data()).deleteOne(random);
+      String how = stopOrKill(node, random);
+      String what = new DataFileCorruptor(node.disk().data()).deleteOne(random);
       node.start();
       return how + what + " deleted";
     }
@@ -92,10 +92,10 @@ public enum Fault implements Incident {
   /// It is told to end, as for an upgrade, and started again.
   RESTART {
     @Override
-    public String befall(SoakNode node, SplittableRandom random)
+    public String inject(SoakNode node, SplittableRandom random)
         throws IOException, InterruptedException {
       node.stop();
-      String lasted = last(random, 0, 3);
+      String lasted = sleepRandomly(random, 0, 3);
       node.start();
       return "down" + lasted;
     }
@@ -106,14 +106,14 @@ public enum Fault implements Incident {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  private static String last(SplittableRandom random, double secondsMin, double secondsMax)
+  private static String sleepRandomly(SplittableRandom random, double secondsMin, double secondsMax)
       throws InterruptedException {
     double seconds = random.nextDouble(secondsMin, secondsMax);
     TimeUnit.MILLISECONDS.sleep((long) (seconds * 1e3));
     return String.format(Locale.ROOT, " for %.1f s", seconds);
   }
 
-  private static String end(SoakNode node, SplittableRandom random)
+  private static String stopOrKill(SoakNode node, SplittableRandom random)
       throws IOException, InterruptedException {
     if (random.nextBoolean()) {
       node.stop();

@@ -6,16 +6,16 @@ import java.nio.ByteBuffer;
 /// A name that exists at every node, and the type of its records.
 ///
 /// @param origin of the zone, absolute as the name
-record Question(String origin, String name, int type) {
-  static final int ADDRESS = 1;
+record SoakQuery(String origin, String name, int type) {
+  static final int A = 1;
   static final int SOA = 6;
 
   private static final int HEADER_BYTES = 12;
-  private static final int INTERNET = 1;
+  private static final int CLASS_IN = 1;
 
   /// For a zone's serial.
-  static Question serialOf(String origin) {
-    return new Question(origin, origin, SOA);
+  static SoakQuery serialOf(String origin) {
+    return new SoakQuery(origin, origin, SOA);
   }
 
   /// The query, without EDNS, its id 0.
@@ -26,7 +26,7 @@ record Question(String origin, String name, int type) {
         .position(HEADER_BYTES)
         .put(wire)
         .putShort((short) type)
-        .putShort((short) INTERNET)
+        .putShort((short) CLASS_IN)
         .array();
   }
 

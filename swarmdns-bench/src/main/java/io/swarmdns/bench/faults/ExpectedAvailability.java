@@ -6,11 +6,11 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Whoever waits for an answer takes a ticket before, and shows it when none has come: silence
 /// counts only if the node had to answer all the time.
-final class Duty {
+final class ExpectedAvailability {
   /// How often it has begun and ended; odd while the node is excused.
   private final AtomicLong changes = new AtomicLong(1);
 
-  void excuse() {
+  void suspend() {
     changes.updateAndGet(count -> count | 1);
   }
 
@@ -18,11 +18,11 @@ final class Duty {
     changes.updateAndGet(count -> count + (count & 1));
   }
 
-  long ticket() {
+  long generation() {
     return changes.get();
   }
 
-  boolean heldSince(long ticket) {
-    return (ticket & 1) == 0 && ticket == changes.get();
+  boolean wasRequiredSince(long generation) {
+    return (generation & 1) == 0 && generation == changes.get();
   }
 }

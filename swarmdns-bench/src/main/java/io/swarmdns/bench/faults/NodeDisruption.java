@@ -6,9 +6,9 @@ import java.util.SplittableRandom;
 /// Something that befalls one node of a swarm and is over when it returns; a node that was ended
 /// starts again.
 @FunctionalInterface
-interface Incident {
+interface NodeDisruption {
   /// Does it.
   ///
   /// @return what was done, for people
-  String befall(SoakNode node, SplittableRandom random) throws IOException, InterruptedException;
+  String inject(SoakNode node, SplittableRandom random) throws IOException, InterruptedException;
 }

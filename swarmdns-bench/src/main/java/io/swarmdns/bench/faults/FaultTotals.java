@@ -6,37 +6,37 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Faults and what they have shown, summed over rounds, and over runs by their printed lines.
-public final class FaultCount {
+public final class FaultTotals {
   private static final String GAP = "gap_max_ms";
   private static final String LINE = "RESULT faults ";
 
   private final Map<String, Long> sums = new LinkedHashMap<>();
 
-  public FaultCount() {
+  public FaultTotals() {
     sums.put("faults", 0L);
-    for (Fault fault : Fault.values()) {
+    for (NodeFault fault : NodeFault.values()) {
       sums.put(fault.label(), 0L);
     }
   }
 
   /// One more fault.
-  void add(Fault fault, FaultRound.Outcome outcome) {
+  void add(NodeFault fault, FaultRound.Outcome outcome) {
     add("faults", 1);
     add(fault.label(), 1);
     add("edits", outcome.edits());
     add("lost_edits", outcome.lostEdits());
     add("doubled_edits", outcome.doubledEdits());
-    add("queries", outcome.queries().asked());
+    add("queries", outcome.queries().sent());
     add("unanswered", outcome.queries().unanswered());
     add("wrong_answers", outcome.queries().wrong());
-    add("older_serials", outcome.queries().older());
-    add("wrong_faults", outcome.isRight() ? 0 : 1);
+    add("older_serials", outcome.queries().serialRegressions());
+    add("wrong_faults", outcome.passed() ? 0 : 1);
     add("broken_swarms", 0);
     add(GAP, Math.round(outcome.gapMillis()));
   }
 
   /// One more fault, after which the swarm was not whole any more.
-  void addBroken(Fault fault) {
+  void addBroken(NodeFault fault) {
     add("faults", 1);
     add(fault.label(), 1);
     add("wrong_faults", 1);
@@ -65,7 +65,7 @@ public final class FaultCount {
   }
 
   /// Whether nothing was wrong.
-  public boolean isRight() {
+  public boolean passed() {
     return sums.getOrDefault("wrong_faults", 0L) == 0;
   }
 

@@ -12,32 +12,32 @@ import java.util.concurrent.ThreadLocalRandom;
 /// removed.
 ///
 /// One thread changes it, all may ask.
-final class Names {
+final class ExpectedNames {
   private static final int ROUNDS_KEPT = 4;
-  private static final int STEPS_ASKED_MAX = 40;
+  private static final int QUERIED_STEPS_MAX = 40;
 
   private final Deque<Round> rounds = new ArrayDeque<>();
-  private volatile List<Question> known = List.of();
+  private volatile List<SoakQuery> known = List.of();
 
-  private record Round(List<String> origins, List<Question> questions) {}
+  private record Round(List<String> origins, List<SoakQuery> questions) {}
 
   /// New zones, which nobody has written to.
-  void begin(List<String> origins) {
-    var questions = new ArrayList<Question>();
-    origins.forEach(origin -> questions.add(Question.serialOf(origin)));
+  void addZones(List<String> origins) {
+    var questions = new ArrayList<SoakQuery>();
+    origins.forEach(origin -> questions.add(SoakQuery.serialOf(origin)));
     rounds.addLast(new Round(origins, questions));
     publish();
   }
 
   /// What was written to the newest zones is everywhere.
-  void settle(List<StepWriter> writers) {
+  void addWrittenNames(List<StepWriter> writers) {
     var questions = rounds.getLast().questions();
     for (StepWriter writer : writers) {
-      int stride = Math.max(1, writer.steps() / STEPS_ASKED_MAX);
+      int stride = Math.max(1, writer.steps() / QUERIED_STEPS_MAX);
       for (int step = writer.steps(); step > 0; step -= stride) {
         questions.add(
-            new Question(
-                writer.origin(), StepWriter.owner(step) + "." + writer.origin(), Question.ADDRESS));
+            new SoakQuery(
+                writer.origin(), StepWriter.owner(step) + "." + writer.origin(), SoakQuery.A));
       }
     }
     publish();
@@ -45,7 +45,7 @@ final class Names {
 
   /// Takes back the zones of the oldest round when there are enough: they can be removed once
   /// nobody waits for an answer from them.
-  List<String> forget() {
+  List<String> expireOldestRound() {
     if (rounds.size() <= ROUNDS_KEPT) {
       return List.of();
     }
@@ -59,13 +59,13 @@ final class Names {
   }
 
   /// Some of them, chosen at random: half of them zones' serials, which change all the time.
-  List<Question> some(int count) {
+  List<SoakQuery> sample(int count) {
     var all = known;
-    var some = new ArrayList<Question>();
+    var some = new ArrayList<SoakQuery>();
     var random = ThreadLocalRandom.current();
     for (int i = 0; i < count && !all.isEmpty(); i++) {
       var question = all.get(random.nextInt(all.size()));
-      some.add(i % 2 == 0 ? question : Question.serialOf(question.origin()));
+      some.add(i % 2 == 0 ? question : SoakQuery.serialOf(question.origin()));
     }
     return some;
   }
