@@ -1,8 +1,8 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.oncall.MishapRun;
-import io.swarmdns.bench.oncall.OrdinaryWork;
-import io.swarmdns.bench.oncall.WatchedSwarm;
+import io.swarmdns.bench.oncall.AlertScenarioRunner;
+import io.swarmdns.bench.oncall.RoutineOperations;
+import io.swarmdns.bench.oncall.MonitoredCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,7 @@ final class OnCallSoak implements Callable<Integer> {
   List<String> faults = List.of();
 
   @Option(names = "--until")
-  MishapRun.Until until = MishapRun.Until.FIRING;
+  AlertScenarioRunner.Until until = AlertScenarioRunner.Until.FIRING;
 
   @Option(names = "--ordinary", paramLabel = "MINUTES")
   int minutes;
@@ -39,7 +39,7 @@ final class OnCallSoak implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var missing = WatchedSwarm.missing();
+    var missing = MonitoredCluster.missingPrerequisite();
     if (missing.isPresent()) {
       System.err.println("SKIPPED: " + missing.get());
       return 0;
@@ -48,14 +48,14 @@ final class OnCallSoak implements Callable<Integer> {
     Path install = bench.home().install();
     try (var _ = GracefulShutdown.install();
         var cluster =
-            new WatchedSwarm(home, from == null ? install : bench.unpack(from, "oncall-from"))) {
+            new MonitoredCluster(home, from == null ? install : bench.unpack(from, "oncall-from"))) {
       System.out.println("the nodes' files are in " + home);
       if (minutes == 0) {
-        return new MishapRun(cluster, until).run(faults) ? 0 : 1;
+        return new AlertScenarioRunner(cluster, until).run(faults) ? 0 : 1;
       }
       Path large = home.resolve("large.zone");
       CommitBench.writeLarge(large, LARGE_RECORDS);
-      return new OrdinaryWork(cluster, install, large).run(Duration.ofMinutes(minutes)) ? 0 : 1;
+      return new RoutineOperations(cluster, install, large).run(Duration.ofMinutes(minutes)) ? 0 : 1;
     }
   }
 }

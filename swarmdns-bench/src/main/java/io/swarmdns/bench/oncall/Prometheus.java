@@ -31,7 +31,7 @@ final class Prometheus implements AutoCloseable {
   Prometheus(Path directory, List<String> targets) throws IOException, InterruptedException {
     this.directory = directory;
     SwarmProcesses.empty(directory);
-    watch(targets);
+    setTargets(targets);
     Files.writeString(
         directory.resolve("prometheus.yml"),
         """
@@ -53,19 +53,19 @@ final class Prometheus implements AutoCloseable {
             .start();
     try {
       Await.until(
-          "Prometheus hears all nodes", SwarmProcesses.PATIENCE, () -> hears(targets.size()));
+          "Prometheus hears all nodes", SwarmProcesses.PATIENCE, () -> scrapesAll(targets.size()));
     } catch (IOException | InterruptedException e) {
       process.destroy();
       throw e;
     }
   }
 
-  void watch(List<String> targets) throws IOException {
+  void setTargets(List<String> targets) throws IOException {
     Files.writeString(
         directory.resolve("targets.yml"), "[{targets: ['" + String.join("', '", targets) + "']}]");
   }
 
-  private boolean hears(int nodes) throws InterruptedException {
+  private boolean scrapesAll(int nodes) throws InterruptedException {
     Thread.sleep(Duration.ofSeconds(1));
     try {
       return query("swarmdns_build_info").size() == nodes;
@@ -87,7 +87,7 @@ final class Prometheus implements AutoCloseable {
   }
 
   /// The alerts that have ever been "pending", or "firing".
-  List<String> ever(String state) throws IOException {
+  List<String> alertsEverIn(String state) throws IOException {
     return query("count by (alertname) (count_over_time(ALERTS{alertstate='" + state + "'}[1d]))")
         .stream()
         .map(series -> text(series, "metric", "alertname"))

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// Three nodes in three regions, each in a network namespace and with a disk of its own, as
 /// somebody would run them: with metrics, rate limits, TLS, backups, and a zone that follows a file
 /// at n1.
-public final class WatchedSwarm implements AutoCloseable {
+public final class MonitoredCluster implements AutoCloseable {
   static final int NODES = 3;
 
   /// The machine for one more node, or another server.
@@ -38,18 +38,18 @@ public final class WatchedSwarm implements AutoCloseable {
   private Path install;
 
   /// @param install the unpacked archive that nodes are started from
-  public WatchedSwarm(Path directory, Path install) throws IOException, InterruptedException {
+  public MonitoredCluster(Path directory, Path install) throws IOException, InterruptedException {
     this.directory = directory.toAbsolutePath();
     this.install = install;
     network = Namespaces.make(SPARE);
   }
 
   /// What this machine lacks for it.
-  public static Optional<String> missing() {
+  public static Optional<String> missingPrerequisite() {
     return Namespaces.missing().or(Prometheus.PROGRAM::missing);
   }
 
-  public void found() throws IOException, InterruptedException {
+  public void create() throws IOException, InterruptedException {
     for (int number = 1; number <= SPARE; number++) {
       disks.add(SmallDisk.mount(directory.resolve("disk" + number), DISK_MEBIBYTES));
       Files.createDirectories(files(number).resolve("zones"));
@@ -162,7 +162,7 @@ public final class WatchedSwarm implements AutoCloseable {
     return processes.nodes().stream().map(node -> node.home().host() + ":9153").toList();
   }
 
-  Prometheus watch() throws IOException, InterruptedException {
+  Prometheus startPrometheus() throws IOException, InterruptedException {
     return new Prometheus(directory.resolve("prometheus"), targets());
   }
 

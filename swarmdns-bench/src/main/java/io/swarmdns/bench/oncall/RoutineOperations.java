@@ -16,7 +16,7 @@ import java.util.Map;
 ///
 /// @param next the build that the swarm is upgraded to
 /// @param largeZone the text of a million records
-public record OrdinaryWork(WatchedSwarm swarm, Path next, Path largeZone) {
+public record RoutineOperations(MonitoredCluster cluster, Path next, Path largeZone) {
   private static final Duration BETWEEN_EDITS = Duration.ofSeconds(2);
   private static final int QUERIES_PER_SECOND = 50;
 
@@ -27,33 +27,33 @@ public record OrdinaryWork(WatchedSwarm swarm, Path next, Path largeZone) {
 
   private Map<String, Step> steps(Prometheus prometheus) {
     var steps = new LinkedHashMap<String, Step>();
-    steps.put("upgrade", () -> swarm.upgrade(next));
-    steps.put("rolling restart", swarm::restartAll);
-    steps.put("import", () -> swarm.node(2).admin().importZone("large.test.", largeZone));
-    steps.put("backup", () -> swarm.ctl("backup now"));
-    steps.put("a zone is signed", () -> swarm.ctl("zone sign " + WatchedSwarm.ZONE));
+    steps.put("upgrade", () -> cluster.upgrade(next));
+    steps.put("rolling restart", cluster::restartAll);
+    steps.put("import", () -> cluster.node(2).admin().importZone("large.test.", largeZone));
+    steps.put("backup", () -> cluster.ctl("backup now"));
+    steps.put("a zone is signed", () -> cluster.ctl("zone sign " + MonitoredCluster.ZONE));
     steps.put(
         "a node is added",
         () -> {
-          swarm.join(WatchedSwarm.SPARE);
-          prometheus.watch(swarm.targets());
+          cluster.join(MonitoredCluster.SPARE);
+          prometheus.setTargets(cluster.targets());
         });
     steps.put(
         "a node that votes is removed",
         () -> {
-          swarm.remove(3);
-          prometheus.watch(swarm.targets());
+          cluster.remove(3);
+          prometheus.setTargets(cluster.targets());
         });
-    steps.put("another backup", () -> swarm.ctl("backup now"));
+    steps.put("another backup", () -> cluster.ctl("backup now"));
     return steps;
   }
 
   /// @return whether no alert has fired
   public boolean run(Duration length) throws Exception {
-    swarm.found();
-    try (var prometheus = swarm.watch();
-        var _ = ask(1);
-        var _ = ask(2)) {
+    cluster.create();
+    try (var prometheus = cluster.startPrometheus();
+        var _ = startQueries(1);
+        var _ = startQueries(2)) {
       var steps = steps(prometheus);
       var due = Instant.now();
       int edits = 0;
@@ -62,13 +62,13 @@ public record OrdinaryWork(WatchedSwarm swarm, Path next, Path largeZone) {
         step.getValue().run();
         due = due.plus(length.dividedBy(steps.size()));
         while (Instant.now().isBefore(due)) {
-          swarm.processes.edit(
-              RecordEdits.address(WatchedSwarm.ZONE, "www", edits++, Wait.COMMITTED));
+          cluster.processes.edit(
+              RecordEdits.address(MonitoredCluster.ZONE, "www", edits++, Wait.COMMITTED));
           Thread.sleep(BETWEEN_EDITS);
         }
       }
-      var fired = prometheus.ever("firing");
-      System.out.println("fired: " + fired + "; pending at times: " + prometheus.ever("pending"));
+      var fired = prometheus.alertsEverIn("firing");
+      System.out.println("fired: " + fired + "; pending at times: " + prometheus.alertsEverIn("pending"));
       System.out.printf(
           "RESULT oncall case=ordinary minutes=%d edits=%d alerts=%d%n",
           length.toMinutes(), edits, fired.size());
@@ -76,8 +76,8 @@ public record OrdinaryWork(WatchedSwarm swarm, Path next, Path largeZone) {
     }
   }
 
-  private PacedQueries ask(int node) throws IOException {
+  private PacedQueries startQueries(int node) throws IOException {
     return PacedQueries.start(
-        swarm.node(node).home().dns(), List.of(WatchedSwarm.ZONE), QUERIES_PER_SECOND);
+        cluster.node(node).home().dns(), List.of(MonitoredCluster.ZONE), QUERIES_PER_SECOND);
   }
 }

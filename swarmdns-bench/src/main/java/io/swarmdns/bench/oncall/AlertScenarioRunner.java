@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Causes mishaps, prints what alerts, logs and `swarmctl status` say of each, and mends them.
-public final class MishapRun {
-  private static final Duration LOOK = Duration.ofSeconds(2);
-  private static final Duration ALERT_MAX = Duration.ofMinutes(20);
-  private static final Duration ENDING_MAX = Duration.ofMinutes(3);
+public final class AlertScenarioRunner {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration ALERT_TIMEOUT = Duration.ofMinutes(20);
+  private static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(3);
 
   /// Nodes look at themselves every few seconds, and want to see a flood twice.
   private static final Duration STATUS_LAG = Duration.ofSeconds(15);
 
   /// It tells of the last quarter of an hour.
-  private static final String LASTING = "LeaderChangesOften";
+  private static final String LONG_LIVED_ALERT = "LeaderChangesOften";
 
   /// How long each mishap lasts.
   public enum Until {
@@ -37,78 +37,78 @@ public final class MishapRun {
     MENDED
   }
 
-  private final WatchedSwarm swarm;
+  private final MonitoredCluster cluster;
   private final Until until;
-  private boolean isRight = true;
+  private boolean passed = true;
 
-  public MishapRun(WatchedSwarm swarm, Until until) {
-    this.swarm = swarm;
+  public AlertScenarioRunner(MonitoredCluster cluster, Until until) {
+    this.cluster = cluster;
     this.until = until;
   }
 
   /// @param names of the mishaps; none: all
   /// @return whether each was told everywhere, and its alert has ended with it
   public boolean run(List<String> names) throws Exception {
-    var rounds = new Mishaps(swarm).rounds();
-    var known = rounds.stream().flatMap(List::stream).map(Mishap::name).toList();
+    var rounds = new AlertScenarios(cluster).rounds();
+    var known = rounds.stream().flatMap(List::stream).map(AlertScenario::name).toList();
     if (!known.containsAll(names)) {
       System.err.println("these faults are known: " + String.join(", ", known));
       return false;
     }
-    swarm.found();
+    cluster.create();
     for (var round : rounds) {
       var wanted =
           round.stream().filter(each -> names.isEmpty() || names.contains(each.name())).toList();
       if (!wanted.isEmpty()) {
-        try (var prometheus = swarm.watch()) {
+        try (var prometheus = cluster.startPrometheus()) {
           round(wanted, prometheus);
         }
-        swarm.processes.awaitWhole();
+        cluster.processes.awaitWhole();
       }
     }
-    return isRight;
+    return passed;
   }
 
-  private void round(List<Mishap> mishaps, Prometheus prometheus) throws Exception {
+  private void round(List<AlertScenario> scenarios, Prometheus prometheus) throws Exception {
     var earlier = Set.copyOf(logLines());
-    var begun = new LinkedHashMap<Mishap, Instant>();
-    var mends = new ArrayList<AutoCloseable>();
-    for (var mishap : mishaps) {
-      begun.put(mishap, Instant.now());
-      mends.add(mishap.cause().begin());
+    var begun = new LinkedHashMap<AlertScenario, Instant>();
+    var repairs = new ArrayList<AutoCloseable>();
+    for (var scenario : scenarios) {
+      begun.put(scenario, Instant.now());
+      repairs.add(scenario.cause().inject());
     }
-    var fired = await(mishaps, ALERT_MAX, mishap -> alert(mishap, prometheus).isPresent());
+    var fired = await(scenarios, ALERT_TIMEOUT, scenario -> alert(scenario, prometheus).isPresent());
     Thread.sleep(STATUS_LAG);
-    for (var mishap : mishaps) {
-      tell("alert Swarmdns" + mishap.alert(), alert(mishap, prometheus));
+    for (var scenario : scenarios) {
+      report("alert Swarmdns" + scenario.alert(), alert(scenario, prometheus));
       if (until != Until.MENDED) {
-        tell(
+        report(
             "  log",
-            first(logLines().stream().filter(line -> !earlier.contains(line)), mishap.logged()));
-        tell("  status", first(status().lines(), mishap.shown()));
+            first(logLines().stream().filter(line -> !earlier.contains(line)), scenario.logPattern()));
+        report("  status", first(status().lines(), scenario.statusPattern()));
       }
     }
     if (until != Until.MENDED) {
-      System.out.println("all that fired: " + prometheus.ever("firing"));
-      for (var mend : mends.reversed()) {
-        mend.close();
+      System.out.println("all that fired: " + prometheus.alertsEverIn("firing"));
+      for (var repair : repairs.reversed()) {
+        repair.close();
       }
     }
-    var mended = Instant.now();
-    var ending = mishaps.stream().filter(mishap -> !mishap.alert().equals(LASTING)).toList();
+    var repaired = Instant.now();
+    var ending = scenarios.stream().filter(scenario -> !scenario.alert().equals(LONG_LIVED_ALERT)).toList();
     var ended =
         await(
             ending,
-            until == Until.MENDED ? ALERT_MAX : ENDING_MAX,
-            mishap -> alert(mishap, prometheus).isEmpty());
-    begun.forEach((mishap, start) ->
+            until == Until.MENDED ? ALERT_TIMEOUT : RESOLVE_TIMEOUT,
+            scenario -> alert(scenario, prometheus).isEmpty());
+    begun.forEach((scenario, start) ->
         System.out.printf(
             "RESULT oncall case=%s alert=%s %s_s=%s ended_s=%s%n",
-            mishap.name(),
-            mishap.alert(),
+            scenario.name(),
+            scenario.alert(),
             until == Until.PENDING ? "pending" : "fired",
-            seconds(start, fired.get(mishap)),
-            seconds(mended, ended.get(mishap))));
+            seconds(start, fired.get(scenario)),
+            seconds(repaired, ended.get(scenario))));
   }
 
   private static String seconds(Instant from, @Nullable Instant to) {
@@ -117,42 +117,42 @@ public final class MishapRun {
 
   @FunctionalInterface
   private interface State {
-    boolean holds(Mishap mishap) throws IOException;
+    boolean holds(AlertScenario scenario) throws IOException;
   }
 
   /// When it came to hold for each; without those for which it has not in time.
-  private Map<Mishap, Instant> await(List<Mishap> mishaps, Duration max, State state)
+  private Map<AlertScenario, Instant> await(List<AlertScenario> scenarios, Duration max, State state)
       throws IOException, InterruptedException {
-    var times = new HashMap<Mishap, Instant>();
+    var times = new HashMap<AlertScenario, Instant>();
     var end = Instant.now().plus(max);
-    while (times.size() < mishaps.size() && Instant.now().isBefore(end)) {
-      Thread.sleep(LOOK);
-      for (var mishap : mishaps) {
-        if (!times.containsKey(mishap) && state.holds(mishap)) {
-          times.put(mishap, Instant.now());
+    while (times.size() < scenarios.size() && Instant.now().isBefore(end)) {
+      Thread.sleep(POLL_INTERVAL);
+      for (var scenario : scenarios) {
+        if (!times.containsKey(scenario) && state.holds(scenario)) {
+          times.put(scenario, Instant.now());
         }
       }
     }
-    isRight &= times.size() == mishaps.size();
+    passed &= times.size() == scenarios.size();
     return times;
   }
 
-  private Optional<String> alert(Mishap mishap, Prometheus prometheus) throws IOException {
+  private Optional<String> alert(AlertScenario scenario, Prometheus prometheus) throws IOException {
     return prometheus.alerts().stream()
-        .filter(alert -> alert.name().equals("Swarmdns" + mishap.alert()))
+        .filter(alert -> alert.name().equals("Swarmdns" + scenario.alert()))
         .filter(alert -> alert.isFiring() || until == Until.PENDING)
         .map(Prometheus.Alert::text)
         .findFirst();
   }
 
   private String status() throws IOException, InterruptedException {
-    return swarm.ctl(swarm.node(swarm.node(2).isRunning() ? 2 : 1), "status");
+    return cluster.ctl(cluster.node(cluster.node(2).isRunning() ? 2 : 1), "status");
   }
 
   /// Of all nodes, by time.
   private List<String> logLines() throws IOException {
     var lines = new TreeSet<String>();
-    for (var node : swarm.processes.nodes()) {
+    for (var node : cluster.processes.nodes()) {
       Files.readAllLines(node.home().log())
           .forEach(line -> lines.add(line + " [" + node.name() + "]"));
     }
@@ -163,8 +163,8 @@ public final class MishapRun {
     return lines.filter(Pattern.compile(pattern).asPredicate()).findFirst();
   }
 
-  private void tell(String where, Optional<String> text) {
-    isRight &= text.isPresent();
+  private void report(String where, Optional<String> text) {
+    passed &= text.isPresent();
     System.out.println(where + ": " + text.orElse("NOTHING"));
   }
 }

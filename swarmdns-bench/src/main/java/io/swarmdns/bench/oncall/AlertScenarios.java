@@ -18,110 +18,110 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// All that is done to a [WatchedSwarm]. Nothing is done to n2 alone: it is asked for the status.
-record Mishaps(WatchedSwarm swarm) {
+/// All that is done to a [MonitoredCluster]. Nothing is done to n2 alone: it is asked for the status.
+record AlertScenarios(MonitoredCluster cluster) {
   private static final Duration WEEKS = Duration.ofDays(14);
 
   /// Those of a round happen together: they do not hide each other, and alerts take their time.
-  List<List<Mishap>> rounds() {
-    var rounds = new ArrayList<>(List.of(ofService(), ofMachines()));
-    ofNodes().forEach(mishap -> rounds.add(List.of(mishap)));
+  List<List<AlertScenario>> rounds() {
+    var rounds = new ArrayList<>(List.of(serviceScenarios(), hostScenarios()));
+    nodeScenarios().forEach(scenario -> rounds.add(List.of(scenario)));
     return rounds;
   }
 
-  private List<Mishap> ofService() {
+  private List<AlertScenario> serviceScenarios() {
     return List.of(
-        new Mishap(
+        new AlertScenario(
             "zone-file-broken", "ZoneRefused", "the file of office.test", this::breakZoneFile),
-        new Mishap(
+        new AlertScenario(
             "tls-certificate-ends",
             "TlsCertificateExpires",
             "certificate for clients ends",
-            this::endCertificate),
-        new Mishap("included-file-gone", "BackupFails", "customers.db", this::hideIncludedFile),
-        new Mishap("secondary-gone", "SecondaryBehind", "has lacked changes", this::loseSecondary),
-        new Mishap(
+            this::expireCertificate),
+        new AlertScenario("included-file-gone", "BackupFails", "customers.db", this::hideIncludedFile),
+        new AlertScenario("secondary-gone", "SecondaryBehind", "has lacked changes", this::loseSecondary),
+        new AlertScenario(
             "primary-gone",
             "PrimaryFails",
             "cannot be had from",
             () -> losePrimary("far.test", WEEKS)),
-        new Mishap(
+        new AlertScenario(
             "zone-about-to-expire",
             "ZonesExpireSoon",
             "soon.test.*cannot be had",
             () -> losePrimary("soon.test", Duration.ofHours(2))),
-        new Mishap("disk-low", "DiskLow", "less than 64 MiB", () -> leaveOfDisk(3, 56)),
-        new Mishap(
-            "flood", "ManyLimited", "a flood of queries", () -> ask(3, WatchedSwarm.ZONE, 600)),
-        new Mishap("zone-deleted", "Refused", "with REFUSED", this::deleteZone));
+        new AlertScenario("disk-low", "DiskLow", "less than 64 MiB", () -> limitFreeSpace(3, 56)),
+        new AlertScenario(
+            "flood", "ManyLimited", "a flood of queries", () -> startQueries(3, MonitoredCluster.ZONE, 600)),
+        new AlertScenario("zone-deleted", "Refused", "with REFUSED", this::deleteZone));
   }
 
-  private List<Mishap> ofMachines() {
+  private List<AlertScenario> hostScenarios() {
     return List.of(
-        new Mishap("clock-wrong", "ClocksApart", "set the clock of n1", this::setClockWrong),
-        new Mishap(
+        new AlertScenario("clock-wrong", "ClocksApart", "set the clock of n1", this::skewClock),
+        new AlertScenario(
             "backups-not-set-up",
             "BackupsNotSetUp",
             "recipient alice",
             "no backups are made",
-            this::endBackups),
-        new Mishap(
+            this::disableBackups),
+        new AlertScenario(
             "zone-expired",
             "ZonesExpired",
             "old.test.*has expired",
             () -> losePrimary("old.test", Duration.ofMinutes(1))),
-        new Mishap(
+        new AlertScenario(
             "expired-zone-asked",
             "Servfail",
             "queries are answered with SERVFAIL",
-            () -> ask(1, "old.test.", 20)),
-        new Mishap("machine-stalls", "SlowAnswers", "wait longer than", this::stall),
-        new Mishap(
+            () -> startQueries(1, "old.test.", 20)),
+        new AlertScenario("machine-stalls", "SlowAnswers", "wait longer than", this::stall),
+        new AlertScenario(
             "stalled-node-flooded",
             "QueriesLost",
             "queries are lost",
-            () -> ask(3, WatchedSwarm.ZONE, 1_500)));
+            () -> startQueries(3, MonitoredCluster.ZONE, 1_500)));
   }
 
-  private List<Mishap> ofNodes() {
+  private List<AlertScenario> nodeScenarios() {
     return List.of(
-        new Mishap(
+        new AlertScenario(
             "node-killed",
             "NodeDown",
             "member n3 .* is dead",
             "n3 has been silent",
-            () -> kill(swarm.node(3))),
-        new Mishap(
+            () -> kill(cluster.node(3))),
+        new AlertScenario(
             "leader-killed",
             "NodeDown",
             "leads the swarm",
             "has been silent",
-            () -> kill(swarm.leader())),
-        new Mishap(
+            () -> kill(cluster.leader())),
+        new AlertScenario(
             "node-hangs",
             "NodeDown",
             "member n3 .* is dead",
             "n3 has been silent",
-            () -> freeze(swarm.node(3))),
-        new Mishap(
+            () -> freeze(cluster.node(3))),
+        new AlertScenario(
             "majority-lost",
             "NoLeader",
             "no leader of the swarm",
             "no zone can be changed",
-            () -> kill(swarm.node(1), swarm.node(3))),
-        new Mishap(
-            "node-cut-off", "NodeSilent", "no leader of the swarm", "n3 is silent", this::cutOff),
-        new Mishap(
+            () -> kill(cluster.node(1), cluster.node(3))),
+        new AlertScenario(
+            "node-cut-off", "NodeSilent", "no leader of the swarm", "n3 is silent", this::partition),
+        new AlertScenario(
             "log-port-closed", "NodeBehind", "may lack edits", "n3 is behind", this::closeLogPort),
-        new Mishap("disk-full", "LogNotWell", "the disk is full", this::fillDisk),
-        new Mishap(
+        new AlertScenario("disk-full", "LogNotWell", "the disk is full", this::fillDisk),
+        new AlertScenario(
             "no-room-for-backups",
             "BackupFails",
             "not (saved|backed up)",
-            this::leaveNoRoomForBackups),
-        new Mishap(
+            this::exhaustBackupSpace),
+        new AlertScenario(
             "leaders-pause", "LeaderChangesOften", "leads the swarm", "TERM", this::pauseLeaders),
-        new Mishap(
+        new AlertScenario(
             "voter-removed",
             "TooFewVoters",
             "n3.*removed",
@@ -129,27 +129,27 @@ record Mishaps(WatchedSwarm swarm) {
             this::removeVoter));
   }
 
-  private AutoCloseable ask(int node, String zone, int perSecond) throws IOException {
-    return PacedQueries.start(swarm.node(node).home().dns(), List.of(zone), perSecond);
+  private AutoCloseable startQueries(int node, String zone, int perSecond) throws IOException {
+    return PacedQueries.start(cluster.node(node).home().dns(), List.of(zone), perSecond);
   }
 
   private AutoCloseable breakZoneFile() throws Exception {
-    reload(WatchedSwarm.zoneText(WEEKS) + "www A 2001:db8::80\n");
-    return () -> reload(WatchedSwarm.zoneText(WEEKS));
+    reload(MonitoredCluster.zoneText(WEEKS) + "www A 2001:db8::80\n");
+    return () -> reload(MonitoredCluster.zoneText(WEEKS));
   }
 
   private void reload(String text) throws Exception {
-    Files.writeString(swarm.followedFile(), text);
-    swarm.node(1).signal("HUP");
+    Files.writeString(cluster.followedFile(), text);
+    cluster.node(1).signal("HUP");
   }
 
-  private AutoCloseable endCertificate() throws Exception {
-    swarm.certify(3, Duration.ofDays(2));
-    return () -> swarm.certify(3, Duration.ofDays(90));
+  private AutoCloseable expireCertificate() throws Exception {
+    cluster.certify(3, Duration.ofDays(2));
+    return () -> cluster.certify(3, Duration.ofDays(90));
   }
 
   private AutoCloseable hideIncludedFile() throws Exception {
-    var file = swarm.files(3).resolve("customers.db");
+    var file = cluster.files(3).resolve("customers.db");
     var moved = Files.move(file, file.resolveSibling("customers.db.tmp"));
     backUp();
     return () -> {
@@ -159,22 +159,22 @@ record Mishaps(WatchedSwarm swarm) {
   }
 
   private void backUp() throws Exception {
-    swarm.node(2).admin().once(admin -> admin.backUpNow(BackupsRequest.getDefaultInstance()));
+    cluster.node(2).admin().once(admin -> admin.backUpNow(BackupsRequest.getDefaultInstance()));
   }
 
   private AutoCloseable loseSecondary() throws Exception {
-    var address = swarm.network.address(WatchedSwarm.SPARE) + ":5353";
-    swarm.ctl("secondary add " + address);
-    swarm.ctl("record set " + WatchedSwarm.ZONE + " new A 192.0.2.7");
-    return () -> swarm.ctl("secondary remove " + address);
+    var address = cluster.network.address(MonitoredCluster.SPARE) + ":5353";
+    cluster.ctl("secondary add " + address);
+    cluster.ctl("record set " + MonitoredCluster.ZONE + " new A 192.0.2.7");
+    return () -> cluster.ctl("secondary remove " + address);
   }
 
   private AutoCloseable losePrimary(String zone, Duration expire) throws Exception {
-    var address = swarm.network.address(WatchedSwarm.SPARE);
+    var address = cluster.network.address(MonitoredCluster.SPARE);
     int port = FreePort.choose();
-    var home = Files.createDirectories(swarm.directory.resolve(zone));
-    var file = Files.writeString(home.resolve("zone"), WatchedSwarm.zoneText(expire));
-    var command = new ArrayList<>(swarm.network.inside(WatchedSwarm.SPARE));
+    var home = Files.createDirectories(cluster.directory.resolve(zone));
+    var file = Files.writeString(home.resolve("zone"), MonitoredCluster.zoneText(expire));
+    var command = new ArrayList<>(cluster.network.inside(MonitoredCluster.SPARE));
     command.addAll(new Nsd().prepare(home, port, List.of(new ZoneFile(zone, file))));
     command.addAll(List.of("-a", address + "@" + port));
     Files.writeString(
@@ -185,55 +185,55 @@ record Mishaps(WatchedSwarm swarm) {
     try {
       Await.until(
           "NSD runs", SwarmProcesses.PATIENCE, () -> Files.readString(log).contains("nsd started"));
-      swarm.ctl("zone create " + zone + " --from " + address + ":" + port);
+      cluster.ctl("zone create " + zone + " --from " + address + ":" + port);
     } finally {
       primary.destroy();
       primary.waitFor();
     }
-    return () -> swarm.ctl("zone release " + zone);
+    return () -> cluster.ctl("zone release " + zone);
   }
 
-  private AutoCloseable leaveOfDisk(int node, long mebibytes) throws Exception {
-    var disk = swarm.disk(node).data().resolveSibling(".");
+  private AutoCloseable limitFreeSpace(int node, long mebibytes) throws Exception {
+    var disk = cluster.disk(node).data().resolveSibling(".");
     long bytes = Files.getFileStore(disk).getUsableSpace() - (mebibytes << 20);
-    WatchedSwarm.run(disk, "fallocate", "-l " + bytes + " core.4711");
+    MonitoredCluster.run(disk, "fallocate", "-l " + bytes + " core.4711");
     return () -> Files.delete(disk.resolve("core.4711"));
   }
 
   private AutoCloseable fillDisk() throws IOException {
-    swarm.disk(3).fill();
-    return swarm.disk(3)::free;
+    cluster.disk(3).fill();
+    return cluster.disk(3)::free;
   }
 
   private AutoCloseable deleteZone() throws Exception {
-    swarm.processes.edit(RecordEdits.create("blog.test."));
-    swarm.ctl("zone delete --yes blog.test");
-    return ask(1, "blog.test.", 50);
+    cluster.processes.edit(RecordEdits.create("blog.test."));
+    cluster.ctl("zone delete --yes blog.test");
+    return startQueries(1, "blog.test.", 50);
   }
 
-  private AutoCloseable setClockWrong() throws Exception {
+  private AutoCloseable skewClock() throws Exception {
     // Not by the command faketime, which would stay between the node and its signals.
     var library =
-        WatchedSwarm.run(swarm.directory, "faketime", "-m -f +0 printenv LD_PRELOAD").strip();
-    swarm.restart(
+        MonitoredCluster.run(cluster.directory, "faketime", "-m -f +0 printenv LD_PRELOAD").strip();
+    cluster.restart(
         1,
         "LD_PRELOAD=" + library,
         "FAKETIME=+4m",
         "FAKETIME_DONT_FAKE_MONOTONIC=1",
         "FAKETIME_FORCE_MONOTONIC_FIX=0");
-    return () -> swarm.restart(1);
+    return () -> cluster.restart(1);
   }
 
-  private AutoCloseable endBackups() throws Exception {
-    swarm.ctl("backup recipients remove alice");
-    return () -> swarm.ctl("backup recipients add alice alice.pub");
+  private AutoCloseable disableBackups() throws Exception {
+    cluster.ctl("backup recipients remove alice");
+    return () -> cluster.ctl("backup recipients add alice alice.pub");
   }
 
   /// As under a container's limit, and with the socket buffers of a machine that nobody has tuned.
   private AutoCloseable stall() throws Exception {
-    swarm.restart(3, "SWARMDNS_LISTEN_RECEIVE_BUFFER=64KiB");
-    var queries = ask(3, WatchedSwarm.ZONE, 150);
-    var node = swarm.node(3);
+    cluster.restart(3, "SWARMDNS_LISTEN_RECEIVE_BUFFER=64KiB");
+    var queries = startQueries(3, MonitoredCluster.ZONE, 150);
+    var node = cluster.node(3);
     var stalls =
         new ProcessBuilder(
                 "sh",
@@ -264,30 +264,30 @@ record Mishaps(WatchedSwarm swarm) {
     return () -> node.signal("CONT");
   }
 
-  private AutoCloseable cutOff() throws Exception {
-    swarm.network.cut(3, Namespaces.Direction.BOTH);
-    return () -> swarm.network.heal(3);
+  private AutoCloseable partition() throws Exception {
+    cluster.network.cut(3, Namespaces.Direction.BOTH);
+    return () -> cluster.network.heal(3);
   }
 
   private AutoCloseable closeLogPort() throws Exception {
-    swarm.restart(3); // so that it does not lead
-    swarm.network.in(
+    cluster.restart(3); // so that it does not lead
+    cluster.network.in(
         3,
         "nft",
         "table ip swarm { chain in { type filter hook input priority 0; tcp dport 7532 drop; }; }");
     for (int i = 0; i < 1_100; i++) {
-      swarm.processes.edit(RecordEdits.address(WatchedSwarm.ZONE, "busy", i, Wait.COMMITTED));
+      cluster.processes.edit(RecordEdits.address(MonitoredCluster.ZONE, "busy", i, Wait.COMMITTED));
     }
-    return () -> swarm.network.heal(3);
+    return () -> cluster.network.heal(3);
   }
 
   /// There is enough for edits.
-  private AutoCloseable leaveNoRoomForBackups() throws Exception {
-    var mends = List.of(leaveOfDisk(1, 28), leaveOfDisk(2, 28), leaveOfDisk(3, 28));
+  private AutoCloseable exhaustBackupSpace() throws Exception {
+    var repairs = List.of(limitFreeSpace(1, 28), limitFreeSpace(2, 28), limitFreeSpace(3, 28));
     backUp();
     return () -> {
-      for (var mend : mends) {
-        mend.close();
+      for (var repair : repairs) {
+        repair.close();
       }
       backUp();
     };
@@ -295,17 +295,17 @@ record Mishaps(WatchedSwarm swarm) {
 
   private AutoCloseable pauseLeaders() throws Exception {
     for (int i = 0; i < 6; i++) {
-      try (var _ = freeze(swarm.leader())) {
+      try (var _ = freeze(cluster.leader())) {
         Thread.sleep(Duration.ofSeconds(2));
       }
       Thread.sleep(Duration.ofSeconds(6));
-      swarm.processes.awaitWhole();
+      cluster.processes.awaitWhole();
     }
     return () -> {};
   }
 
   private AutoCloseable removeVoter() throws Exception {
-    swarm.remove(3);
-    return () -> swarm.join(3);
+    cluster.remove(3);
+    return () -> cluster.join(3);
   }
 }
