@@ -2,12 +2,12 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.routing.BarChart;
 import io.swarmdns.bench.routing.CaseResult;
-import io.swarmdns.bench.routing.Comparison;
-import io.swarmdns.bench.routing.Outcome;
+import io.swarmdns.bench.routing.RouterComparison;
+import io.swarmdns.bench.routing.SimulationResult;
 import io.swarmdns.bench.routing.RouterKind;
 import io.swarmdns.bench.routing.Scenario;
 import io.swarmdns.bench.routing.ScenarioFile;
-import io.swarmdns.bench.routing.Tables;
+import io.swarmdns.bench.routing.RoutingReport;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class RoutingBench implements Callable<Integer> {
     long last = Long.parseLong(range[range.length - 1]);
     System.out.printf(
         "%s, seeds %d to %d; p50, p99, p99.9 in ms, ± 95 %% bounds%n", file, first, last);
-    var tables = new Tables();
+    var tables = new RoutingReport();
     var lines = new ArrayList<String>();
     for (var scenario : ScenarioFile.read(file)) {
       for (double utilisation : scenario.utilisations()) {
@@ -75,7 +75,7 @@ final class RoutingBench implements Callable<Integer> {
     return 0;
   }
 
-  private Comparison runCase(Scenario scenario, double utilisation, long first, long last)
+  private RouterComparison runCase(Scenario scenario, double utilisation, long first, long last)
       throws IOException {
     String name = String.format(Locale.ROOT, "%s/%.0f", scenario.name(), utilisation * 100);
     System.out.printf("%n%s (%s)%n", name, scenario.description());
@@ -92,14 +92,14 @@ final class RoutingBench implements Callable<Integer> {
       BarChart.write(plots.get().resolve(name.replace('/', '-') + ".svg"), name, results);
     }
     var rivals = results.subList(1, results.size() - 1);
-    return new Comparison(
+    return new RouterComparison(
         name, scenario.description(), results.getFirst(), rivals, results.getLast());
   }
 
   private static List<RouterKind> kinds() {
     var kinds = new ArrayList<RouterKind>();
     kinds.add(RouterKind.ours(RouterConstants.STANDARD));
-    kinds.addAll(List.of(RouterKind.Rivals.values()));
+    kinds.addAll(List.of(RouterKind.Baselines.values()));
     kinds.add(RouterKind.oracle());
     return kinds;
   }
@@ -115,17 +115,17 @@ final class RoutingBench implements Callable<Integer> {
         result.millis(99.9).text(),
         errors.mean() * 100,
         errors.bound() * 100,
-        result.estimate(Outcome::imbalance).text(),
-        result.estimate(Outcome::probesPerQuery).text(),
-        result.estimate(Outcome::sentAgainPerQuery).mean() * 100);
+        result.estimate(SimulationResult::imbalance).text(),
+        result.estimate(SimulationResult::probesPerQuery).text(),
+        result.estimate(SimulationResult::resentPerQuery).mean() * 100);
   }
 
-  private static String line(Comparison of) {
+  private static String line(RouterComparison of) {
     var ours = of.ours();
     var best = of.best(99);
     var ratio = ours.ratio(best, outcome -> outcome.millis(99));
-    var imbalance = ours.estimate(Outcome::imbalance);
-    var probes = ours.estimate(Outcome::probesPerQuery);
+    var imbalance = ours.estimate(SimulationResult::imbalance);
+    var probes = ours.estimate(SimulationResult::probesPerQuery);
     String line =
         String.format(
             Locale.ROOT,
@@ -144,9 +144,9 @@ final class RoutingBench implements Callable<Integer> {
             ours.ratio(of.best(99.9), outcome -> outcome.millis(99.9)).mean(),
             ours.errorRate().mean(),
             best.errorRate().mean(),
-            of.rival(RouterKind.Rivals.PEAK_EWMA).errorRate().mean(),
+            of.baseline(RouterKind.Baselines.PEAK_EWMA).errorRate().mean(),
             ours.ratio(of.prequal(), outcome -> outcome.millis(99.9)).mean(),
-            ours.ratio(of.surest(), outcome -> 1 - outcome.errorRate()).mean(),
+            ours.ratio(of.mostReliable(), outcome -> 1 - outcome.errorRate()).mean(),
             imbalance.mean(),
             imbalance.bound(),
             probes.mean(),
@@ -154,7 +154,7 @@ final class RoutingBench implements Callable<Integer> {
     return of.hasLoss() ? line + afterLoss(of) : line;
   }
 
-  private static String afterLoss(Comparison of) {
+  private static String afterLoss(RouterComparison of) {
     return String.format(
         Locale.ROOT,
         " prequal_p999_after_loss_ratio=%.3f",

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 /// queries in 20 ms, and one that holds nothing back is not cut. With theirs, few forwarders with
 /// many queries each starve themselves: limits fall below the demand and follow their own effect
 /// down.
-final class C3 extends Rival {
+final class C3 extends BaselineBalancer {
   private static final double SMOOTHING = 0.9;
   private static final double INTERVAL_NANOS = 20e6;
   private static final double HYSTERESIS_NANOS = 2 * INTERVAL_NANOS;
@@ -69,7 +69,7 @@ final class C3 extends Rival {
   }
 
   @Override
-  public void answered(int server, long nowNanos, long roundTripNanos, Report report) {
+  public void answered(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {
     super.answered(server, nowNanos, roundTripNanos, report);
     var state = states[server];
     state.learn(roundTripNanos, report.workNanos(), report.queue());

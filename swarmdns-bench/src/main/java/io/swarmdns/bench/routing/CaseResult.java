@@ -8,7 +8,7 @@ import java.util.function.ToDoubleFunction;
 ///
 /// @param router its label
 /// @param outcomes one per seed, in the order of the seeds
-public record CaseResult(String router, List<Outcome> outcomes) {
+public record CaseResult(String router, List<SimulationResult> outcomes) {
   public CaseResult {
     outcomes = List.copyOf(outcomes);
   }
@@ -16,7 +16,7 @@ public record CaseResult(String router, List<Outcome> outcomes) {
   /// Runs a router through a case with all seeds.
   public static CaseResult run(
       Scenario scenario, double utilisation, RouterKind kind, long firstSeed, long lastSeed) {
-    var outcomes = new ArrayList<Outcome>();
+    var outcomes = new ArrayList<SimulationResult>();
     for (long seed = firstSeed; seed <= lastSeed; seed++) {
       outcomes.add(Simulation.run(scenario, utilisation, kind, seed));
     }
@@ -29,20 +29,20 @@ public record CaseResult(String router, List<Outcome> outcomes) {
   }
 
   public Estimate errorRate() {
-    return estimate(Outcome::errorRate);
+    return estimate(SimulationResult::errorRate);
   }
 
   /// Any figure of the runs.
-  public Estimate estimate(ToDoubleFunction<Outcome> figure) {
+  public Estimate estimate(ToDoubleFunction<SimulationResult> figure) {
     return Estimate.of(values(figure));
   }
 
   /// A figure of this router divided by that of another one, seed by seed.
-  public Estimate ratio(CaseResult other, ToDoubleFunction<Outcome> figure) {
+  public Estimate ratio(CaseResult other, ToDoubleFunction<SimulationResult> figure) {
     return Estimate.ofRatios(values(figure), other.values(figure));
   }
 
-  private double[] values(ToDoubleFunction<Outcome> figure) {
+  private double[] values(ToDoubleFunction<SimulationResult> figure) {
     return outcomes.stream().mapToDouble(figure).toArray();
   }
 }

@@ -4,7 +4,7 @@ import java.util.random.RandomGenerator;
 
 /// Of two random servers the one with fewer of this forwarder's queries (Mitzenmacher, The Power of
 /// Two Choices in Randomized Load Balancing, 2001; what Envoy and gRPC call least request).
-final class LeastRequest extends Rival {
+final class LeastRequest extends BaselineBalancer {
   LeastRequest(int servers, RandomGenerator random) {
     super(servers, random);
   }

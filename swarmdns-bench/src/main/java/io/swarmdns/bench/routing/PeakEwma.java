@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 /// Finagle's peak EWMA: of two random servers the one with the smaller product of its round trip
 /// and the queries on their way to it. The round trip is a moving average over 10 s that jumps to
 /// every peak. A failure counts as a round trip of its length, as in Finagle.
-final class PeakEwma extends Rival {
+final class PeakEwma extends BaselineBalancer {
   private static final double DECAY_NANOS = 10e9;
 
   /// Load of a server that has a query and never answered one.
@@ -47,7 +47,7 @@ final class PeakEwma extends Rival {
   }
 
   @Override
-  public void answered(int server, long nowNanos, long roundTripNanos, Report report) {
+  public void answered(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {
     super.answered(server, nowNanos, roundTripNanos, report);
     observe(server, nowNanos, roundTripNanos);
   }

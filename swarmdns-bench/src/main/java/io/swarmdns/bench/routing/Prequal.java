@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 /// are hot. The cold one with the least latency is taken, or the hot one with the least in flight
 /// where none is cold. An answer is used a few times, aged out after a second, and with each query
 /// the worst or the oldest one is removed in turns.
-final class Prequal extends Rival {
+final class Prequal extends BaselineBalancer {
   /// The paper's 2^-0.25: above it a server is hot.
   static final double RIF_QUANTILE = Math.pow(2, -0.25);
 
@@ -151,7 +151,7 @@ final class Prequal extends Rival {
       probesDue = 0;
       Arrays.fill(asked, false);
       askedCount = 0;
-      return NOBODY;
+      return NO_SERVER;
     }
     probesDue--;
     int server = candidates[random.nextInt(candidates.length)];
@@ -164,7 +164,7 @@ final class Prequal extends Rival {
   }
 
   @Override
-  public void probed(int server, long nowNanos, long roundTripNanos, Report report) {
+  public void probed(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {
     rifs[rifsSeen++ % RIFS_KEPT] = report.queue();
     if (kept == Pool.NEWEST_ANSWERS) {
       removeOf(server);

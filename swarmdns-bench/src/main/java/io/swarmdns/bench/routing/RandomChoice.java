@@ -3,7 +3,7 @@ package io.swarmdns.bench.routing;
 import java.util.random.RandomGenerator;
 
 /// Any server.
-final class RandomChoice extends Rival {
+final class RandomChoice extends BaselineBalancer {
   RandomChoice(int servers, RandomGenerator random) {
     super(servers, random);
   }

@@ -3,7 +3,7 @@ package io.swarmdns.bench.routing;
 import java.util.random.RandomGenerator;
 
 /// One server after the other. Each forwarder begins anywhere.
-final class RoundRobin extends Rival {
+final class RoundRobin extends BaselineBalancer {
   private int turn;
 
   RoundRobin(int servers, RandomGenerator random) {

@@ -16,12 +16,12 @@ public interface RouterKind {
 
   /// The node's own router.
   static RouterKind ours(RouterConstants constants) {
-    return named("ours", (scenario, random) -> new OwnRouter(scenario, constants, random));
+    return named("ours", (scenario, random) -> new PheromoneBalancer(scenario, constants, random));
   }
 
   /// One that sees everything, to compare with what is possible.
   static RouterKind oracle() {
-    return named("oracle", Oracle::new);
+    return named("oracle", OracleBalancer::new);
   }
 
   /// One of any making.
@@ -41,7 +41,7 @@ public interface RouterKind {
   }
 
   /// Those of others.
-  enum Rivals implements RouterKind {
+  enum Baselines implements RouterKind {
     ROUND_ROBIN("round-robin"),
     RANDOM("random"),
     LEAST_REQUEST("least-request"),
@@ -52,7 +52,7 @@ public interface RouterKind {
 
     private final String label;
 
-    Rivals(String label) {
+    Baselines(String label) {
       this.label = label;
     }
 

@@ -90,11 +90,11 @@ public record Scenario(
   /// One server dies and comes back.
   ///
   /// @param silently whether nobody is told: otherwise connections break and are refused
-  public record Death(boolean silently, double lastsSeconds, double everySeconds)
+  public record Crash(boolean silently, double lastsSeconds, double everySeconds)
       implements Disturbance {}
 
   /// One server answers a share of its queries with an error, at once.
-  public record Sickness(double share, double lastsSeconds, double everySeconds)
+  public record ErrorEpisode(double share, double lastsSeconds, double everySeconds)
       implements Disturbance {}
 
   double speed(int server) {

@@ -51,16 +51,16 @@ public final class ScenarioFile {
         new Scenario(
             name,
             keys.text("description", ""),
-            keys.whole("servers", 3, 1, 1000),
-            keys.whole("forwarders", 3, 1, 1000),
-            keys.whole("replicas", 1000, 1, 1000),
-            keys.whole("workers", 4, 1, 1000),
-            keys.whole("queue-max", 200, 1, 100_000),
+            keys.integer("servers", 3, 1, 1000),
+            keys.integer("forwarders", 3, 1, 1000),
+            keys.integer("replicas", 1000, 1, 1000),
+            keys.integer("workers", 4, 1, 1000),
+            keys.integer("queue-max", 200, 1, 100_000),
             keys.number("service-ms", 1, 1e-3, 1e4),
             service(keys),
             keys.numbers("speeds", List.of(1.0)),
-            wholes(keys.numbers("server-regions", List.of(0.0))),
-            wholes(keys.numbers("forwarder-regions", List.of(0.0))),
+            integers(keys.numbers("server-regions", List.of(0.0))),
+            integers(keys.numbers("forwarder-regions", List.of(0.0))),
             keys.list("round-trips-ms", List.of(List.of(0.5)), this::numbers),
             keys.number("jitter", 0.2, 0, 10),
             keys.numbers("utilisations", List.of(0.75)),
@@ -69,7 +69,7 @@ public final class ScenarioFile {
             keys.number("warmup-seconds", 1, 0, 1e4),
             keys.number("timeout-ms", 100, 1e-2, 1e5),
             keys.list("disturbances", List.of(), this::disturbance));
-    keys.refuseOthers();
+    keys.rejectUnknownKeys();
     return scenario;
   }
 
@@ -80,10 +80,10 @@ public final class ScenarioFile {
         return service;
       }
     }
-    throw keys.wrong("service", "is exponential or fixed");
+    throw keys.invalid("service", "is exponential or fixed");
   }
 
-  private static List<Integer> wholes(List<Double> numbers) {
+  private static List<Integer> integers(List<Double> numbers) {
     return numbers.stream().map(Double::intValue).toList();
   }
 
@@ -91,7 +91,7 @@ public final class ScenarioFile {
     var keys = keys(node);
     var step =
         new LoadStep(keys.number("seconds", 1, 1e-3, 1e4), keys.number("factor", 1, 1e-3, 100));
-    keys.refuseOthers();
+    keys.rejectUnknownKeys();
     return step;
   }
 
@@ -107,16 +107,16 @@ public final class ScenarioFile {
           case "antagonists" -> new Scenario.Antagonists(left, lasts, every);
           case "slow-down" -> new Scenario.SlowDown(left, lasts, every);
           case "fluctuation" -> new Scenario.Fluctuation(left, every);
-          case "silent-death" -> new Scenario.Death(true, lasts, every);
-          case "refusing-death" -> new Scenario.Death(false, lasts, every);
-          case "sickness" -> new Scenario.Sickness(share, lasts, every);
+          case "silent-death" -> new Scenario.Crash(true, lasts, every);
+          case "refusing-death" -> new Scenario.Crash(false, lasts, every);
+          case "sickness" -> new Scenario.ErrorEpisode(share, lasts, every);
           default ->
-              throw keys.wrong(
+              throw keys.invalid(
                   "kind",
                   "is antagonists, slow-down, fluctuation, silent-death, refusing-death or"
                       + " sickness");
         };
-    keys.refuseOthers();
+    keys.rejectUnknownKeys();
     return disturbance;
   }
 
@@ -186,7 +186,7 @@ public final class ScenarioFile {
       return value(key, otherwise, ScenarioFile.this::text);
     }
 
-    int whole(String key, int otherwise, int min, int max) throws ConfigurationException {
+    int integer(String key, int otherwise, int min, int max) throws ConfigurationException {
       return (int) number(key, otherwise, min, max);
     }
 
@@ -214,11 +214,11 @@ public final class ScenarioFile {
       return node == null ? otherwise : reader.read(node);
     }
 
-    ConfigurationException wrong(String key, String message) {
+    ConfigurationException invalid(String key, String message) {
       return problem(mapping, "'" + key + "' " + message);
     }
 
-    void refuseOthers() throws ConfigurationException {
+    void rejectUnknownKeys() throws ConfigurationException {
       for (var entry : nodes.entrySet()) {
         throw problem(entry.getValue(), "unknown key '" + entry.getKey() + "'");
       }

@@ -1,7 +1,7 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.bench.routing.Conditions.Change;
-import io.swarmdns.bench.routing.Conditions.Effect;
+import io.swarmdns.bench.routing.DisturbanceSchedule.Change;
+import io.swarmdns.bench.routing.DisturbanceSchedule.Effect;
 import io.swarmdns.gossip.route.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class Simulation {
   private static final int BROKEN = 11;
   private static final int FAILED_AT_SERVER = 12;
   private static final int OVERLOADED = 13;
-  private static final int LATE = 14;
+  private static final int HEDGE = 14;
 
   private static final long NOT_YET = -1;
   private static final int INDEX_BITS = 12;
@@ -40,73 +40,73 @@ public final class Simulation {
   private final long endNanos;
   private final long timeoutNanos;
 
-  private final EventQueue events = new EventQueue();
-  private final Attempts attempts = new Attempts();
-  private final Probes probes = new Probes();
-  private final Server[] servers;
+  private final SimulationEventQueue events = new SimulationEventQueue();
+  private final AttemptRing attempts = new AttemptRing();
+  private final ProbePool probes = new ProbePool();
+  private final SimulatedServer[] servers;
   private final Balancer[] balancers;
   private final int[][] groups;
   private final double[][] oneWayNanos;
   private final List<ArrayDeque<Held>> held = new ArrayList<>();
   private final boolean[] wakes;
   private final List<Change> changes;
-  private final Load load;
-  private final Report report = new Report();
+  private final LoadProfile load;
+  private final SimulatedLoadReport report = new SimulatedLoadReport();
   private final boolean needsLatency;
-  private boolean timing;
+  private boolean timeoutScheduled;
 
-  private final Dice arrivalDice;
-  private final Dice forwarderDice;
-  private final Dice groupDice;
-  private final Dice workDice;
-  private final Dice thereDice;
-  private final Dice backDice;
-  private final Dice probeThereDice;
-  private final Dice probeBackDice;
-  private final Dice sicknessDice;
+  private final IndexedRandom arrivalRandom;
+  private final IndexedRandom forwarderRandom;
+  private final IndexedRandom groupRandom;
+  private final IndexedRandom workRandom;
+  private final IndexedRandom requestDelayRandom;
+  private final IndexedRandom responseDelayRandom;
+  private final IndexedRandom probeRequestRandom;
+  private final IndexedRandom probeResponseRandom;
+  private final IndexedRandom errorRandom;
 
   private long now;
   private long queries;
-  private final Tally tally;
+  private final SimulationStats stats;
   private final long[] workedBefore;
 
   private Simulation(Scenario scenario, double utilisation, RouterKind kind, long seed) {
     this.scenario = scenario;
-    this.load = new Load(scenario.load());
+    this.load = new LoadProfile(scenario.load());
     arrivalsPerNano = scenario.capacity() * utilisation / Scenario.NANOS;
     warmNanos = (long) (scenario.warmupSeconds() * Scenario.NANOS);
     endNanos = warmNanos + (long) (scenario.seconds() * Scenario.NANOS);
     timeoutNanos = (long) (scenario.timeoutMillis() * 1e6);
-    tally = new Tally(warmNanos);
-    servers = new Server[scenario.servers()];
+    stats = new SimulationStats(warmNanos);
+    servers = new SimulatedServer[scenario.servers()];
     workedBefore = new long[servers.length];
     for (int i = 0; i < servers.length; i++) {
-      servers[i] = new Server(scenario.workers(), scenario.queueMax(), scenario.speed(i));
+      servers[i] = new SimulatedServer(scenario.workers(), scenario.queueMax(), scenario.speed(i));
     }
     groups = groups(scenario);
     balancers = new Balancer[scenario.forwarders()];
     oneWayNanos = new double[balancers.length][servers.length];
     wakes = new boolean[balancers.length];
-    var random = new SplittableRandom(seed * 31 + Dice.Purpose.ROUTER.number);
+    var random = new SplittableRandom(seed * 31 + IndexedRandom.Purpose.ROUTER.number);
     for (int i = 0; i < balancers.length; i++) {
       balancers[i] = kind.create(scenario, random.split());
       held.add(new ArrayDeque<>());
       for (int j = 0; j < servers.length; j++) {
         oneWayNanos[i][j] = scenario.roundTripNanos(i, j) / 2;
       }
-      balancers[i].see(servers, oneWayNanos[i]);
+      balancers[i].observeServers(servers, oneWayNanos[i]);
     }
     needsLatency = balancers[0].needsLatency();
-    changes = Conditions.of(scenario, seed);
-    arrivalDice = new Dice(seed, Dice.Purpose.ARRIVAL);
-    forwarderDice = new Dice(seed, Dice.Purpose.FORWARDER);
-    groupDice = new Dice(seed, Dice.Purpose.GROUP);
-    workDice = new Dice(seed, Dice.Purpose.WORK);
-    thereDice = new Dice(seed, Dice.Purpose.WAY_THERE);
-    backDice = new Dice(seed, Dice.Purpose.WAY_BACK);
-    probeThereDice = new Dice(seed, Dice.Purpose.SCOUT_THERE);
-    probeBackDice = new Dice(seed, Dice.Purpose.SCOUT_BACK);
-    sicknessDice = new Dice(seed, Dice.Purpose.SICKNESS);
+    changes = DisturbanceSchedule.of(scenario, seed);
+    arrivalRandom = new IndexedRandom(seed, IndexedRandom.Purpose.ARRIVAL);
+    forwarderRandom = new IndexedRandom(seed, IndexedRandom.Purpose.FORWARDER);
+    groupRandom = new IndexedRandom(seed, IndexedRandom.Purpose.GROUP);
+    workRandom = new IndexedRandom(seed, IndexedRandom.Purpose.WORK);
+    requestDelayRandom = new IndexedRandom(seed, IndexedRandom.Purpose.REQUEST_DELAY);
+    responseDelayRandom = new IndexedRandom(seed, IndexedRandom.Purpose.RESPONSE_DELAY);
+    probeRequestRandom = new IndexedRandom(seed, IndexedRandom.Purpose.PROBE_REQUEST_DELAY);
+    probeResponseRandom = new IndexedRandom(seed, IndexedRandom.Purpose.PROBE_RESPONSE_DELAY);
+    errorRandom = new IndexedRandom(seed, IndexedRandom.Purpose.ERRORS);
   }
 
   /// Each server with its next neighbours.
@@ -125,11 +125,11 @@ public final class Simulation {
   /// Runs it to its end.
   ///
   /// @param utilisation share of the servers' usual capacity that arrives
-  public static Outcome run(Scenario scenario, double utilisation, RouterKind kind, long seed) {
+  public static SimulationResult run(Scenario scenario, double utilisation, RouterKind kind, long seed) {
     return new Simulation(scenario, utilisation, kind, seed).run();
   }
 
-  private Outcome run() {
+  private SimulationResult run() {
     for (int i = 0; i < changes.size(); i++) {
       events.add(changes.get(i).nanos(), CHANGE, i);
     }
@@ -146,7 +146,7 @@ public final class Simulation {
       }
       handle(events.kind(), events.payload());
     }
-    return tally.outcome(imbalance());
+    return stats.outcome(imbalance());
   }
 
   private void handle(int kind, long payload) {
@@ -165,7 +165,7 @@ public final class Simulation {
       case BROKEN -> broken(payload, Failure.DISCONNECTED);
       case FAILED_AT_SERVER -> broken(payload, Failure.ERROR);
       case OVERLOADED -> broken(payload, Failure.OVERLOAD);
-      case LATE -> late(payload);
+      case HEDGE -> hedge(payload);
       default -> throw new IllegalStateException("no such event: " + kind);
     }
   }
@@ -174,13 +174,13 @@ public final class Simulation {
 
   private long gapNanos() {
     double rate = arrivalsPerNano * load.factor(now);
-    return (long) Math.ceil(arrivalDice.exponential(queries) / rate);
+    return (long) Math.ceil(arrivalRandom.exponential(queries) / rate);
   }
 
   private void arrival() {
     long query = queries++;
-    int forwarder = (int) (forwarderDice.uniform(query) * balancers.length);
-    int group = (int) (groupDice.uniform(query) * groups.length);
+    int forwarder = (int) (forwarderRandom.uniform(query) * balancers.length);
+    int group = (int) (groupRandom.uniform(query) * groups.length);
     if (!held.get(forwarder).isEmpty() || !route(forwarder, query, now, group)) {
       hold(forwarder, new Held(query, now, group));
     }
@@ -192,11 +192,11 @@ public final class Simulation {
 
   /// @return whether the query need not be held back
   private boolean route(int forwarder, long query, long arrived, int group) {
-    int server = balancers[forwarder].choose(groups[group], Balancer.NOBODY, now);
+    int server = balancers[forwarder].choose(groups[group], Balancer.NO_SERVER, now);
     if (server == Balancer.WAIT) {
       return false;
     }
-    if (server == Balancer.NOBODY) {
+    if (server == Balancer.NO_SERVER) {
       lost(arrived);
     } else {
       send(forwarder, server, query, arrived, group, 1);
@@ -217,31 +217,31 @@ public final class Simulation {
     attempts.atServerNanos[at] = NOT_YET;
     attempts.open[at] = true;
     attempts.settled[at] = false;
-    attempts.twin[at] = Attempts.NONE;
-    servers[server].coming++;
+    attempts.hedge[at] = AttemptRing.NONE;
+    servers[server].inbound++;
     balancers[forwarder].sent(server, now);
     events.add(
-        now + delayNanos(forwarder, server, thereDice, 2 * query + tries), AT_SERVER, attempt);
-    if (!timing) {
-      timing = true;
+        now + delayNanos(forwarder, server, requestDelayRandom, 2 * query + tries), AT_SERVER, attempt);
+    if (!timeoutScheduled) {
+      timeoutScheduled = true;
       events.add(now + timeoutNanos, TIMEOUT, 0);
     }
     if (tries == 1) {
-      lookLater(attempt, balancers[forwarder].lateNanos(server, now, now));
+      scheduleHedge(attempt, balancers[forwarder].hedgeAtNanos(server, now, now));
     } else {
-      tally.sentAgain(arrived);
+      stats.resent(arrived);
     }
     return attempt;
   }
 
-  private void lookLater(long attempt, long lateNanos) {
+  private void scheduleHedge(long attempt, long lateNanos) {
     if (lateNanos - now < timeoutNanos) {
-      events.add(Math.max(now + 1, lateNanos), LATE, attempt);
+      events.add(Math.max(now + 1, lateNanos), HEDGE, attempt);
     }
   }
 
   /// Another server is asked as well if the router finds that the first one is late.
-  private void late(long first) {
+  private void hedge(long first) {
     if (!isOpen(first)) {
       return;
     }
@@ -249,9 +249,9 @@ public final class Simulation {
     int forwarder = attempts.forwarder[at];
     int asked = attempts.server[at];
     var balancer = balancers[forwarder];
-    long late = balancer.lateNanos(asked, attempts.sentNanos[at], now);
+    long late = balancer.hedgeAtNanos(asked, attempts.sentNanos[at], now);
     if (late > now) {
-      lookLater(first, late);
+      scheduleHedge(first, late);
       return;
     }
     int group = attempts.group[at];
@@ -259,14 +259,14 @@ public final class Simulation {
     if (other >= 0 && balancer.mayRetry()) {
       long arrived = attempts.arrivedNanos[at];
       long second = send(forwarder, other, attempts.query[at], arrived, group, 2);
-      attempts.twin[attempts.at(first)] = second;
-      attempts.twin[attempts.at(second)] = first;
+      attempts.hedge[attempts.at(first)] = second;
+      attempts.hedge[attempts.at(second)] = first;
     }
   }
 
-  private long delayNanos(int forwarder, int server, Dice dice, long index) {
+  private long delayNanos(int forwarder, int server, IndexedRandom source, long index) {
     double oneWay = oneWayNanos[forwarder][server];
-    return (long) (oneWay * (1 + scenario.jitter() * dice.exponential(index)));
+    return (long) (oneWay * (1 + scenario.jitter() * source.exponential(index)));
   }
 
   private void hold(int forwarder, Held query) {
@@ -301,13 +301,13 @@ public final class Simulation {
   private void atServer(long attempt) {
     int at = attempts.at(attempt);
     var server = servers[attempts.server[at]];
-    server.coming--;
+    server.inbound--;
     if (server.dead) {
       refuse(attempt, server);
       return;
     }
     long draw = 2 * attempts.query[at] + attempts.tries[at];
-    if (server.sickness > 0 && sicknessDice.uniform(draw) < server.sickness) {
+    if (server.errorRate > 0 && errorRandom.uniform(draw) < server.errorRate) {
       reply(attempt, FAILED_AT_SERVER);
       return;
     }
@@ -324,7 +324,7 @@ public final class Simulation {
     }
   }
 
-  private void refuse(long attempt, Server server) {
+  private void refuse(long attempt, SimulatedServer server) {
     if (!server.diedSilently) {
       reply(attempt, BROKEN);
     }
@@ -333,24 +333,24 @@ public final class Simulation {
   private void reply(long attempt, int kind) {
     int at = attempts.at(attempt);
     long index = 2 * attempts.query[at] + attempts.tries[at];
-    long delay = delayNanos(attempts.forwarder[at], attempts.server[at], backDice, index);
+    long delay = delayNanos(attempts.forwarder[at], attempts.server[at], responseDelayRandom, index);
     events.add(now + delay, kind, attempt);
   }
 
-  private void work(Server server, long attempt) {
+  private void work(SimulatedServer server, long attempt) {
     int at = attempts.at(attempt);
     double work =
-        scenario.service() == Scenario.Service.FIXED ? 1 : workDice.exponential(attempts.query[at]);
+        scenario.service() == Scenario.Service.FIXED ? 1 : workRandom.exponential(attempts.query[at]);
     long nanos = (long) (work * scenario.serviceMillis() * 1e6 / server.currentSpeed());
     attempts.workedNanos[at] = nanos;
     int worker = server.begin(attempt, nanos);
     long whom = (long) worker << INDEX_BITS | attempts.server[at];
-    events.add(now + nanos, DONE, whom << 8 | server.life);
+    events.add(now + nanos, DONE, whom << 8 | server.incarnation);
   }
 
   private void done(long payload) {
     var server = servers[(int) (payload >>> 8) & INDEX_MASK];
-    if (server.life != (payload & 0xff)) {
+    if (server.incarnation != (payload & 0xff)) {
       return;
     }
     long attempt = server.end((int) (payload >>> 8 + INDEX_BITS));
@@ -376,7 +376,7 @@ public final class Simulation {
   }
 
   private boolean isOpen(long attempt) {
-    return attempts.isKept(attempt) && attempts.open[attempts.at(attempt)];
+    return attempts.isRetained(attempt) && attempts.open[attempts.at(attempt)];
   }
 
   // Answers, and what takes their place.
@@ -394,20 +394,20 @@ public final class Simulation {
     balancers[attempts.forwarder[at]].answered(
         attempts.server[at], now, now - attempts.sentNanos[at], report);
     if (!attempts.settled[at]) {
-      tally.answered(attempts.arrivedNanos[at], now - attempts.arrivedNanos[at]);
-      if (hasOpenTwin(at)) {
-        attempts.settled[attempts.at(attempts.twin[at])] = true;
+      stats.answered(attempts.arrivedNanos[at], now - attempts.arrivedNanos[at]);
+      if (hasOpenHedge(at)) {
+        attempts.settled[attempts.at(attempts.hedge[at])] = true;
       }
     }
   }
 
   /// Whether the same query is on its way at another server.
-  private boolean hasOpenTwin(int at) {
-    return attempts.twin[at] != Attempts.NONE && isOpen(attempts.twin[at]);
+  private boolean hasOpenHedge(int at) {
+    return attempts.hedge[at] != AttemptRing.NONE && isOpen(attempts.hedge[at]);
   }
 
   private void lost(long arrived) {
-    tally.failed(arrived, 2 * timeoutNanos);
+    stats.failed(arrived, 2 * timeoutNanos);
   }
 
   private void broken(long attempt, Failure reason) {
@@ -417,20 +417,20 @@ public final class Simulation {
   }
 
   private void timeouts() {
-    timing = false;
+    timeoutScheduled = false;
     while (!attempts.isEmpty()) {
       long oldest = attempts.oldest();
       int at = attempts.at(oldest);
       long due = attempts.sentNanos[at] + timeoutNanos;
       if (attempts.open[at] && due > now) {
-        timing = true;
+        timeoutScheduled = true;
         events.add(due, TIMEOUT, 0);
         return;
       }
       if (attempts.open[at]) {
         fail(oldest, Failure.SILENCE);
       }
-      attempts.forgetOldest();
+      attempts.removeOldest();
     }
   }
 
@@ -442,12 +442,12 @@ public final class Simulation {
     long arrived = attempts.arrivedNanos[at];
     var balancer = balancers[forwarder];
     balancer.failed(tried, now, now - attempts.sentNanos[at], reason);
-    if (attempts.settled[at] || hasOpenTwin(at)) {
+    if (attempts.settled[at] || hasOpenHedge(at)) {
       return;
     }
     int group = attempts.group[at];
-    boolean last = attempts.tries[at] > 1 || attempts.twin[at] != Attempts.NONE;
-    int other = last ? Balancer.NOBODY : balancer.choose(groups[group], tried, now);
+    boolean last = attempts.tries[at] > 1 || attempts.hedge[at] != AttemptRing.NONE;
+    int other = last ? Balancer.NO_SERVER : balancer.choose(groups[group], tried, now);
     if (other >= 0 && balancer.mayRetry()) {
       send(forwarder, other, attempts.query[at], arrived, group, 2);
     } else {
@@ -459,7 +459,7 @@ public final class Simulation {
 
   private void probe(int forwarder, int[] candidates) {
     int server = balancers[forwarder].nextProbe(candidates, now);
-    while (server != Balancer.NOBODY) {
+    while (server != Balancer.NO_SERVER) {
       sendProbe(forwarder, server);
       server = balancers[forwarder].nextProbe(candidates, now);
     }
@@ -467,8 +467,8 @@ public final class Simulation {
 
   private void sendProbe(int forwarder, int server) {
     int probe = probes.add(forwarder, server, now);
-    tally.probed(now);
-    long delay = delayNanos(forwarder, server, probeThereDice, probes.sent());
+    stats.probed(now);
+    long delay = delayNanos(forwarder, server, probeRequestRandom, probes.sent());
     events.add(now + delay, PROBE_AT_SERVER, probe);
   }
 
@@ -482,7 +482,7 @@ public final class Simulation {
     int queue = server.meter.queue();
     long latency = needsLatency ? server.latency.median(queue) : 0;
     probes.answer(probe, queue, server.meter.serviceNanos(), latency);
-    long delay = delayNanos(probes.forwarder(probe), index, probeBackDice, probes.sent());
+    long delay = delayNanos(probes.forwarder(probe), index, probeResponseRandom, probes.sent());
     events.add(now + delay, PROBE_ANSWER, probe);
   }
 
@@ -512,19 +512,19 @@ public final class Simulation {
   private void change(Change change) {
     var server = servers[change.server()];
     switch (change.effect()) {
-      case Effect.Left(var share) -> server.left = share;
-      case Effect.Fails(var share) -> server.sickness = share;
+      case Effect.SpeedFactor(var share) -> server.speedFactor = share;
+      case Effect.Fails(var share) -> server.errorRate = share;
       case Effect.Dies(var silently) -> {
         server.die(silently);
-        tally.died(now);
+        stats.died(now);
         breakConnections(change.server());
       }
-      case Effect.Returns() -> server.revive();
+      case Effect.Recovers() -> server.revive();
     }
   }
 
   private void breakConnections(int index) {
-    for (long attempt = attempts.oldest(); attempts.isGiven(attempt); attempt++) {
+    for (long attempt = attempts.oldest(); attempts.isAllocated(attempt); attempt++) {
       int at = attempts.at(attempt);
       boolean arrived = attempts.atServerNanos[at] != NOT_YET;
       if (attempts.open[at] && attempts.server[at] == index && arrived) {

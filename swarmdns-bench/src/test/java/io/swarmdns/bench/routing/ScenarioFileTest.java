@@ -20,7 +20,7 @@ class ScenarioFileTest {
   }
 
   @Test
-  void keysLeftOutHaveDefaults() throws Exception {
+  void omittedKeysHaveDefaults() throws Exception {
     var scenario = read("one:\n  servers: 5\n").getFirst();
     assertEquals(5, scenario.servers());
     assertEquals(4, scenario.workers());
@@ -28,7 +28,7 @@ class ScenarioFileTest {
   }
 
   @Test
-  void anUnknownKeyIsRefusedWithItsPlace() {
+  void anUnknownKeyIsRejectedWithItsLocation() {
     var refusal = assertThrows(ConfigurationException.class, () -> read("one:\n  server: 5\n"));
     assertTrue(refusal.text().contains("s.yaml:2:"), refusal.text());
     assertTrue(refusal.text().contains("unknown key 'server'"), refusal.text());
@@ -41,7 +41,7 @@ class ScenarioFileTest {
   }
 
   @Test
-  void ourOwnFilesCanBeRead() throws Exception {
+  void theBundledScenarioFilesAreValid() throws Exception {
     for (String name : List.of("report.yaml", "tuning.yaml")) {
       assertFalse(ScenarioFile.read(Path.of("src/main/scenarios", name)).isEmpty());
     }

@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /// A page of tables with all figures of all cases, in Markdown.
-public final class Tables {
+public final class RoutingReport {
   private final Table ratios = new Table("Ratios");
   private final List<Figures> figures =
       List.of(
@@ -20,26 +20,26 @@ public final class Tables {
           new Figures(
               "99.9th percentile of the second after a server's loss, ms; 0: none was lost",
               result -> result.estimate(outcome -> outcome.millisAfterLoss(99.9))),
-          new Figures("Errors, %", result -> percent(result, Outcome::errorRate)),
+          new Figures("Errors, %", result -> percent(result, SimulationResult::errorRate)),
           new Figures(
               "Load imbalance: how busy the busiest server was, divided by how busy all were",
-              result -> result.estimate(Outcome::imbalance)),
-          new Figures("Probes per query", result -> result.estimate(Outcome::probesPerQuery)),
+              result -> result.estimate(SimulationResult::imbalance)),
+          new Figures("Probes per query", result -> result.estimate(SimulationResult::probesPerQuery)),
           new Figures(
               "Queries sent to a second server, %",
-              result -> percent(result, Outcome::sentAgainPerQuery)));
+              result -> percent(result, SimulationResult::resentPerQuery)));
 
-  public Tables() {
+  public RoutingReport() {
     ratios.row("case", "best rival", "p99", "p99, oracle", "p99.9", "answered", "");
     ratios.row("---", "---", "---", "---", "---", "---", "---");
   }
 
-  private static Estimate percent(CaseResult result, ToDoubleFunction<Outcome> share) {
+  private static Estimate percent(CaseResult result, ToDoubleFunction<SimulationResult> share) {
     return result.estimate(outcome -> 100 * share.applyAsDouble(outcome));
   }
 
   /// Adds a case to all tables.
-  public void add(Comparison of) {
+  public void add(RouterComparison of) {
     var best = of.best(99);
     var p99 = of.ours().ratio(best, outcome -> outcome.millis(99));
     ratios.row(
@@ -48,7 +48,7 @@ public final class Tables {
         String.format(Locale.ROOT, "%.3f (%.3f)", p99.mean(), p99.mean() + p99.bound()),
         text(of.oracle().ratio(best, outcome -> outcome.millis(99))),
         text(of.ours().ratio(of.best(99.9), outcome -> outcome.millis(99.9))),
-        text(of.ours().ratio(of.surest(), outcome -> 1 - outcome.errorRate())),
+        text(of.ours().ratio(of.mostReliable(), outcome -> 1 - outcome.errorRate())),
         of.description());
     figures.forEach(each -> each.add(of));
   }
@@ -79,7 +79,7 @@ public final class Tables {
       this(new Table(title), figure);
     }
 
-    void add(Comparison of) {
+    void add(RouterComparison of) {
       if (table.isEmpty()) {
         table.row("case", cells(of, CaseResult::router));
         table.row("---", cells(of, _ -> "---"));
@@ -87,7 +87,7 @@ public final class Tables {
       table.row(of.name(), cells(of, result -> figure.apply(result).text()));
     }
 
-    private static String cells(Comparison of, Function<CaseResult, String> cell) {
+    private static String cells(RouterComparison of, Function<CaseResult, String> cell) {
       return of.all().stream().map(cell).collect(Collectors.joining(" | "));
     }
   }

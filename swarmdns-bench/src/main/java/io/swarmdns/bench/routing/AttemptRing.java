@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /// The queries on their way, each sending of one an attempt with a number of its own, in a ring of
 /// primitive arrays. Attempts end in the order of their numbers, because all have the same timeout.
-final class Attempts {
+final class AttemptRing {
   static final long NONE = -1;
 
   long[] query;
@@ -23,7 +23,7 @@ final class Attempts {
   boolean[] open;
 
   /// The other attempt of the same query, where it was sent again before it had failed.
-  long[] twin;
+  long[] hedge;
 
   /// Whether that one has been answered.
   boolean[] settled;
@@ -31,7 +31,7 @@ final class Attempts {
   private long oldest;
   private long next;
 
-  Attempts() {
+  AttemptRing() {
     query = new long[1024];
     arrivedNanos = new long[1024];
     sentNanos = new long[1024];
@@ -46,7 +46,7 @@ final class Attempts {
     group = new int[1024];
     tries = new byte[1024];
     open = new boolean[1024];
-    twin = new long[1024];
+    hedge = new long[1024];
     settled = new boolean[1024];
   }
 
@@ -63,12 +63,12 @@ final class Attempts {
     return (int) attempt & query.length - 1;
   }
 
-  boolean isKept(long attempt) {
+  boolean isRetained(long attempt) {
     return attempt >= oldest;
   }
 
   /// Whether there is one of that number, or has been.
-  boolean isGiven(long attempt) {
+  boolean isAllocated(long attempt) {
     return attempt < next;
   }
 
@@ -80,7 +80,7 @@ final class Attempts {
     return oldest == next;
   }
 
-  void forgetOldest() {
+  void removeOldest() {
     oldest++;
   }
 
@@ -98,7 +98,7 @@ final class Attempts {
     forwarder = doubled(forwarder);
     server = doubled(server);
     group = doubled(group);
-    twin = doubled(twin);
+    hedge = doubled(hedge);
     int size = tries.length;
     tries = Arrays.copyOf(tries, 2 * size);
     System.arraycopy(tries, 0, tries, size, size);

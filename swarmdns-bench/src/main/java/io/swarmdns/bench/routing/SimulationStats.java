@@ -3,7 +3,7 @@ package io.swarmdns.bench.routing;
 import org.HdrHistogram.Histogram;
 
 /// Counts what comes of a run's queries, once it is measured.
-final class Tally {
+final class SimulationStats {
   /// The second that follows on a server's death is looked at by itself.
   private static final long LOSS_NANOS = 1_000_000_000;
 
@@ -15,9 +15,9 @@ final class Tally {
   private long lossUntilNanos;
   private long failed;
   private long probes;
-  private long sentAgain;
+  private long resent;
 
-  Tally(long measuredFromNanos) {
+  SimulationStats(long measuredFromNanos) {
     this.measuredFromNanos = measuredFromNanos;
   }
 
@@ -52,13 +52,13 @@ final class Tally {
   }
 
   /// A query was sent to a second server.
-  void sentAgain(long arrivedNanos) {
+  void resent(long arrivedNanos) {
     if (arrivedNanos >= measuredFromNanos) {
-      sentAgain++;
+      resent++;
     }
   }
 
-  Outcome outcome(double imbalance) {
-    return new Outcome(latencies, afterLoss, failed, probes, sentAgain, imbalance);
+  SimulationResult outcome(double imbalance) {
+    return new SimulationResult(latencies, afterLoss, failed, probes, resent, imbalance);
   }
 }

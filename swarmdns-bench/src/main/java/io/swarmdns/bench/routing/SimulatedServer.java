@@ -4,7 +4,7 @@ import io.swarmdns.gossip.route.LoadMeter;
 import java.util.Arrays;
 
 /// One simulated server: so many workers before one bounded queue, first come, first served.
-final class Server {
+final class SimulatedServer {
   private static final long IDLE = -1;
 
   final LoadMeter meter = new LoadMeter();
@@ -16,22 +16,22 @@ final class Server {
   int idleWorkers;
 
   /// Queries on their way here.
-  int coming;
+  int inbound;
 
   /// Work done in a second, 1 being usual.
   double speed;
 
   /// Share of the speed that others leave.
-  double left = 1;
+  double speedFactor = 1;
 
   /// Share of queries that fail at once.
-  double sickness;
+  double errorRate;
 
   boolean dead;
   boolean diedSilently;
 
   /// Which life this is: what was begun in another one never ends.
-  int life;
+  int incarnation;
 
   /// Nanoseconds that its workers have worked in all.
   long workedNanos;
@@ -39,7 +39,7 @@ final class Server {
   private final long[] workingOn;
   private final long[] workNanos;
 
-  Server(int workers, int queueMax, double speed) {
+  SimulatedServer(int workers, int queueMax, double speed) {
     this.idleWorkers = workers;
     this.speed = speed;
     this.waiting = new long[queueMax];
@@ -97,7 +97,7 @@ final class Server {
   void die(boolean silently) {
     dead = true;
     diedSilently = silently;
-    life = life + 1 & 0xff;
+    incarnation = incarnation + 1 & 0xff;
     while (meter.queue() > 0) {
       meter.dropped();
     }
@@ -111,6 +111,6 @@ final class Server {
   }
 
   double currentSpeed() {
-    return speed * left;
+    return speed * speedFactor;
   }
 }

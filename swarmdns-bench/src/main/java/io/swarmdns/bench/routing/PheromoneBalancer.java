@@ -6,10 +6,10 @@ import io.swarmdns.gossip.route.RouterConstants;
 import java.util.random.RandomGenerator;
 
 /// The node's own router, the class that nodes run.
-final class OwnRouter implements Balancer {
+final class PheromoneBalancer implements Balancer {
   private final Router router;
 
-  OwnRouter(Scenario scenario, RouterConstants constants, RandomGenerator random) {
+  PheromoneBalancer(Scenario scenario, RouterConstants constants, RandomGenerator random) {
     router = new Router(constants, random);
     router.relays(scenario.forwarders());
     for (int server = 0; server < scenario.servers(); server++) {
@@ -28,7 +28,7 @@ final class OwnRouter implements Balancer {
   }
 
   @Override
-  public void answered(int server, long nowNanos, long roundTripNanos, Report report) {
+  public void answered(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {
     router.answered(
         server,
         nowNanos,
@@ -44,7 +44,7 @@ final class OwnRouter implements Balancer {
   }
 
   @Override
-  public long lateNanos(int server, long sentNanos, long nowNanos) {
+  public long hedgeAtNanos(int server, long sentNanos, long nowNanos) {
     return router.lateNanos(server, sentNanos, nowNanos);
   }
 
@@ -59,7 +59,7 @@ final class OwnRouter implements Balancer {
   }
 
   @Override
-  public void probed(int server, long nowNanos, long roundTripNanos, Report report) {
+  public void probed(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {
     router.scouted(server, nowNanos, roundTripNanos, report.serviceNanos(), report.queue());
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.bench.routing;
 
 /// What a server tells of itself with an answer or to a probe. Reused: it must not be kept. Every
 /// router is told everything, and uses what its paper uses.
-public final class Report {
+public final class SimulatedLoadReport {
   long heldNanos;
   long workNanos;
   long serviceNanos;

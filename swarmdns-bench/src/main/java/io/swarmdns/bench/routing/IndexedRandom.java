@@ -2,12 +2,12 @@ package io.swarmdns.bench.routing;
 
 /// Random numbers that depend on what they are for, and not on what was drawn before: the same
 /// query takes the same work and travels as long, whichever router sends it wherever. Immutable.
-final class Dice {
+final class IndexedRandom {
   private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
   private final long key;
 
-  Dice(long seed, Purpose purpose) {
+  IndexedRandom(long seed, Purpose purpose) {
     this.key = mix(mix(seed + GOLDEN_GAMMA) + purpose.number * GOLDEN_GAMMA);
   }
 
@@ -34,11 +34,11 @@ final class Dice {
     FORWARDER(1),
     GROUP(2),
     WORK(3),
-    WAY_THERE(4),
-    WAY_BACK(5),
-    SCOUT_THERE(6),
-    SCOUT_BACK(7),
-    SICKNESS(8),
+    REQUEST_DELAY(4),
+    RESPONSE_DELAY(5),
+    PROBE_REQUEST_DELAY(6),
+    PROBE_RESPONSE_DELAY(7),
+    ERRORS(8),
     CONDITIONS(9),
     ROUTER(10);
 

@@ -3,7 +3,7 @@ package io.swarmdns.bench.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.bench.routing.RouterKind.Rivals;
+import io.swarmdns.bench.routing.RouterKind.Baselines;
 import io.swarmdns.bench.routing.Scenario.Disturbance;
 import io.swarmdns.bench.routing.Scenario.Service;
 import io.swarmdns.gossip.route.RouterConstants;
@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Each rival shows what its paper shows.
-class RivalsTest {
+class BaselineBalancersTest {
   private static final long SEED = 7;
 
   private static Scenario scenario(
@@ -48,7 +48,7 @@ class RivalsTest {
   }
 
   /// One dispatcher before many servers with one worker each, no network: the supermarket model.
-  private static double supermarketMean(Rivals kind) {
+  private static double supermarketMean(Baselines kind) {
     var scenario = scenario(100, 1, 100, 1, 1, List.of(1.0), 0, 8, List.of());
     return Simulation.run(scenario, 0.9, kind, SEED).meanMillis();
   }
@@ -56,7 +56,7 @@ class RivalsTest {
   /// M/M/1 at load 0.9: 1 / (1 - 0.9).
   @Test
   void randomChoiceTakesTheTimeOfASingleQueue() {
-    assertEquals(10.0, supermarketMean(Rivals.RANDOM), 0.7);
+    assertEquals(10.0, supermarketMean(Baselines.RANDOM), 0.7);
   }
 
   /// D/M/1 at load 0.9, which many servers in turn come near: 1 / (1 - σ), σ = e^(-(1 - σ) / 0.9).
@@ -66,13 +66,13 @@ class RivalsTest {
     for (int i = 0; i < 1_000; i++) {
       sigma = Math.exp(-(1 - sigma) / 0.9);
     }
-    assertEquals(1 / (1 - sigma), supermarketMean(Rivals.ROUND_ROBIN), 0.4);
+    assertEquals(1 / (1 - sigma), supermarketMean(Baselines.ROUND_ROBIN), 0.4);
   }
 
   /// Mitzenmacher 2001, table 1: 2.61 at load 0.9.
   @Test
   void leastRequestTakesTheTimeOfTheSupermarketModel() {
-    assertEquals(2.61, supermarketMean(Rivals.LEAST_REQUEST), 0.1);
+    assertEquals(2.61, supermarketMean(Baselines.LEAST_REQUEST), 0.1);
   }
 
   /// Jenson (Buoyant, 2016), "Beyond Round Robin": 11 servers, one of them slow; answered within a
@@ -81,15 +81,15 @@ class RivalsTest {
   void peakEwmaAvoidsTheSlowOneOfElevenServers() {
     var speeds = List.of(0.02, 1.0, 1.0, 1.0, 1.0, 1.0, 1.0, 1.0, 1.0, 1.0, 1.0);
     var scenario = scenario(11, 1, 11, 400, 40, speeds, 1, 60, List.of());
-    double roundRobin = withinASecond(scenario, Rivals.ROUND_ROBIN);
-    double leastLoaded = withinASecond(scenario, Rivals.LEAST_REQUEST);
-    double peakEwma = withinASecond(scenario, Rivals.PEAK_EWMA);
+    double roundRobin = withinASecond(scenario, Baselines.ROUND_ROBIN);
+    double leastLoaded = withinASecond(scenario, Baselines.LEAST_REQUEST);
+    double peakEwma = withinASecond(scenario, Baselines.PEAK_EWMA);
     assertEquals(0.95, roundRobin, 0.015);
     assertEquals(0.99, leastLoaded, 0.009);
     assertTrue(peakEwma >= 0.999, () -> "within a second: " + peakEwma);
   }
 
-  private static double withinASecond(Scenario scenario, Rivals kind) {
+  private static double withinASecond(Scenario scenario, Baselines kind) {
     var latencies = Simulation.run(scenario, 0.01, kind, SEED).latencies();
     return latencies.getPercentileAtOrBelowValue(1_000_000) / 100;
   }
@@ -107,8 +107,8 @@ class RivalsTest {
     List<Disturbance> changes = List.of(new Scenario.Fluctuation(3, everySeconds));
     var scenario = scenario(50, 150, 3, 4, 4, List.of(1.0), 0.5, 4, changes);
     double usual = 0.7 * 2; // of the mean speed, (1 + 3) / 2
-    double ours = Simulation.run(scenario, usual, Rivals.C3, SEED).millis(99);
-    return ours / Simulation.run(scenario, usual, Rivals.LEAST_REQUEST, SEED).millis(99);
+    double ours = Simulation.run(scenario, usual, Baselines.C3, SEED).millis(99);
+    return ours / Simulation.run(scenario, usual, Baselines.LEAST_REQUEST, SEED).millis(99);
   }
 
   /// Prequal (NSDI'24), on the RIF quantile, with servers half of which are twice as slow: to
@@ -135,8 +135,8 @@ class RivalsTest {
   @Test
   void prequalsPoolsDifferWithFewServers() {
     var scenario = scenario(3, 3, 3, 4, 1, List.of(1.0, 0.25, 1.0), 0.5, 2, List.of());
-    double all = Simulation.run(scenario, 0.5, Rivals.PREQUAL, SEED).millis(99);
-    double newest = Simulation.run(scenario, 0.5, Rivals.PREQUAL_NEWEST, SEED).millis(99);
+    double all = Simulation.run(scenario, 0.5, Baselines.PREQUAL, SEED).millis(99);
+    double newest = Simulation.run(scenario, 0.5, Baselines.PREQUAL_NEWEST, SEED).millis(99);
     assertTrue(all < 0.7 * newest, () -> "all answers " + all + ", the newest " + newest);
   }
 
@@ -152,12 +152,12 @@ class RivalsTest {
 
   /// The timeout is 50 s: what the dead server had is answered by another long before.
   @Test
-  void ourQueriesAtADeadServerAreAskedElsewhereBeforeTheyTimeOut() {
-    List<Disturbance> deaths = List.of(new Scenario.Death(true, 0.5, 1));
+  void queriesToADeadServerAreHedgedBeforeTheyTimeOut() {
+    List<Disturbance> deaths = List.of(new Scenario.Crash(true, 0.5, 1));
     var scenario = scenario(3, 3, 3, 4, 1, List.of(1.0), 0.5, 4, deaths);
     var outcome = Simulation.run(scenario, 0.5, RouterKind.ours(RouterConstants.STANDARD), SEED);
     assertTrue(outcome.millisAfterLoss(100) < 100, () -> outcome.millisAfterLoss(100) + " ms");
-    assertTrue(outcome.sentAgainPerQuery() < 0.01);
+    assertTrue(outcome.resentPerQuery() < 0.01);
   }
 
   @Test

@@ -8,40 +8,40 @@ import java.util.function.ToDoubleFunction;
 /// What came of all routers in one case.
 ///
 /// @param name scenario/utilisation in percent
-/// @param rivals those of others; Prequal twice, with either pool
-public record Comparison(
-    String name, String description, CaseResult ours, List<CaseResult> rivals, CaseResult oracle) {
-  public Comparison {
-    rivals = List.copyOf(rivals);
+/// @param baselines those of others; Prequal twice, with either pool
+public record RouterComparison(
+    String name, String description, CaseResult ours, List<CaseResult> baselines, CaseResult oracle) {
+  public RouterComparison {
+    baselines = List.copyOf(baselines);
   }
 
   /// Ours first, the oracle last.
   public List<CaseResult> all() {
     var all = new ArrayList<CaseResult>();
     all.add(ours);
-    all.addAll(rivals);
+    all.addAll(baselines);
     all.add(oracle);
     return all;
   }
 
   /// The rival with the least mean of a percentile.
   public CaseResult best(double percent) {
-    return least(rivals, outcome -> outcome.millis(percent));
+    return least(baselines, outcome -> outcome.millis(percent));
   }
 
   /// The rival that answers most.
-  public CaseResult surest() {
-    return least(rivals, Outcome::errorRate);
+  public CaseResult mostReliable() {
+    return least(baselines, SimulationResult::errorRate);
   }
 
   /// Prequal with the pool that is better here, by its 99th percentile.
   public CaseResult prequal() {
-    var both = List.of(rival(RouterKind.Rivals.PREQUAL), rival(RouterKind.Rivals.PREQUAL_NEWEST));
+    var both = List.of(baseline(RouterKind.Baselines.PREQUAL), baseline(RouterKind.Baselines.PREQUAL_NEWEST));
     return least(both, outcome -> outcome.millis(99));
   }
 
-  public CaseResult rival(RouterKind.Rivals kind) {
-    return rivals.stream()
+  public CaseResult baseline(RouterKind.Baselines kind) {
+    return baselines.stream()
         .filter(rival -> rival.router().equals(kind.label()))
         .findFirst()
         .orElseThrow();
@@ -52,7 +52,7 @@ public record Comparison(
     return ours.outcomes().getFirst().afterLoss().getTotalCount() > 0;
   }
 
-  private static CaseResult least(List<CaseResult> of, ToDoubleFunction<Outcome> figure) {
+  private static CaseResult least(List<CaseResult> of, ToDoubleFunction<SimulationResult> figure) {
     return of.stream()
         .min(Comparator.comparingDouble(result -> result.estimate(figure).mean()))
         .orElseThrow();

@@ -3,7 +3,7 @@ package io.swarmdns.bench.routing;
 import java.util.Arrays;
 
 /// The probes on their way, in primitive arrays; a slot is used again once its probe is back.
-final class Probes {
+final class ProbePool {
   private int[] forwarder = new int[64];
   private int[] server = new int[64];
   private long[] sentNanos = new long[64];
@@ -49,7 +49,7 @@ final class Probes {
     latencyNanos[probe] = latency;
   }
 
-  void read(int probe, Report report) {
+  void read(int probe, SimulatedLoadReport report) {
     report.heldNanos = 0;
     report.workNanos = 0;
     report.queue = queue[probe];

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /// What is going to happen, the earliest first: a binary heap over primitive arrays. Events of the
 /// same time come in an order that depends on nothing but what was added before. Not thread-safe.
-final class EventQueue {
+final class SimulationEventQueue {
   private static final int PAYLOAD_BITS = 56;
   private static final long PAYLOAD_MASK = (1L << PAYLOAD_BITS) - 1;
 

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 /// say nothing about it, the retry budget and the ejection of the node's own router. A server that
 /// failed three times in a row, overload aside, is left out for 250 ms, each time in a row twice as
 /// long, 8 s at most; so is a third of the servers at most.
-abstract class Rival implements Balancer {
+abstract class BaselineBalancer implements Balancer {
   private static final RouterConstants OURS = RouterConstants.STANDARD;
   private static final int DOUBLINGS_MAX = 5;
 
@@ -26,7 +26,7 @@ abstract class Rival implements Balancer {
   private final int[] ejections;
   private final long[] ejectedUntilNanos;
 
-  Rival(int servers, RandomGenerator random) {
+  BaselineBalancer(int servers, RandomGenerator random) {
     this.servers = servers;
     this.random = random;
     outstanding = new int[servers];
@@ -50,7 +50,7 @@ abstract class Rival implements Balancer {
     if (count == 0) {
       count = allBut(candidates, excluded);
     }
-    return count == 0 ? NOBODY : pick(usable, count, nowNanos);
+    return count == 0 ? NO_SERVER : pick(usable, count, nowNanos);
   }
 
   private int allBut(int[] candidates, int excluded) {
@@ -75,7 +75,7 @@ abstract class Rival implements Balancer {
   }
 
   @Override
-  public void answered(int server, long nowNanos, long roundTripNanos, Report report) {
+  public void answered(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {
     outstanding[server]--;
     failuresInARow[server] = 0;
     ejections[server] = 0;

@@ -1,31 +1,31 @@
 package io.swarmdns.bench.routing;
 
 import io.swarmdns.bench.routing.Scenario.Antagonists;
-import io.swarmdns.bench.routing.Scenario.Death;
+import io.swarmdns.bench.routing.Scenario.Crash;
 import io.swarmdns.bench.routing.Scenario.Disturbance;
 import io.swarmdns.bench.routing.Scenario.Fluctuation;
-import io.swarmdns.bench.routing.Scenario.Sickness;
+import io.swarmdns.bench.routing.Scenario.ErrorEpisode;
 import io.swarmdns.bench.routing.Scenario.SlowDown;
 import java.util.ArrayList;
 import java.util.List;
 
 /// What befalls which server when: the same for every router, by the seed.
-final class Conditions {
+final class DisturbanceSchedule {
   private final List<Change> changes = new ArrayList<>();
   private final Scenario scenario;
-  private final Dice dice;
+  private final IndexedRandom random;
   private final double endNanos;
   private long drawn;
 
-  private Conditions(Scenario scenario, long seed) {
+  private DisturbanceSchedule(Scenario scenario, long seed) {
     this.scenario = scenario;
-    this.dice = new Dice(seed, Dice.Purpose.CONDITIONS);
+    this.random = new IndexedRandom(seed, IndexedRandom.Purpose.CONDITIONS);
     this.endNanos = (scenario.warmupSeconds() + scenario.seconds()) * Scenario.NANOS;
   }
 
   /// All changes of a run, disturbance by disturbance.
   static List<Change> of(Scenario scenario, long seed) {
-    var conditions = new Conditions(scenario, seed);
+    var conditions = new DisturbanceSchedule(scenario, seed);
     scenario.disturbances().forEach(conditions::add);
     return conditions.changes;
   }
@@ -35,10 +35,10 @@ final class Conditions {
       case Antagonists antagonists -> addAntagonists(antagonists);
       case Fluctuation fluctuation -> addFluctuation(fluctuation);
       case SlowDown(var left, var lasts, var every) ->
-          addEpisodes(lasts, every, new Effect.Left(left), new Effect.Left(1));
-      case Death(var silently, var lasts, var every) ->
-          addEpisodes(lasts, every, new Effect.Dies(silently), new Effect.Returns());
-      case Sickness(var share, var lasts, var every) ->
+          addEpisodes(lasts, every, new Effect.SpeedFactor(left), new Effect.SpeedFactor(1));
+      case Crash(var silently, var lasts, var every) ->
+          addEpisodes(lasts, every, new Effect.Dies(silently), new Effect.Recovers());
+      case ErrorEpisode(var share, var lasts, var every) ->
           addEpisodes(lasts, every, new Effect.Fails(share), new Effect.Fails(0));
     }
   }
@@ -47,9 +47,9 @@ final class Conditions {
     for (int server = 0; server < scenario.servers(); server++) {
       double at = antagonists.pauseSeconds() * exponential();
       while (at * Scenario.NANOS < endNanos) {
-        add(at, server, new Effect.Left(antagonists.left()));
+        add(at, server, new Effect.SpeedFactor(antagonists.left()));
         at += antagonists.lastsSeconds() * exponential();
-        add(at, server, new Effect.Left(1));
+        add(at, server, new Effect.SpeedFactor(1));
         at += antagonists.pauseSeconds() * exponential();
       }
     }
@@ -58,8 +58,8 @@ final class Conditions {
   private void addFluctuation(Fluctuation fluctuation) {
     for (double at = 0; at * Scenario.NANOS < endNanos; at += fluctuation.everySeconds()) {
       for (int server = 0; server < scenario.servers(); server++) {
-        boolean usual = dice.uniform(drawn++) < 0.5;
-        add(at, server, new Effect.Left(usual ? 1 : fluctuation.factor()));
+        boolean usual = random.uniform(drawn++) < 0.5;
+        add(at, server, new Effect.SpeedFactor(usual ? 1 : fluctuation.factor()));
       }
     }
   }
@@ -67,15 +67,15 @@ final class Conditions {
   /// The first one begins as soon as it is measured.
   private void addEpisodes(double lasts, double every, Effect begin, Effect end) {
     for (double at = scenario.warmupSeconds(); at * Scenario.NANOS < endNanos; at += every) {
-      int server = (int) (dice.uniform(drawn++) * scenario.servers());
-      double begun = at + dice.uniform(drawn++) * Math.max(0, every - lasts);
+      int server = (int) (random.uniform(drawn++) * scenario.servers());
+      double begun = at + random.uniform(drawn++) * Math.max(0, every - lasts);
       add(begun, server, begin);
       add(begun + lasts, server, end);
     }
   }
 
   private double exponential() {
-    return dice.exponential(drawn++);
+    return random.exponential(drawn++);
   }
 
   private void add(double seconds, int server, Effect effect) {
@@ -88,7 +88,7 @@ final class Conditions {
   /// What happens to it.
   sealed interface Effect {
     /// Its speed is this share of the usual one from now on.
-    record Left(double share) implements Effect {}
+    record SpeedFactor(double share) implements Effect {}
 
     /// It fails this share of its queries from now on.
     record Fails(double share) implements Effect {}
@@ -97,6 +97,6 @@ final class Conditions {
     record Dies(boolean silently) implements Effect {}
 
     /// It is back.
-    record Returns() implements Effect {}
+    record Recovers() implements Effect {}
   }
 }

@@ -9,14 +9,14 @@ import org.HdrHistogram.Histogram;
 ///   it had: a part of `latencies`
 /// @param failed queries without an answer
 /// @param probes probes sent
-/// @param sentAgain queries that were sent to a second server
+/// @param resent queries that were sent to a second server
 /// @param imbalance how busy the busiest server was, divided by how busy all were
-public record Outcome(
+public record SimulationResult(
     Histogram latencies,
     Histogram afterLoss,
     long failed,
     long probes,
-    long sentAgain,
+    long resent,
     double imbalance) {
   /// Milliseconds within which this share of the queries had been answered.
   ///
@@ -48,8 +48,8 @@ public record Outcome(
     return perQuery(probes);
   }
 
-  public double sentAgainPerQuery() {
-    return perQuery(sentAgain);
+  public double resentPerQuery() {
+    return perQuery(resent);
   }
 
   private double perQuery(long count) {

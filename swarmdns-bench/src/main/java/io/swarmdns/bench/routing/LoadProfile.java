@@ -5,7 +5,7 @@ import java.util.List;
 /// How the rate of arrivals changes: steps, repeated when they are over.
 ///
 /// @param steps none: it does not change
-record Load(List<Scenario.LoadStep> steps) {
+record LoadProfile(List<Scenario.LoadStep> steps) {
   /// The factor of the usual rate at a time.
   double factor(long nowNanos) {
     if (steps.isEmpty()) {
