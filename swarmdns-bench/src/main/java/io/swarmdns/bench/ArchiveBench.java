@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ final class ArchiveBench implements Callable<Integer> {
       print(
           stage,
           plain,
-          KeyValues.parse(Tool.run(bench.home().project(), command(stage, directory))));
+          KeyValues.parse(ExternalCommand.run(bench.home().project(), command(stage, directory))));
     }
     printCipher();
     bench.freshDirectory("archive-scratch");
@@ -117,7 +117,7 @@ final class ArchiveBench implements Callable<Integer> {
   /// What OpenSSL makes of the same cipher on this machine.
   private void printCipher() throws IOException, InterruptedException {
     String said =
-        Tool.run(
+        ExternalCommand.run(
             bench.home().project(),
             "openssl",
             "speed",

@@ -4,11 +4,11 @@ import io.grpc.StatusException;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.BackupRecipient;
+import io.swarmdns.bench.swarm.BenchBackupRecipient;
 import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.SavedGroup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,8 +76,8 @@ final class BackupBench implements Callable<Integer> {
     try (var cluster = testbed.createCluster(bench, home, 1)) {
       zones.create(cluster);
       var node = cluster.node(0);
-      var recipient = BackupRecipient.make(bench.home().install(), node, home);
-      var _ = BackupRecipient.saveNow(node);
+      var recipient = BenchBackupRecipient.create(bench.home().install(), node, home);
+      var _ = BenchBackupRecipient.saveNow(node);
       if (parts.contains(Part.FILES)) {
         compare(node, zones, recipient, home);
       }
@@ -88,13 +88,13 @@ final class BackupBench implements Callable<Integer> {
     return 0;
   }
 
-  private void compare(NodeProcess node, HostedZones zones, BackupRecipient recipient, Path home)
+  private void compare(BenchNode node, HostedZones zones, BenchBackupRecipient recipient, Path home)
       throws IOException, StatusException, InterruptedException {
     var files = new FileBackupBaseline(Files.createDirectory(home.resolve("zones")), home);
     zones.write(files.files());
     files.initRepository();
     print("base", save(node), files.restic(), files.rsync());
-    var edited = zones.some(EDITS);
+    var edited = zones.sample(EDITS);
     var until = Instant.now();
     for (int zone : edited) {
       zones.write(files.files(), zone, 1);
@@ -110,7 +110,7 @@ final class BackupBench implements Callable<Integer> {
   /// Edits, and waits until the journal has it all.
   ///
   /// @return the time from the last edit on
-  private static FileBackupBaseline.Cost journal(NodeProcess node, HostedZones zones, List<Integer> edited)
+  private static FileBackupBaseline.Cost journal(BenchNode node, HostedZones zones, List<Integer> edited)
       throws IOException, StatusException, InterruptedException {
     Path journal = node.home().vault().resolve("journal");
     long before = FileBackupBaseline.bytes(journal);
@@ -120,7 +120,7 @@ final class BackupBench implements Callable<Integer> {
     var vault = new DirectoryVault(node.home().vault());
     Await.until(
         "the journal has every edit",
-        SwarmProcesses.PATIENCE,
+        BenchCluster.TIMEOUT,
         () ->
             vault.list(ObjectName.journal(0)).stream()
                 .anyMatch(part -> part.span().orElseThrow().last() >= committed));
@@ -130,7 +130,7 @@ final class BackupBench implements Callable<Integer> {
 
   /// One zone, as it was before it was edited.
   private FileBackupBaseline.Cost restore(
-      NodeProcess node, HostedZones zones, int zone, BackupRecipient recipient, Instant until)
+      BenchNode node, HostedZones zones, int zone, BenchBackupRecipient recipient, Instant until)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
     recipient.restore(bench.home().install(), node, zones.origin(zone), until);
@@ -142,10 +142,10 @@ final class BackupBench implements Callable<Integer> {
   }
 
   /// As the first node of another swarm.
-  private FileBackupBaseline.Cost restore(Path vault, BackupRecipient recipient, Path home)
+  private FileBackupBaseline.Cost restore(Path vault, BenchBackupRecipient recipient, Path home)
       throws IOException, InterruptedException {
-    var program = BackupRecipient.knowing(testbed.program(bench));
-    try (var node = NodeProcess.alone(program, testbed.homes(bench, home, 2).getLast())) {
+    var program = BenchBackupRecipient.withPassphrase(testbed.program(bench));
+    try (var node = BenchNode.standalone(program, testbed.homes(bench, home, 2).getLast())) {
       long begun = System.nanoTime();
       var _ = node.restore(vault, recipient.key());
       return new FileBackupBaseline.Cost(
@@ -153,9 +153,9 @@ final class BackupBench implements Callable<Integer> {
     }
   }
 
-  private static FileBackupBaseline.Cost save(NodeProcess node)
+  private static FileBackupBaseline.Cost save(BenchNode node)
       throws IOException, StatusException, InterruptedException {
-    var saved = BackupRecipient.saveNow(node);
+    var saved = BenchBackupRecipient.saveNow(node);
     // It begins when the leader looks after it, every other second.
     double seconds = (System.currentTimeMillis() - saved.getFirst().getTimeMillis()) / 1e3;
     return new FileBackupBaseline.Cost(seconds, saved.stream().mapToLong(SavedGroup::getBytes).sum());
@@ -176,7 +176,7 @@ final class BackupBench implements Callable<Integer> {
 
   /// The node has one core, as in the other benchmarks of answers, and saves itself again and
   /// again.
-  private void measureQueries(NodeProcess node, Path queries)
+  private void measureQueries(BenchNode node, Path queries)
       throws IOException, InterruptedException {
     node.pin("0");
     var generator = bench.home().loadGenerator();
@@ -215,11 +215,11 @@ final class BackupBench implements Callable<Integer> {
         saved);
   }
 
-  private static int saveUntil(NodeProcess node, AtomicBoolean ended)
+  private static int saveUntil(BenchNode node, AtomicBoolean ended)
       throws IOException, StatusException, InterruptedException {
     int saved = 0;
     while (!ended.get()) {
-      var _ = BackupRecipient.saveNow(node);
+      var _ = BenchBackupRecipient.saveNow(node);
       saved++;
     }
     return saved;

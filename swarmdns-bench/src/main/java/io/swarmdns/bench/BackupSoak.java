@@ -2,13 +2,13 @@ package io.swarmdns.bench;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.BackupRecipient;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchBackupRecipient;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.StepCheck;
-import io.swarmdns.bench.swarm.StepWriter;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.EditChainCheck;
+import io.swarmdns.bench.swarm.EditChainWriter;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,15 +71,15 @@ final class BackupSoak implements Callable<Integer> {
     System.out.println("with --seed " + seed);
     var random = new Random(seed);
     Path home = bench.freshDirectory("kills");
-    var homes = new ArrayList<NodeHome>();
-    for (NodeHome each : testbed.homes(bench, home, NODES + 1)) {
+    var homes = new ArrayList<BenchNodeConfig>();
+    for (BenchNodeConfig each : testbed.homes(bench, home, NODES + 1)) {
       String region = homes.isEmpty() ? "eu" : "us";
-      homes.add(each.withMore("  region: " + region + "\n" + BACKUP));
+      homes.add(each.withExtraConfig("  region: " + region + "\n" + BACKUP));
     }
     int right = 0;
-    try (var cluster = SwarmProcesses.found(testbed.program(bench), homes.subList(0, NODES))) {
-      var recipient = BackupRecipient.make(bench.home().install(), cluster.node(0), home);
-      var _ = BackupRecipient.saveNow(cluster.node(0));
+    try (var cluster = BenchCluster.create(testbed.program(bench), homes.subList(0, NODES))) {
+      var recipient = BenchBackupRecipient.create(bench.home().install(), cluster.node(0), home);
+      var _ = BenchBackupRecipient.saveNow(cluster.node(0));
       for (int round = 1; round <= rounds; round++) {
         right += runRound(cluster, homes.getLast(), recipient, round, random) ? 1 : 0;
       }
@@ -89,11 +89,11 @@ final class BackupSoak implements Callable<Integer> {
   }
 
   private boolean runRound(
-      SwarmProcesses cluster, NodeHome spare, BackupRecipient recipient, int round, Random random)
+      BenchCluster cluster, BenchNodeConfig spare, BenchBackupRecipient recipient, int round, Random random)
       throws IOException, StatusException, InterruptedException {
     String origin = PLAINTEXT_MARKER + round + ".test.";
     cluster.edit(RecordEdits.create(origin));
-    var writer = StepWriter.start(origin, cluster.admins(), PACE_MILLIS);
+    var writer = EditChainWriter.start(origin, cluster.admins(), PACE_MILLIS);
     Thread.sleep(random.nextInt(UPTIME_MILLIS_MAX));
     var victim = cluster.node(random.nextInt(NODES));
     victim.kill();
@@ -125,29 +125,29 @@ final class BackupSoak implements Callable<Integer> {
         restored.steps,
         restored.isComplete,
         !silent);
-    for (NodeProcess node : cluster.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       node.start();
     }
-    cluster.awaitWhole();
+    cluster.awaitHealthy();
     return right;
   }
 
-  private static List<NodeProcess> survivors(SwarmProcesses cluster, NodeProcess victim) {
+  private static List<BenchNode> survivors(BenchCluster cluster, BenchNode victim) {
     return cluster.nodes().stream().filter(node -> node != victim).toList();
   }
 
   /// How long ago the last edits were made that some node calls saved.
-  private static double secondsSinceSaved(List<NodeProcess> nodes, String origin)
+  private static double secondsSinceSaved(List<BenchNode> nodes, String origin)
       throws IOException, StatusException {
     long until = 0;
-    for (NodeProcess node : nodes) {
-      until = Math.max(until, BackupRecipient.savedUntilMillis(node, origin));
+    for (BenchNode node : nodes) {
+      until = Math.max(until, BenchBackupRecipient.savedUntilMillis(node, origin));
     }
     return (System.currentTimeMillis() - until) / 1e3;
   }
 
   /// Steps that were acknowledged so long before a moment.
-  private static int stepsBefore(long nanos, double seconds, StepWriter writer) {
+  private static int stepsBefore(long nanos, double seconds, EditChainWriter writer) {
     return (int)
         Arrays.stream(writer.acknowledged())
             .filter(acknowledged -> (nanos - acknowledged) / 1e9 > seconds)
@@ -173,19 +173,19 @@ final class BackupSoak implements Callable<Integer> {
   }
 
   /// Lets a swarm of one rise from some vaults.
-  private RestoredChain restoreCluster(NodeHome home, BackupRecipient recipient, List<Path> vaults, String origin)
+  private RestoredChain restoreCluster(BenchNodeConfig home, BenchBackupRecipient recipient, List<Path> vaults, String origin)
       throws IOException, InterruptedException {
-    SwarmProcesses.empty(home.directory());
-    var program = BackupRecipient.knowing(testbed.program(bench));
-    try (var node = NodeProcess.alone(program, home)) {
+    BenchCluster.clearDirectory(home.directory());
+    var program = BenchBackupRecipient.withPassphrase(testbed.program(bench));
+    try (var node = BenchNode.standalone(program, home)) {
       var _ = node.restore(vaults, recipient.key(), "--incomplete");
       node.start();
-      Await.until("the restored node is ready", SwarmProcesses.PATIENCE, node::isReady);
+      Await.until("the restored node is ready", BenchCluster.TIMEOUT, node::isReady);
       if (!node.answers(origin)) {
         return new RestoredChain(0, true); // the zone is newer than what one vault has
       }
-      int steps = StepCheck.stepsAt(node, origin);
-      return new RestoredChain(steps, StepCheck.isChain(node, origin, steps));
+      int steps = EditChainCheck.stepsAt(node, origin);
+      return new RestoredChain(steps, EditChainCheck.isChain(node, origin, steps));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -213,9 +213,9 @@ public final class Bench implements Runnable {
   Path unpack(Path archive, String name) throws IOException, InterruptedException {
     Path directory = freshDirectory(name);
     var _ =
-        Tool.run(
+        ExternalCommand.run(
             directory, "tar", "-xzf", archive.toAbsolutePath().toString(), "--strip-components=1");
-    var _ = Tool.run(directory, directory.resolve("bin/swarmdnsd").toString(), "prepare");
+    var _ = ExternalCommand.run(directory, directory.resolve("bin/swarmdnsd").toString(), "prepare");
     return directory;
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.NodeAdmin;
+import io.swarmdns.bench.swarm.BenchAdminClient;
 import io.swarmdns.proto.Grant;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ record BenchSecondaries(Bench bench, BenchZone zone, int port) {
   }
 
   private void configureOurs(Path home) throws IOException, InterruptedException {
-    try (var admin = new NodeAdmin(home.resolve("data/admin.sock"))) {
+    try (var admin = new BenchAdminClient(home.resolve("data/admin.sock"))) {
       admin.awaitStart();
       admin.grant(Grant.Verb.TRANSFER, LOOPBACK);
       admin.follow(zone.origin(), LOOPBACK + ":" + port);

@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.Nsd;
@@ -160,7 +160,7 @@ enum BenchServer {
   /// Its version, in one line.
   String version(Path install) throws IOException, InterruptedException {
     String[] command = versionCommand(install).toArray(String[]::new);
-    return Tool.run(Path.of("."), command).lines().findFirst().orElse("");
+    return ExternalCommand.run(Path.of("."), command).lines().findFirst().orElse("");
   }
 
   /// The port of its DNS over TLS, where it has that.

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.CpuTime;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
@@ -141,7 +141,7 @@ final class BenchServerProcess implements AutoCloseable {
   /// Lets all threads of the server run on the first core only, from now on.
   void pinToFirstCore() throws IOException, InterruptedException {
     for (ProcessHandle each : processes()) {
-      Tool.run(Path.of("."), "taskset", "-a", "-c", "-p", "0", "" + each.pid());
+      ExternalCommand.run(Path.of("."), "taskset", "-a", "-c", "-p", "0", "" + each.pid());
     }
   }
 

@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class BusyBench implements Callable<Integer> {
     Path file = zone.file(bench.home().data(), SigningMode.UNSIGNED);
     var homes = testbed.homes(bench, home, 4);
     try (var standalone = startStandalone(homes.getLast(), file);
-        var cluster = SwarmProcesses.found(testbed.program(bench), homes.subList(0, 3))) {
+        var cluster = BenchCluster.create(testbed.program(bench), homes.subList(0, 3))) {
       cluster.node(0).admin().importZone(zone.origin(), file);
       cluster.edit(RecordEdits.create(EDITED));
       compare(cluster, standalone, turns, seconds);
@@ -59,20 +59,20 @@ final class BusyBench implements Callable<Integer> {
     return 0;
   }
 
-  private NodeProcess startStandalone(NodeHome home, Path zoneFile)
+  private BenchNode startStandalone(BenchNodeConfig home, Path zoneFile)
       throws IOException, InterruptedException {
     Path zones = Files.createDirectories(home.directory().resolve("zones"));
     Files.copy(zoneFile, zones.resolve(zoneFile.getFileName()));
     var node =
-        NodeProcess.alone(
-            testbed.program(bench), home.withMore("zones:\n  directory: \"" + zones + "\"\n"));
+        BenchNode.standalone(
+            testbed.program(bench), home.withExtraConfig("zones:\n  directory: \"" + zones + "\"\n"));
     node.start();
     Await.until(
-        "the node alone answers", SwarmProcesses.PATIENCE, () -> node.answers(zone.origin()));
+        "the node alone answers", BenchCluster.TIMEOUT, () -> node.answers(zone.origin()));
     return node;
   }
 
-  private void compare(SwarmProcesses cluster, NodeProcess standalone, int turns, double seconds)
+  private void compare(BenchCluster cluster, BenchNode standalone, int turns, double seconds)
       throws IOException, InterruptedException {
     // A follower: it pays for answers and for what it applies, not for leading.
     var leader = cluster.leader().orElseThrow(() -> new IOException("no leader"));
@@ -113,7 +113,7 @@ final class BusyBench implements Callable<Integer> {
         turns);
   }
 
-  private double microsPerQuery(NodeProcess node, Path queries, double seconds, double rate)
+  private double microsPerQuery(BenchNode node, Path queries, double seconds, double rate)
       throws IOException, InterruptedException {
     long before = node.cpuMicros();
     var outcome = bench.home().loadGenerator().run(node.home().dns(), queries, seconds, rate);

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.SwarmStatus;
@@ -64,13 +64,13 @@ final class CatalogBench implements Callable<Integer> {
     int port = FreePort.choose();
     try (var _ = RunningServer.start(primary, home, port, List.of(catalog));
         var cluster =
-            SwarmProcesses.found(testbed.program(bench, "-Xmx" + heap), testbed.homes(bench, home, 3))) {
+            BenchCluster.create(testbed.program(bench, "-Xmx" + heap), testbed.homes(bench, home, 3))) {
       measure(cluster, "127.0.0.1:" + port);
     }
     return 0;
   }
 
-  private void measure(SwarmProcesses cluster, String primary) throws Exception {
+  private void measure(BenchCluster cluster, String primary) throws Exception {
     var first = cluster.node(0).admin();
     long term = first.status().getTerm();
     var source =
@@ -78,7 +78,7 @@ final class CatalogBench implements Callable<Integer> {
             .setOrigin(CATALOG)
             .addAddresses(primary)
             .setMustBeNew(true);
-    first.once(
+    first.callWhenSupported(
         admin -> admin.followCatalog(FollowCatalogRequest.newBuilder().setSource(source).build()));
     long begun = System.nanoTime();
     long cpuMicros = cluster.cpuMicros();
@@ -93,11 +93,11 @@ final class CatalogBench implements Callable<Integer> {
         first.status().getTerm() - term);
   }
 
-  private boolean allNodesHaveAllZones(SwarmProcesses cluster) throws InterruptedException {
+  private boolean allNodesHaveAllZones(BenchCluster cluster) throws InterruptedException {
     Thread.sleep(Duration.ofSeconds(5));
     var zones =
         cluster.nodes().stream()
-            .map(node -> SwarmProcesses.status(node).map(SwarmStatus::getZones).orElse(0L))
+            .map(node -> BenchCluster.status(node).map(SwarmStatus::getZones).orElse(0L))
             .toList();
     System.out.println("zones at the nodes: " + zones);
     return zones.stream().allMatch(count -> count > members);

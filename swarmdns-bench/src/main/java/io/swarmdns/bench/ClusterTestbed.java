@@ -1,8 +1,8 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.Program;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.NodeLauncher;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,40 +19,40 @@ final class ClusterTestbed {
   /// Ports that nodes use beside the first, which is for queries: three for control and peers.
   private static final int CONTROL_OFFSET = 10;
 
-  Program program(Bench bench) {
-    return Program.installed(bench.home().install());
+  NodeLauncher program(Bench bench) {
+    return NodeLauncher.installed(bench.home().install());
   }
 
-  NodeHome.Ports ports(Bench bench) {
-    return new NodeHome.Ports(bench.firstPort, bench.firstPort + CONTROL_OFFSET);
+  BenchNodeConfig.Ports ports(Bench bench) {
+    return new BenchNodeConfig.Ports(bench.firstPort, bench.firstPort + CONTROL_OFFSET);
   }
 
-  List<NodeHome> homes(Bench bench, Path directory, int count) {
-    return SwarmProcesses.homes(count, prefix, ports(bench), directory);
+  List<BenchNodeConfig> homes(Bench bench, Path directory, int count) {
+    return BenchCluster.homes(count, prefix, ports(bench), directory);
   }
 
   /// For more nodes than there are cores: they are patient with each other, and to be started by a
   /// [#lightweightProgram].
-  List<NodeHome> oversubscribedHomes(Bench bench, Path directory, int count) {
+  List<BenchNodeConfig> oversubscribedHomes(Bench bench, Path directory, int count) {
     return homes(bench, directory, count).stream()
-        .map(home -> home.withMore("  profile: wan\n"))
+        .map(home -> home.withExtraConfig("  profile: wan\n"))
         .toList();
   }
 
   /// Nodes that compile what they run once and fast. Six that do it thoroughly take two cores for
   /// minutes, and hear too little of each other meanwhile.
-  Program lightweightProgram(Bench bench) {
+  NodeLauncher lightweightProgram(Bench bench) {
     return program(bench, "-XX:TieredStopAtLevel=1");
   }
 
   /// With an option for the JVM.
-  Program program(Bench bench, String javaOption) {
-    return program(bench).behind(List.of("env", "SWARMDNS_JAVA_OPTS=" + javaOption));
+  NodeLauncher program(Bench bench, String javaOption) {
+    return program(bench).wrappedIn(List.of("env", "SWARMDNS_JAVA_OPTS=" + javaOption));
   }
 
   /// Founds a swarm of so many nodes with their homes below a directory.
-  SwarmProcesses createCluster(Bench bench, Path directory, int count)
+  BenchCluster createCluster(Bench bench, Path directory, int count)
       throws IOException, InterruptedException {
-    return SwarmProcesses.found(program(bench), homes(bench, directory, count));
+    return BenchCluster.create(program(bench), homes(bench, directory, count));
   }
 }

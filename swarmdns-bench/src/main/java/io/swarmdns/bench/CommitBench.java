@@ -2,9 +2,9 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.ClosedLoop;
 import io.swarmdns.bench.swarm.DiskSync;
-import io.swarmdns.bench.swarm.EditsAtNode;
+import io.swarmdns.bench.swarm.NodeEditWriters;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.Wait;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -89,10 +89,10 @@ final class CommitBench implements Callable<Integer> {
   }
 
   private static ClosedLoop.Outcome measure(
-      SwarmProcesses cluster, int count, Wait wait, double seconds)
+      BenchCluster cluster, int count, Wait wait, double seconds)
       throws IOException, InterruptedException {
 
-    try (var edits = new EditsAtNode(cluster.nodes().getLast(), ORIGIN, count, wait)) {
+    try (var edits = new NodeEditWriters(cluster.nodes().getLast(), ORIGIN, count, wait)) {
       return ClosedLoop.run(edits.writers(), seconds);
     }
   }
@@ -134,7 +134,7 @@ final class CommitBench implements Callable<Integer> {
   }
 
   private static void measureImport(
-      SwarmProcesses cluster, Path home, int records, String origin, String name) throws Exception {
+      BenchCluster cluster, Path home, int records, String origin, String name) throws Exception {
     Path file = home.resolve("large.zone");
     writeLarge(file, records);
     long begun = System.nanoTime();

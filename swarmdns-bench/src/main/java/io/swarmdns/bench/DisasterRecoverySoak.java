@@ -2,14 +2,14 @@ package io.swarmdns.bench;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.BackupRecipient;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchBackupRecipient;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.StepCheck;
-import io.swarmdns.bench.swarm.StepWriter;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.EditChainCheck;
+import io.swarmdns.bench.swarm.EditChainWriter;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,8 +65,8 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   private record LostCluster(
       List<Path> vaults,
       Path shared,
-      BackupRecipient recipient,
-      BackupRecipient other,
+      BenchBackupRecipient recipient,
+      BenchBackupRecipient other,
       Instant savedFirst,
       Map<String, Integer> groupOf) {
     /// The same where the first key is lost, too.
@@ -85,10 +85,10 @@ final class DisasterRecoverySoak implements Callable<Integer> {
     var homes = testbed.oversubscribedHomes(bench, home, NODES);
     var saving =
         homes.stream()
-            .map(each -> each.withMore("backup:\n  vaults:\n    - \"%s\"\n".formatted(shared)))
+            .map(each -> each.withExtraConfig("backup:\n  vaults:\n    - \"%s\"\n".formatted(shared)))
             .toList();
     var spare = testbed.homes(bench, home, NODES + 1).getLast();
-    try (var cluster = SwarmProcesses.found(testbed.lightweightProgram(bench), saving)) {
+    try (var cluster = BenchCluster.create(testbed.lightweightProgram(bench), saving)) {
       var lost = populate(cluster, home, shared);
       restoreSingleZones(cluster, lost);
       cluster.kill();
@@ -116,16 +116,16 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   }
 
   /// Zones in all groups; the last step of each is in the journals alone.
-  private LostCluster populate(SwarmProcesses cluster, Path home, Path shared)
+  private LostCluster populate(BenchCluster cluster, Path home, Path shared)
       throws IOException, StatusException, InterruptedException {
-    var placed = PlacedZones.make(cluster, GROUPS, COPIES, ZONES, home);
+    var placed = PlacedZones.create(cluster, GROUPS, COPIES, ZONES, home);
     cluster.edit(RecordEdits.create(ROOT_GROUP_ZONE));
     var groupOf = new TreeMap<>(placed.groupOf());
     groupOf.put(ROOT_GROUP_ZONE, cluster.node(0).admin().zone(ROOT_GROUP_ZONE).getGroup());
     step(cluster, groupOf.keySet(), 1);
-    var recipient = BackupRecipient.make(bench.home().install(), cluster.node(0), home);
-    var other = BackupRecipient.make(bench.home().install(), cluster.node(0), home, "bob");
-    var _ = BackupRecipient.saveNow(cluster.node(0));
+    var recipient = BenchBackupRecipient.create(bench.home().install(), cluster.node(0), home);
+    var other = BenchBackupRecipient.create(bench.home().install(), cluster.node(0), home, "bob");
+    var _ = BenchBackupRecipient.saveNow(cluster.node(0));
     Thread.sleep(SETTLE_MILLIS);
     var savedFirst = Instant.now();
     step(cluster, groupOf.keySet(), STEPS);
@@ -134,15 +134,15 @@ final class DisasterRecoverySoak implements Callable<Integer> {
     return new LostCluster(vaults, shared, recipient, other, savedFirst, groupOf);
   }
 
-  private static void step(SwarmProcesses cluster, Set<String> origins, int step)
+  private static void step(BenchCluster cluster, Set<String> origins, int step)
       throws IOException, InterruptedException {
     for (String origin : origins) {
-      cluster.edit(StepWriter.step(origin, step));
+      cluster.edit(EditChainWriter.step(origin, step));
     }
   }
 
   /// While the swarm lives: one zone is deleted, and another one spoilt.
-  private void restoreSingleZones(SwarmProcesses cluster, LostCluster lost)
+  private void restoreSingleZones(BenchCluster cluster, LostCluster lost)
       throws IOException, StatusException, InterruptedException {
     var before = Instant.now();
     var origins = List.copyOf(lost.groupOf.keySet());
@@ -151,7 +151,7 @@ final class DisasterRecoverySoak implements Callable<Integer> {
     Thread.sleep(SETTLE_MILLIS);
     for (String origin : origins.subList(0, 2)) {
       lost.recipient.restore(bench.home().install(), cluster.node(0), origin, before);
-      int steps = StepCheck.stepsAt(cluster.node(0), origin);
+      int steps = EditChainCheck.stepsAt(cluster.node(0), origin);
       boolean spoilt = cluster.node(0).admin().text(origin).contains("spoilt");
       report(
           origin.equals(origins.get(0)) ? "zone_deleted" : "zone_spoilt",
@@ -171,11 +171,11 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   }
 
   /// Lets a swarm of one rise, and compares what it has with what was said before.
-  private void restoreCluster(String disaster, LostCluster lost, List<Path> vaults, NodeHome spare)
+  private void restoreCluster(String disaster, LostCluster lost, List<Path> vaults, BenchNodeConfig spare)
       throws IOException, InterruptedException {
-    SwarmProcesses.empty(spare.directory());
-    var program = BackupRecipient.knowing(testbed.program(bench));
-    try (var node = NodeProcess.alone(program, spare)) {
+    BenchCluster.clearDirectory(spare.directory());
+    var program = BenchBackupRecipient.withPassphrase(testbed.program(bench));
+    try (var node = BenchNode.standalone(program, spare)) {
       String output;
       boolean refused = false;
       try {
@@ -186,7 +186,7 @@ final class DisasterRecoverySoak implements Callable<Integer> {
         var _ = node.restore(vaults, lost.recipient.key(), "--incomplete");
       }
       node.start();
-      Await.until("the restored node is ready", SwarmProcesses.PATIENCE, node::isReady);
+      Await.until("the restored node is ready", BenchCluster.TIMEOUT, node::isReady);
       int zones = 0;
       int edits = 0;
       int unreported = 0;
@@ -196,7 +196,7 @@ final class DisasterRecoverySoak implements Callable<Integer> {
           boolean isReported = output.contains(zone.getKey()) || reportsMissingEdits(output, zone.getValue());
           unreported += isReported ? 0 : 1;
         } else {
-          int missing = STEPS - StepCheck.stepsAt(node, zone.getKey());
+          int missing = STEPS - EditChainCheck.stepsAt(node, zone.getKey());
           edits += missing;
           unreported += missing == 0 || reportsMissingEdits(output, zone.getValue()) ? 0 : 1;
         }
@@ -209,10 +209,10 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   }
 
   /// Nothing is founded, and it says why.
-  private void wrongPassphrase(LostCluster lost, NodeHome spare) throws IOException, InterruptedException {
-    SwarmProcesses.empty(spare.directory());
-    var program = testbed.program(bench).behind(List.of("env", "SWARMDNS_PASSPHRASE=another"));
-    try (var node = NodeProcess.alone(program, spare)) {
+  private void wrongPassphrase(LostCluster lost, BenchNodeConfig spare) throws IOException, InterruptedException {
+    BenchCluster.clearDirectory(spare.directory());
+    var program = testbed.program(bench).wrappedIn(List.of("env", "SWARMDNS_PASSPHRASE=another"));
+    try (var node = BenchNode.standalone(program, spare)) {
       var output = node.restore(lost.shared, lost.recipient.key());
       System.out.println("  WRONG: it took another passphrase, and said\n" + output);
       report("wrong_passphrase", 0, 0, "-", 1);
@@ -267,17 +267,17 @@ final class DisasterRecoverySoak implements Callable<Integer> {
   }
 
   /// A machine of the lost swarm starts again beside the restored one, with all that it had.
-  private void oldNodeComesBack(LostCluster lost, NodeHome spare, NodeProcess old)
+  private void oldNodeComesBack(LostCluster lost, BenchNodeConfig spare, BenchNode old)
       throws IOException, InterruptedException {
-    SwarmProcesses.empty(spare.directory());
-    var program = BackupRecipient.knowing(testbed.program(bench));
-    try (var node = NodeProcess.alone(program, spare)) {
+    BenchCluster.clearDirectory(spare.directory());
+    var program = BenchBackupRecipient.withPassphrase(testbed.program(bench));
+    try (var node = BenchNode.standalone(program, spare)) {
       var _ = node.restore(lost.shared, lost.recipient.key());
       node.start();
-      Await.until("the restored node is ready", SwarmProcesses.PATIENCE, node::isReady);
+      Await.until("the restored node is ready", BenchCluster.TIMEOUT, node::isReady);
       old.start();
       Thread.sleep(2 * SETTLE_MILLIS);
-      var members = SwarmProcesses.status(node).orElseThrow().getNodesList();
+      var members = BenchCluster.status(node).orElseThrow().getNodesList();
       boolean alone = members.size() == 1;
       int missing = 0;
       for (String origin : lost.groupOf.keySet()) {

@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Blow;
-import io.swarmdns.bench.swarm.BlowRound;
-import io.swarmdns.bench.swarm.NodeHome;
+import io.swarmdns.bench.swarm.ClusterFault;
+import io.swarmdns.bench.swarm.ClusterFaultRound;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.PowerCut;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,34 +60,34 @@ final class FailoverBench implements Callable<Integer> {
   private boolean kill(int count) throws IOException, InterruptedException {
     Path home = bench.freshDirectory("failover");
     try (var cluster = testbed.createCluster(bench, home, 3)) {
-      return repeat("kill", cluster, new Blow.LeaderKill(), count);
+      return repeat("kill", cluster, new ClusterFault.LeaderKill(), count);
     }
   }
 
   private boolean cutPower(int count) throws IOException, InterruptedException {
-    var missing = PowerCut.missing();
+    var missing = PowerCut.missingPrerequisite();
     if (missing.isPresent()) {
       System.err.println("SKIPPED: " + missing.get());
       return true;
     }
     Path home = bench.freshDirectory("powercut");
     try (var cut = new PowerCut(bench.home().powerCut())) {
-      var homes = new ArrayList<NodeHome>();
-      for (NodeHome each : testbed.homes(bench, home, 3)) {
-        homes.add(cut.onItsOwnDisk(each));
+      var homes = new ArrayList<BenchNodeConfig>();
+      for (BenchNodeConfig each : testbed.homes(bench, home, 3)) {
+        homes.add(cut.withLoopDisk(each));
       }
-      try (var cluster = SwarmProcesses.found(testbed.program(bench), homes)) {
+      try (var cluster = BenchCluster.create(testbed.program(bench), homes)) {
         return repeat("power-cut", cluster, cut, count);
       }
     }
   }
 
-  private static boolean repeat(String name, SwarmProcesses cluster, Blow fault, int count)
+  private static boolean repeat(String name, BenchCluster cluster, ClusterFault fault, int count)
       throws IOException, InterruptedException {
-    var all = new ArrayList<BlowRound.Outcome>();
+    var all = new ArrayList<ClusterFaultRound.Outcome>();
     for (int round = 1; round <= count; round++) {
       try {
-        var outcome = BlowRound.run(cluster, fault, round);
+        var outcome = ClusterFaultRound.run(cluster, fault, round);
         all.add(outcome);
         printRound(name, round, outcome);
       } catch (IOException e) {
@@ -95,10 +95,10 @@ final class FailoverBench implements Callable<Integer> {
       }
     }
     print(name, all);
-    return all.stream().allMatch(BlowRound.Outcome::isRight);
+    return all.stream().allMatch(ClusterFaultRound.Outcome::passed);
   }
 
-  private static void printRound(String name, int round, BlowRound.Outcome outcome) {
+  private static void printRound(String name, int round, ClusterFaultRound.Outcome outcome) {
     System.out.printf(
         Locale.ROOT,
         "%s %d: %d edits, %d lost, %d doubled; no edit for %.0f ms; %d of %d queries lost%n",
@@ -113,7 +113,7 @@ final class FailoverBench implements Callable<Integer> {
     outcome.problems().forEach(problem -> System.out.println("  WRONG: " + problem));
   }
 
-  private static void print(String name, List<BlowRound.Outcome> all) {
+  private static void print(String name, List<ClusterFaultRound.Outcome> all) {
     var gaps = new Measurements();
     all.forEach(outcome -> gaps.add(outcome.gapMillis()));
     System.out.printf(
@@ -122,12 +122,12 @@ final class FailoverBench implements Callable<Integer> {
             + " queries=%d lost_queries=%d gap_p50_ms=%.0f gap_max_ms=%.0f%n",
         name,
         all.size(),
-        all.stream().mapToLong(BlowRound.Outcome::edits).sum(),
-        all.stream().mapToLong(BlowRound.Outcome::lostEdits).sum(),
-        all.stream().mapToLong(BlowRound.Outcome::doubledEdits).sum(),
+        all.stream().mapToLong(ClusterFaultRound.Outcome::edits).sum(),
+        all.stream().mapToLong(ClusterFaultRound.Outcome::lostEdits).sum(),
+        all.stream().mapToLong(ClusterFaultRound.Outcome::doubledEdits).sum(),
         all.stream().mapToLong(outcome -> outcome.problems().size()).sum(),
-        all.stream().mapToLong(BlowRound.Outcome::queries).sum(),
-        all.stream().mapToLong(BlowRound.Outcome::lostQueries).sum(),
+        all.stream().mapToLong(ClusterFaultRound.Outcome::queries).sum(),
+        all.stream().mapToLong(ClusterFaultRound.Outcome::lostQueries).sum(),
         gaps.median(),
         gaps.max());
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.NodeProcess;
-import io.swarmdns.bench.swarm.Sightings;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.FailureDetectionProbe;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -74,20 +74,20 @@ final class FailureDetectionBench implements Callable<Integer> {
     }
   }
 
-  private void killOne(SwarmProcesses cluster, NodeProcess victim, Measurements noticed)
+  private void killOne(BenchCluster cluster, BenchNode victim, Measurements noticed)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
     victim.kill();
-    var times = Sightings.awaitDead(cluster, victim.name(), begun, DETECTION_SECONDS_MAX);
+    var times = FailureDetectionProbe.awaitDead(cluster, victim.name(), begun, DETECTION_SECONDS_MAX);
     System.out.printf("%s killed, noticed after milliseconds: %s%n", victim.name(), times);
     times.values().forEach(noticed::add);
     missed += nodes - 1 - times.size();
     victim.start();
-    cluster.awaitWhole();
+    cluster.awaitHealthy();
   }
 
   /// Queries at all nodes, together as many as take 60 % of a core at one alone.
-  private int underLoad(SwarmProcesses cluster, BenchZone zone, double watchedMinutes)
+  private int underLoad(BenchCluster cluster, BenchZone zone, double watchedMinutes)
       throws IOException, InterruptedException {
     Path queries = QueryMix.MIXED.file(zone, bench.home().data());
     var generator = bench.home().loadGenerator();
@@ -102,10 +102,10 @@ final class FailureDetectionBench implements Callable<Integer> {
         rate,
         seconds);
     var load = new NodeLoad(generator, queries);
-    for (NodeProcess node : cluster.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       load.start(node.home().dns(), seconds, rate);
     }
-    int falsePositives = Sightings.falseDeaths(cluster, seconds);
+    int falsePositives = FailureDetectionProbe.countFalsePositives(cluster, seconds);
     for (var outcome : load.await()) {
       System.out.printf(
           Locale.ROOT,

@@ -2,8 +2,8 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.faults.NodeFault;
 import io.swarmdns.bench.faults.FaultRun;
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.Program;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,8 +80,8 @@ final class FaultsSoak implements Callable<Integer> {
   }
 
   /// The same with less of the machine for each node.
-  static Program lightweight(Program program) {
-    return program.behind(List.of("env", "SWARMDNS_JAVA_OPTS=" + JAVA_OPTIONS));
+  static NodeLauncher lightweight(NodeLauncher program) {
+    return program.wrappedIn(List.of("env", "SWARMDNS_JAVA_OPTS=" + JAVA_OPTIONS));
   }
 
   @Override
@@ -90,7 +90,7 @@ final class FaultsSoak implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "at least " + NODES_MIN + " nodes, one group and one fault");
     }
-    var missing = Namespaces.missing();
+    var missing = NetworkNamespaces.missingPrerequisite();
     if (missing.isPresent()) {
       System.err.println("SKIPPED: " + missing.get());
       return 0;
@@ -98,7 +98,7 @@ final class FaultsSoak implements Callable<Integer> {
     System.out.printf(
         "%d faults at %d nodes in %d groups, with --seed %d%n", count, nodes, groups, seed);
     try (var _ = GracefulShutdown.install();
-        var network = Namespaces.make(nodes)) {
+        var network = NetworkNamespaces.create(nodes)) {
       var run =
           new FaultRun(
               lightweight(testbed.program(bench)),

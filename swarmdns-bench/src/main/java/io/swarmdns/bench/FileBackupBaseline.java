@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ record FileBackupBaseline(Path files, Path home) {
     command.addAll(List.of("-r", repository().toString()));
     command.addAll(List.of(arguments));
     long begun = System.nanoTime();
-    Tool.run(home, command.toArray(String[]::new));
+    ExternalCommand.run(home, command.toArray(String[]::new));
     return (System.nanoTime() - begun) / 1e9;
   }
 
@@ -66,7 +66,7 @@ record FileBackupBaseline(Path files, Path home) {
   Cost rsync() throws IOException, InterruptedException {
     long begun = System.nanoTime();
     String said =
-        Tool.run(home, "rsync", "-az", "--no-whole-file", "--stats", files + "/", home + "/rsync/");
+        ExternalCommand.run(home, "rsync", "-az", "--no-whole-file", "--stats", files + "/", home + "/rsync/");
     double seconds = (System.nanoTime() - begun) / 1e9;
     String sent = said.lines().filter(line -> line.startsWith(SENT)).findFirst().orElse("");
     return new Cost(seconds, Long.parseLong(sent.replaceAll("[^0-9]", "")));

@@ -3,8 +3,8 @@ package io.swarmdns.bench;
 import io.swarmdns.bench.HosterWorkload.Step;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
@@ -68,7 +68,7 @@ record HosterBaselines(HostedZones zones, Path home, int port) {
       knot.await(() -> knotc("status"));
       Files.writeString(file, text + lines("  - domain: ZONE\n    template: member\n"));
       var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-      var asked = zones.some(Math.min(SAMPLE, zones.count()));
+      var asked = zones.sample(Math.min(SAMPLE, zones.count()));
       return time(
           "knot",
           1,
@@ -76,7 +76,7 @@ record HosterBaselines(HostedZones zones, Path home, int port) {
             knotc("reload");
             Await.until(
                 "Knot answers",
-                SwarmProcesses.PATIENCE,
+                BenchCluster.TIMEOUT,
                 () -> zones.answered(address, asked) == asked.size());
           },
           () -> {
@@ -156,7 +156,7 @@ record HosterBaselines(HostedZones zones, Path home, int port) {
 
   private void run(List<String> program, String... words) throws IOException, InterruptedException {
     var _ =
-        Tool.run(home, Stream.concat(program.stream(), Stream.of(words)).toArray(String[]::new));
+        ExternalCommand.run(home, Stream.concat(program.stream(), Stream.of(words)).toArray(String[]::new));
   }
 
   private static List<Figure> time(String peer, double factor, Step apply, Step mx, Step export)

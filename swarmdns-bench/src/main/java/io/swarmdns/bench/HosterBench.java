@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +67,7 @@ final class HosterBench implements Callable<Integer> {
               : new HosterBaselines(zones, home, bench.firstPort + 20).measure();
       var program = testbed.program(bench, java);
       var homes = testbed.homes(bench, home, 4);
-      try (var cluster = SwarmProcesses.found(program, homes.subList(0, 3))) {
+      try (var cluster = BenchCluster.create(program, homes.subList(0, 3))) {
         Path swarmctl = bench.home().install().resolve("bin/swarmctl");
         var day = new HosterWorkload(cluster, zones, home, swarmctl, peers, new AtomicInteger());
         day.measureBulkOperations(byCalls);

@@ -1,15 +1,15 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Attempt;
+import io.swarmdns.bench.swarm.EditAttempt;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.NodeAdmin;
-import io.swarmdns.bench.swarm.NodeProcess;
-import io.swarmdns.bench.swarm.Outcome;
+import io.swarmdns.bench.swarm.BenchAdminClient;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.AttemptResult;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.proto.EditRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// @param peers their figures, by the name of the step
 /// @param refused counts edits by calls that were not made; a command that fails ends the day
 record HosterWorkload(
-    SwarmProcesses cluster,
+    BenchCluster cluster,
     HostedZones zones,
     Path home,
     Path swarmctl,
@@ -74,7 +74,7 @@ record HosterWorkload(
   private void createByCalls() {
     var next = new AtomicInteger();
     try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int i = 0; i < NodeAdmin.CALLS_MAX; i++) {
+      for (int i = 0; i < BenchAdminClient.CALLS_MAX; i++) {
         callers.execute(() -> {
           for (int zone = next.getAndIncrement();
               zone < zones.count();
@@ -109,7 +109,7 @@ record HosterWorkload(
     measure("delete-more", () -> ctl("zone delete --zones *.more.test --yes"));
   }
 
-  private SteadyEdits.Figures smallEditsDuring(Step step) throws Exception {
+  private SteadyEdits.Result smallEditsDuring(Step step) throws Exception {
     try (var edits = SteadyEdits.start(entryNode(), SMALL, PER_SECOND)) {
       step.run();
       return edits.end();
@@ -137,13 +137,13 @@ record HosterWorkload(
           () -> {
             var _ = third.stop();
             third.start();
-            cluster.awaitWhole(CATCH_UP_TIMEOUT);
+            cluster.awaitHealthy(CATCH_UP_TIMEOUT);
           });
       measure(
           "add-node",
           () -> {
             startNode.run();
-            cluster.awaitWhole(CATCH_UP_TIMEOUT);
+            cluster.awaitHealthy(CATCH_UP_TIMEOUT);
           });
       measure(
           "remove-node",
@@ -163,11 +163,11 @@ record HosterWorkload(
   void spread() throws Exception {
     measure("spread", () -> ctl("group spread 2"));
     measure("move-tenth", () -> ctl("zone move --zones *0.hosted.test 1"));
-    var asked = zones.some(Math.min(zones.count(), 500));
+    var asked = zones.sample(Math.min(zones.count(), 500));
     for (var node : cluster.nodes()) {
       Await.until(
           node.name() + " answers",
-          SwarmProcesses.PATIENCE,
+          BenchCluster.TIMEOUT,
           () -> zones.answered(node.home().dns(), asked) == asked.size());
     }
   }
@@ -180,7 +180,7 @@ record HosterWorkload(
 
   private void submitOnce(EditRequest edit) {
     try {
-      if (!(Attempt.at(entryNode().admin(), edit, TIMEOUT_MILLIS) instanceof Outcome.Done)) {
+      if (!(EditAttempt.send(entryNode().admin(), edit, TIMEOUT_MILLIS) instanceof AttemptResult.Done)) {
         refused.incrementAndGet();
       }
     } catch (InterruptedException e) {
@@ -188,7 +188,7 @@ record HosterWorkload(
     }
   }
 
-  private NodeProcess entryNode() {
+  private BenchNode entryNode() {
     return cluster.node(1);
   }
 
@@ -200,7 +200,7 @@ record HosterWorkload(
                 "--socket",
                 entryNode().home().adminSocket().toAbsolutePath().toString()));
     command.addAll(List.of(words.split(" ", -1)));
-    var _ = Tool.run(home, command.toArray(String[]::new));
+    var _ = ExternalCommand.run(home, command.toArray(String[]::new));
   }
 
   private void measure(String name, Step step) throws Exception {

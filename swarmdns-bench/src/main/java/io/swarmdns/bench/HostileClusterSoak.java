@@ -1,16 +1,16 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.Attempt;
+import io.swarmdns.bench.swarm.EditAttempt;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.BlowRound;
-import io.swarmdns.bench.swarm.DamagedDisk;
+import io.swarmdns.bench.swarm.ClusterFaultRound;
+import io.swarmdns.bench.swarm.DiskCorruption;
 import io.swarmdns.bench.swarm.FullDisk;
-import io.swarmdns.bench.swarm.NodeProcess;
-import io.swarmdns.bench.swarm.Outcome;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.AttemptResult;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.Stranger;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.UnauthorizedClient;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.EditRequest;
 import io.swarmdns.proto.Wait;
 import java.io.IOException;
@@ -90,7 +90,7 @@ final class HostileClusterSoak implements Callable<Integer> {
             : Optional.empty();
     try {
       disk.ifPresent(full -> homes.set(SMALL, homes.get(SMALL).withData(full.data())));
-      try (var cluster = SwarmProcesses.found(testbed.program(bench), homes)) {
+      try (var cluster = BenchCluster.create(testbed.program(bench), homes)) {
         attack(cluster, home, disk);
       }
     } finally {
@@ -114,10 +114,10 @@ final class HostileClusterSoak implements Callable<Integer> {
         for (String origin : List.of("large1.test.", "large2.test.")) {
           cluster.node(0).admin().importZone(origin, file);
         }
-        var fault = new DamagedDisk(DamagedDisk.Damage.FLIPPED_SNAPSHOT_BIT);
-        for (NodeProcess node : cluster.nodes()) {
+        var fault = new DiskCorruption(DiskCorruption.Damage.FLIPPED_SNAPSHOT_BIT);
+        for (BenchNode node : cluster.nodes()) {
           Await.until(
-              node.name() + " has a snapshot", SwarmProcesses.PATIENCE, () -> fault.canStrike(node));
+              node.name() + " has a snapshot", BenchCluster.TIMEOUT, () -> fault.isApplicable(node));
         }
         repeat("flipped_snapshot_bit", cluster, fault, rounds);
         cluster.awaitEqual("large1.test.");
@@ -128,15 +128,15 @@ final class HostileClusterSoak implements Callable<Integer> {
     }
   }
 
-  private void attack(SwarmProcesses cluster, Path home, Optional<FullDisk> disk)
+  private void attack(BenchCluster cluster, Path home, Optional<FullDisk> disk)
       throws IOException, InterruptedException {
     try {
       cluster.edit(RecordEdits.create(ORIGIN));
       foreignCertificates(cluster, home);
       noise(cluster);
       invalidEdits(cluster);
-      for (var damage : DamagedDisk.Damage.OF_LOGS) {
-        repeat(damage.name().toLowerCase(Locale.ROOT), cluster, new DamagedDisk(damage), rounds);
+      for (var damage : DiskCorruption.Damage.OF_LOGS) {
+        repeat(damage.name().toLowerCase(Locale.ROOT), cluster, new DiskCorruption(damage), rounds);
       }
       if (disk.isPresent()) {
         repeat("full_disk", cluster, disk.get(), 1);
@@ -147,13 +147,13 @@ final class HostileClusterSoak implements Callable<Integer> {
   }
 
   /// With the identity of another swarm, and with none.
-  private void foreignCertificates(SwarmProcesses cluster, Path home) throws IOException, InterruptedException {
+  private void foreignCertificates(BenchCluster cluster, Path home) throws IOException, InterruptedException {
     var foreign = testbed.homes(bench, home.resolve("foreign"), 1).getFirst();
-    try (var founder = NodeProcess.alone(testbed.program(bench), foreign)) {
-      founder.found();
+    try (var founder = BenchNode.standalone(testbed.program(bench), foreign)) {
+      founder.initCluster();
     }
     Path identity = foreign.directory().resolve("admin.pem");
-    for (NodeProcess node : cluster.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       for (int i = 0; i < PORTS; i++) {
         report(node, i, "another-swarms", Optional.of(identity));
         if (i > 0) { // the first is for machines that join, too: they have no certificate yet
@@ -164,30 +164,30 @@ final class HostileClusterSoak implements Callable<Integer> {
     assertHealthy(cluster, "strangers");
   }
 
-  private void report(NodeProcess node, int port, String name, Optional<Path> identity)
+  private void report(BenchNode node, int port, String name, Optional<Path> identity)
       throws IOException {
-    var reception = Stranger.knock(controlPort(node, port), identity);
-    passed &= reception == Stranger.Reception.REFUSED;
+    var reception = UnauthorizedClient.connect(controlPort(node, port), identity);
+    passed &= reception == UnauthorizedClient.Reaction.REFUSED;
     System.out.printf(
         "RESULT hostile-swarm case=certificate-%s node=%s port=%d reception=%s%n",
         name, node.name(), node.home().ports().control() + port, reception);
   }
 
-  private static InetSocketAddress controlPort(NodeProcess node, int offset) {
+  private static InetSocketAddress controlPort(BenchNode node, int offset) {
     return new InetSocketAddress(node.home().bind(), node.home().ports().control() + offset);
   }
 
-  private void noise(SwarmProcesses cluster) throws IOException, InterruptedException {
+  private void noise(BenchCluster cluster) throws IOException, InterruptedException {
     System.out.println("noise with --seed " + seed);
     var random = new SplittableRandom(seed);
-    for (NodeProcess node : cluster.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       var ports = new ArrayList<>(List.of(node.home().dns()));
       for (int i = 0; i < PORTS; i++) {
         ports.add(controlPort(node, i));
       }
       for (InetSocketAddress port : ports) {
         for (int i = 0; i < connections; i++) {
-          Stranger.noise(port, random);
+          UnauthorizedClient.sendNoise(port, random);
         }
       }
       try (var socket = new DatagramSocket()) {
@@ -201,7 +201,7 @@ final class HostileClusterSoak implements Callable<Integer> {
     assertHealthy(cluster, "noise");
   }
 
-  private void invalidEdits(SwarmProcesses cluster) throws IOException, InterruptedException {
+  private void invalidEdits(BenchCluster cluster) throws IOException, InterruptedException {
     expectRejection(cluster, "edit-of-100-MiB", hugeEdit());
     expectRejection(cluster, "cname-and-other-data", RecordEdits.cnameAndAddress(ORIGIN));
     expectRejection(cluster, "not-a-record", RecordEdits.address(ORIGIN, "a..b", 1, Wait.COMMITTED));
@@ -213,17 +213,17 @@ final class HostileClusterSoak implements Callable<Integer> {
     return RecordEdits.texts(ORIGIN, Collections.nCopies(HUGE_BYTES >> 20, "x".repeat(1 << 20)));
   }
 
-  private void expectRejection(SwarmProcesses cluster, String name, EditRequest request)
+  private void expectRejection(BenchCluster cluster, String name, EditRequest request)
       throws InterruptedException {
     long begun = System.nanoTime();
-    var outcome = Attempt.at(cluster.node(1).admin(), request, ATTEMPT_MILLIS);
+    var outcome = EditAttempt.send(cluster.node(1).admin(), request, ATTEMPT_MILLIS);
     double seconds = (System.nanoTime() - begun) / 1e9;
     // What is too large for a message is refused before anybody looks at it, by gRPC's status.
     boolean clear =
         switch (outcome) {
-          case Outcome.Declined _ -> true;
-          case Outcome.Unknown(var why) -> why.contains("RESOURCE_EXHAUSTED");
-          case Outcome.Done _ -> false;
+          case AttemptResult.Rejected _ -> true;
+          case AttemptResult.Unknown(var why) -> why.contains("RESOURCE_EXHAUSTED");
+          case AttemptResult.Done _ -> false;
         };
     passed &= clear;
     String said = outcome.toString().replaceAll("\\s+", " ");
@@ -233,11 +233,11 @@ final class HostileClusterSoak implements Callable<Integer> {
   }
 
   private void repeat(
-      String name, SwarmProcesses cluster, io.swarmdns.bench.swarm.Blow fault, int count)
+      String name, BenchCluster cluster, io.swarmdns.bench.swarm.ClusterFault fault, int count)
       throws IOException, InterruptedException {
     for (int round = 1; round <= count; round++) {
-      var outcome = BlowRound.run(cluster, fault, ++number);
-      passed &= outcome.isRight();
+      var outcome = ClusterFaultRound.run(cluster, fault, ++number);
+      passed &= outcome.passed();
       System.out.printf(
           Locale.ROOT,
           "RESULT hostile-swarm case=%s edits=%d lost_edits=%d doubled_edits=%d wrong=%d"
@@ -254,9 +254,9 @@ final class HostileClusterSoak implements Callable<Integer> {
   }
 
   /// All nodes run, agree, and take an edit.
-  private static void assertHealthy(SwarmProcesses cluster, String after)
+  private static void assertHealthy(BenchCluster cluster, String after)
       throws IOException, InterruptedException {
-    cluster.awaitWhole();
+    cluster.awaitHealthy();
     cluster.edit(RecordEdits.address(ORIGIN, "after-" + after, 1, Wait.LIVE));
     cluster.awaitEqual(ORIGIN);
     System.out.printf("RESULT hostile-swarm case=alive-after-%s%n", after);

@@ -2,9 +2,9 @@ package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.ClosedLoop;
 import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.NodeProcess;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import java.io.IOException;
@@ -59,15 +59,15 @@ final class HttpBench implements Callable<Integer> {
         """
             .formatted(port, port + 1);
     try (var cluster =
-        SwarmProcesses.found(
+        BenchCluster.create(
             testbed.program(bench, "-Xmx1g"),
-            List.of(testbed.homes(bench, home, 1).getFirst().withMore(configuration)))) {
+            List.of(testbed.homes(bench, home, 1).getFirst().withExtraConfig(configuration)))) {
       hosted.create(cluster);
       var key =
           cluster
               .node(0)
               .admin()
-              .soon()
+              .withDeadline()
               .createApiKey(
                   ApiKey.newBuilder().setName("bench").setLevel(AdminPolicy.Level.EDITOR).build());
       try (var edits = new PdnsApiEditClient(port, key.getSecret())) {
@@ -136,9 +136,9 @@ final class HttpBench implements Callable<Integer> {
   private static double queries(int port, String origin, int seconds)
       throws IOException, InterruptedException {
     var query =
-        Base64.getUrlEncoder().withoutPadding().encodeToString(NodeProcess.soaQuery(origin));
+        Base64.getUrlEncoder().withoutPadding().encodeToString(BenchNode.soaQuery(origin));
     var printed =
-        Tool.run(
+        ExternalCommand.run(
             Path.of("."),
             "taskset",
             "-c",

@@ -3,10 +3,10 @@ package io.swarmdns.bench;
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.CpuTime;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.ThreadUse;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ThreadUsage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,17 +52,17 @@ final class IdleSoak implements Callable<Integer> {
   int threads;
 
   /// What a node has used so far.
-  private record Usage(CpuTime cpu, Map<String, ThreadUse> threads) {
-    static Usage of(NodeProcess node) throws IOException {
-      return new Usage(CpuTime.of(node.pid()), ThreadUse.of(node.pid()));
+  private record Usage(CpuTime cpu, Map<String, ThreadUsage> threads) {
+    static Usage of(BenchNode node) throws IOException {
+      return new Usage(CpuTime.of(node.pid()), ThreadUsage.of(node.pid()));
     }
 
     /// What each thread has used since then, but for those that have ended.
-    List<ThreadUse> threadsSince(Usage earlier) {
-      var none = new ThreadUse("", 0, 0);
+    List<ThreadUsage> threadsSince(Usage earlier) {
+      var none = new ThreadUsage("", 0, 0);
       return threads.entrySet().stream()
           .map(now -> now.getValue().minus(earlier.threads.getOrDefault(now.getKey(), none)))
-          .sorted(Comparator.comparingLong(ThreadUse::nanos).reversed())
+          .sorted(Comparator.comparingLong(ThreadUsage::nanos).reversed())
           .toList();
     }
   }
@@ -75,12 +75,12 @@ final class IdleSoak implements Callable<Integer> {
       }
       TimeUnit.MINUTES.sleep(rest);
       var before = new ArrayList<Usage>();
-      for (NodeProcess node : cluster.nodes()) {
+      for (BenchNode node : cluster.nodes()) {
         before.add(Usage.of(node));
       }
       long begun = System.nanoTime();
       TimeUnit.MINUTES.sleep(minutes);
-      var leader = cluster.leader().map(NodeProcess::name).orElse("");
+      var leader = cluster.leader().map(BenchNode::name).orElse("");
       double seconds = (System.nanoTime() - begun) / 1e9;
       for (int i = 0; i < nodes; i++) {
         var node = cluster.node(i);
@@ -90,17 +90,17 @@ final class IdleSoak implements Callable<Integer> {
     return 0;
   }
 
-  private void spread(SwarmProcesses cluster)
+  private void spread(BenchCluster cluster)
       throws IOException, StatusException, InterruptedException {
     var admin = cluster.node(0).admin();
     admin.spread(groups, COPIES);
     Await.until(
         "placement groups are on their nodes",
-        SwarmProcesses.PATIENCE,
+        BenchCluster.TIMEOUT,
         () -> PlacedZones.arePlaced(admin, groups, COPIES));
   }
 
-  private void print(NodeProcess node, boolean isLeader, Usage now, Usage before, double seconds)
+  private void print(BenchNode node, boolean isLeader, Usage now, Usage before, double seconds)
       throws IOException {
     var used = now.threadsSince(before);
     System.out.printf(
@@ -109,7 +109,7 @@ final class IdleSoak implements Callable<Integer> {
         node.name(),
         isLeader,
         now.cpu().minus(before.cpu()).micros() / 1e4 / seconds,
-        used.stream().mapToLong(ThreadUse::wakeUps).sum() / seconds,
+        used.stream().mapToLong(ThreadUsage::wakeUps).sum() / seconds,
         ProcessMemory.kibibytes(node.pid(), "status", "VmRSS:") / 1024);
     used.stream()
         .limit(threads)

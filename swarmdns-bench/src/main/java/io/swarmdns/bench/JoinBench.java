@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +52,7 @@ final class JoinBench implements Callable<Integer> {
     Path file = home.resolve("large.zone");
     CommitBench.writeLarge(file, count);
     var homes = testbed.homes(bench, home, 4);
-    try (var cluster = SwarmProcesses.found(testbed.program(bench), homes.subList(0, 3))) {
+    try (var cluster = BenchCluster.create(testbed.program(bench), homes.subList(0, 3))) {
       cluster.edit(RecordEdits.create(EDITED));
       cluster.node(0).admin().importZone(LARGE, file);
       var before = LoadResult.of(cluster.nodes(), () -> Thread.sleep(quick ? 5_000 : 20_000));
@@ -66,7 +66,7 @@ final class JoinBench implements Callable<Integer> {
     return 0;
   }
 
-  private static double startAndAwait(NodeProcess node) throws IOException, InterruptedException {
+  private static double startAndAwait(BenchNode node) throws IOException, InterruptedException {
     long begun = System.nanoTime();
     node.start();
     Await.until(
@@ -108,19 +108,19 @@ final class JoinBench implements Callable<Integer> {
   /// What queries and edits at some nodes have met while something went on.
   ///
   /// @param queryP99Micros at the worst of the nodes
-  private record LoadResult(double queryP99Micros, long lostQueries, SteadyEdits.Figures edits) {
+  private record LoadResult(double queryP99Micros, long lostQueries, SteadyEdits.Result edits) {
     /// Something that takes its time.
     @FunctionalInterface
     interface Work {
       void run() throws IOException, InterruptedException;
     }
 
-    static LoadResult of(List<NodeProcess> nodes, Work work) throws IOException, InterruptedException {
+    static LoadResult of(List<BenchNode> nodes, Work work) throws IOException, InterruptedException {
       var streams = new ArrayList<PacedQueries>();
-      for (NodeProcess node : nodes) {
+      for (BenchNode node : nodes) {
         streams.add(PacedQueries.start(node.home().dns(), List.of(LARGE), QUERIES_PER_SECOND));
       }
-      SteadyEdits.Figures edited;
+      SteadyEdits.Result edited;
       try (var edits = SteadyEdits.start(nodes.getLast(), EDITED, EDITS_PER_SECOND)) {
         work.run();
         edited = edits.end();

@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -102,7 +102,7 @@ final class KnotPrimary implements AutoCloseable {
     Path unfinished = file.resolveSibling("unfinished");
     Files.writeString(unfinished, serial % 2 == 0 ? text.replace("hoster", "server") : text);
     Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
-    var _ = Tool.run(Path.of("."), "kill", "-HUP", "" + process.process().pid());
+    var _ = ExternalCommand.run(Path.of("."), "kill", "-HUP", "" + process.process().pid());
     client().awaitSerial(serial);
   }
 

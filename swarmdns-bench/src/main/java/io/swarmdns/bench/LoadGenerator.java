@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.CpuTime;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -63,7 +63,7 @@ record LoadGenerator(Path program, int sockets) {
   Outcome unchecked(int port, Path queries, double seconds)
       throws IOException, InterruptedException {
     var server = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    return parse(Tool.run(Path.of("."), command(server, queries, seconds, 0, UNCHECKED)));
+    return parse(ExternalCommand.run(Path.of("."), command(server, queries, seconds, 0, UNCHECKED)));
   }
 
   /// Asks at a steady rate.
@@ -116,7 +116,7 @@ record LoadGenerator(Path program, int sockets) {
   /// @param rate queries a second; 0: as fast as the server answers
   Outcome run(InetSocketAddress server, Path queries, double seconds, double rate)
       throws IOException, InterruptedException {
-    return parse(Tool.run(Path.of("."), command(server, queries, seconds, rate, CHECKED)));
+    return parse(ExternalCommand.run(Path.of("."), command(server, queries, seconds, rate, CHECKED)));
   }
 
   /// Asks at a steady rate as long as something else goes on.
@@ -149,7 +149,7 @@ record LoadGenerator(Path program, int sockets) {
       throws IOException, InterruptedException {
     // A query without an answer is given up after a second.
     return parse(
-        Tool.run(Path.of("."), command(server, queries, seconds, (int) rate, rate, UNCHECKED)));
+        ExternalCommand.run(Path.of("."), command(server, queries, seconds, (int) rate, rate, UNCHECKED)));
   }
 
   private String[] command(

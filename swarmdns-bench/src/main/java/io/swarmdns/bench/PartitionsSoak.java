@@ -1,19 +1,19 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Attempt;
+import io.swarmdns.bench.swarm.EditAttempt;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.Blow;
-import io.swarmdns.bench.swarm.BlowRound;
-import io.swarmdns.bench.swarm.Cut;
-import io.swarmdns.bench.swarm.Freeze;
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.NodeProcess;
-import io.swarmdns.bench.swarm.Outcome;
+import io.swarmdns.bench.swarm.ClusterFault;
+import io.swarmdns.bench.swarm.ClusterFaultRound;
+import io.swarmdns.bench.swarm.NetworkPartition;
+import io.swarmdns.bench.swarm.LeaderFreeze;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.AttemptResult;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.Sightings;
+import io.swarmdns.bench.swarm.FailureDetectionProbe;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.Wait;
 import java.io.IOException;
@@ -92,12 +92,12 @@ final class PartitionsSoak implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var missing = Namespaces.missing();
+    var missing = NetworkNamespaces.missingPrerequisite();
     if (missing.isPresent()) {
       System.err.println("SKIPPED: " + missing.get());
       return 0;
     }
-    try (var network = Namespaces.make(NODES)) {
+    try (var network = NetworkNamespaces.create(NODES)) {
       if (!EnumSet.of(Case.REGIONS).containsAll(cases)) {
         try (var cluster = createCluster(network)) {
           attack(cluster, network);
@@ -110,17 +110,17 @@ final class PartitionsSoak implements Callable<Integer> {
     return passed ? 0 : 1;
   }
 
-  private SwarmProcesses createCluster(Namespaces network) throws IOException, InterruptedException {
+  private BenchCluster createCluster(NetworkNamespaces network) throws IOException, InterruptedException {
     Path home = bench.freshDirectory("partitions");
-    var homes = new ArrayList<NodeHome>();
+    var homes = new ArrayList<BenchNodeConfig>();
     for (int i = 1; i <= NODES; i++) {
-      homes.add(NodeHome.of("n" + i, network.address(i), testbed.ports(bench), home.resolve("n" + i)));
+      homes.add(BenchNodeConfig.of("n" + i, network.address(i), testbed.ports(bench), home.resolve("n" + i)));
     }
-    return SwarmProcesses.found(
-        homes, each -> testbed.program(bench).behind(network.inside(homes.indexOf(each) + 1)));
+    return BenchCluster.create(
+        homes, each -> testbed.program(bench).wrappedIn(network.execPrefix(homes.indexOf(each) + 1)));
   }
 
-  private void attack(SwarmProcesses cluster, Namespaces network)
+  private void attack(BenchCluster cluster, NetworkNamespaces network)
       throws IOException, InterruptedException {
     try {
       cluster.edit(RecordEdits.create(ORIGIN));
@@ -128,7 +128,7 @@ final class PartitionsSoak implements Callable<Integer> {
         partitions(cluster, network);
       }
       if (cases.contains(Case.FREEZE)) {
-        repeat("freeze", cluster, new Freeze(freezeSeconds));
+        repeat("freeze", cluster, new LeaderFreeze(freezeSeconds));
       }
       if (cases.contains(Case.LOSS)) {
         packetLoss(cluster, network);
@@ -141,21 +141,21 @@ final class PartitionsSoak implements Callable<Integer> {
     }
   }
 
-  private void partitions(SwarmProcesses cluster, Namespaces network)
+  private void partitions(BenchCluster cluster, NetworkNamespaces network)
       throws IOException, InterruptedException {
-    for (var target : Cut.Whom.values()) {
+    for (var target : NetworkPartition.Target.values()) {
       checkMinorityRejectsEdits(cluster, network, target);
-      for (var direction : Namespaces.Direction.values()) {
-        repeat("cut-" + target + "-" + direction, cluster, new Cut(network, target, direction));
+      for (var direction : NetworkNamespaces.Direction.values()) {
+        repeat("cut-" + target + "-" + direction, cluster, new NetworkPartition(network, target, direction));
       }
     }
   }
 
-  private void repeat(String name, SwarmProcesses cluster, Blow fault)
+  private void repeat(String name, BenchCluster cluster, ClusterFault fault)
       throws IOException, InterruptedException {
     for (int round = 1; round <= rounds; round++) {
-      var outcome = BlowRound.run(cluster, fault, ++number);
-      passed &= outcome.isRight();
+      var outcome = ClusterFaultRound.run(cluster, fault, ++number);
+      passed &= outcome.passed();
       System.out.printf(
           Locale.ROOT,
           "RESULT partitions case=%s edits=%d lost_edits=%d doubled_edits=%d wrong=%d gap_ms=%.0f"
@@ -173,20 +173,20 @@ final class PartitionsSoak implements Callable<Integer> {
   }
 
   /// A node that is cut off answers, and says clearly and soon that it takes no edits.
-  private void checkMinorityRejectsEdits(SwarmProcesses cluster, Namespaces network, Cut.Whom target)
+  private void checkMinorityRejectsEdits(BenchCluster cluster, NetworkNamespaces network, NetworkPartition.Target target)
       throws IOException, InterruptedException {
-    var cut = new Cut(network, target, Namespaces.Direction.BOTH);
+    var cut = new NetworkPartition(network, target, NetworkNamespaces.Direction.BOTH);
     var leaderBefore = cluster.leader();
-    cut.strike(cluster);
+    cut.inject(cluster);
     TimeUnit.MILLISECONDS.sleep(DETECTION_MILLIS);
     var node = isolatedNode(cluster, target, leaderBefore.orElseThrow());
     long begun = System.nanoTime();
     var outcome =
-        Attempt.at(
+        EditAttempt.send(
             node.admin(), RecordEdits.address(ORIGIN, "cut", 1, Wait.COMMITTED), ATTEMPT_MILLIS);
     double seconds = (System.nanoTime() - begun) / 1e9;
     boolean clear =
-        outcome instanceof Outcome.Declined(var refused)
+        outcome instanceof AttemptResult.Rejected(var refused)
             && refused.getKind() == Refused.Kind.NO_LEADER
             && refused.getProblemsCount() > 0;
     boolean answers = node.answers(ORIGIN);
@@ -199,14 +199,14 @@ final class PartitionsSoak implements Callable<Integer> {
         seconds,
         clear,
         answers);
-    cut.mend(cluster);
-    cluster.awaitWhole();
+    cut.repair(cluster);
+    cluster.awaitHealthy();
     cluster.awaitEqual(ORIGIN);
   }
 
-  /// As [Cut.Whom] has chosen it.
-  private static NodeProcess isolatedNode(SwarmProcesses cluster, Cut.Whom target, NodeProcess leaderBefore) {
-    return target == Cut.Whom.LEADER
+  /// As [NetworkPartition.Target] has chosen it.
+  private static BenchNode isolatedNode(BenchCluster cluster, NetworkPartition.Target target, BenchNode leaderBefore) {
+    return target == NetworkPartition.Target.LEADER
         ? leaderBefore
         : cluster.nodes().stream()
             .filter(node -> !node.equals(leaderBefore))
@@ -214,13 +214,13 @@ final class PartitionsSoak implements Callable<Integer> {
             .orElseThrow();
   }
 
-  private void packetLoss(SwarmProcesses cluster, Namespaces network)
+  private void packetLoss(BenchCluster cluster, NetworkNamespaces network)
       throws IOException, InterruptedException {
     for (int node = 1; node <= NODES; node++) {
-      network.lose(node, LOSS_PERCENT);
+      network.dropPackets(node, LOSS_PERCENT);
     }
     try (var edits = SteadyEdits.start(cluster.node(1), ORIGIN, EDITS_PER_SECOND)) {
-      int falsePositives = Sightings.falseDeaths(cluster, Math.min(minutes, 1) * 60);
+      int falsePositives = FailureDetectionProbe.countFalsePositives(cluster, Math.min(minutes, 1) * 60);
       var figures = edits.end();
       System.out.printf(
           Locale.ROOT,
@@ -236,21 +236,21 @@ final class PartitionsSoak implements Callable<Integer> {
     for (int node = 1; node <= NODES; node++) {
       network.heal(node);
     }
-    cluster.awaitWhole();
+    cluster.awaitHealthy();
     cluster.awaitEqual(ORIGIN);
   }
 
   /// Each node answers from its disk when no other is there.
-  private static void restart(SwarmProcesses cluster) throws IOException, InterruptedException {
-    for (NodeProcess node : cluster.nodes()) {
+  private static void restart(BenchCluster cluster) throws IOException, InterruptedException {
+    for (BenchNode node : cluster.nodes()) {
       node.kill();
     }
-    for (NodeProcess node : cluster.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       long begun = System.nanoTime();
       node.start();
       Await.until(
           node.name() + " answers without a quorum",
-          SwarmProcesses.PATIENCE,
+          BenchCluster.TIMEOUT,
           () -> node.answers(ORIGIN));
       System.out.printf(
           Locale.ROOT,
@@ -259,10 +259,10 @@ final class PartitionsSoak implements Callable<Integer> {
           (System.nanoTime() - begun) / 1e9);
       node.kill();
     }
-    for (NodeProcess node : cluster.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       node.start();
     }
-    cluster.awaitWhole();
+    cluster.awaitHealthy();
     cluster.awaitEqual(ORIGIN);
     System.out.println("RESULT partitions case=restart-all equal=true");
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.ClosedLoop;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -56,7 +56,7 @@ final class PdnsApiEditClient implements AutoCloseable {
   /// Seconds until the list of zones has come, which must have so many at least.
   double listSeconds(int count, Path file) throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    Tool.run(Path.of("."), "curl", "-fsS", "-HX-API-Key: " + key, "-o" + file, zones);
+    ExternalCommand.run(Path.of("."), "curl", "-fsS", "-HX-API-Key: " + key, "-o" + file, zones);
     double seconds = (System.nanoTime() - begun) / 1e9;
     if (Files.readString(file).chars().filter(c -> c == '}').count() < count) {
       throw new IOException("the list lacks zones");

@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ record PowerDnsServer(PeerProcess process, PdnsApiEditClient edits) implements A
             .filter(Files::exists)
             .findFirst()
             .orElseThrow(() -> new IOException("no schema of PowerDNS for SQLite in " + SCHEMAS));
-    Tool.run(home, DATABASE.path(), "pdns.db", ".read " + schema, smallZones(zones));
+    ExternalCommand.run(home, DATABASE.path(), "pdns.db", ".read " + schema, smallZones(zones));
     var sqlite =
         "gsqlite3-database=%s/pdns.db\ngsqlite3-dnssec=yes\ngsqlite3-pragma-synchronous=2\n"
             .formatted(home.toAbsolutePath());
@@ -44,7 +44,7 @@ record PowerDnsServer(PeerProcess process, PdnsApiEditClient edits) implements A
     String directory = "--config-dir=" + home.toAbsolutePath();
     if (backend == Backend.LMDB) {
       configure(home, port, "gsqlite3,lmdb\n" + sqlite + lmdb + "nosync");
-      Tool.run(home, UTILITY.path(), directory, "b2b-migrate", "gsqlite3", "lmdb");
+      ExternalCommand.run(home, UTILITY.path(), directory, "b2b-migrate", "gsqlite3", "lmdb");
     }
     configure(
         home, port, backend == Backend.LMDB ? "lmdb\n" + lmdb + "sync" : "gsqlite3\n" + sqlite);

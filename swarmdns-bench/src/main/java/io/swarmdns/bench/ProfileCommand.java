@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class ProfileCommand implements Callable<Integer> {
   /// Writes the names of compiled methods where perf looks for them.
   private static Path nameCompiledMethods(long pid) throws IOException, InterruptedException {
     Path names = Path.of("/tmp/perf-" + pid + ".map");
-    Tool.jcmd(pid, "Compiler.perfmap", names.toString());
+    ExternalCommand.jcmd(pid, "Compiler.perfmap", names.toString());
     return names;
   }
 
@@ -86,7 +86,7 @@ final class ProfileCommand implements Callable<Integer> {
 
   private void print(Path samples, String sort) throws IOException, InterruptedException {
     String report =
-        Tool.run(
+        ExternalCommand.run(
             Path.of("."),
             "perf",
             "report",

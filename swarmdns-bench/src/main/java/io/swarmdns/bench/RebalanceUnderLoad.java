@@ -1,14 +1,14 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.GroupMoves;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.GroupMoveTracker;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.PlacedZones;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.StepCheck;
-import io.swarmdns.bench.swarm.StepWriter;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.EditChainCheck;
+import io.swarmdns.bench.swarm.EditChainWriter;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,23 +28,23 @@ record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSec
   void measure(boolean quick) throws IOException, StatusException, InterruptedException {
     Path home = bench.freshDirectory("relay-moves");
     var homes = testbed.oversubscribedHomes(bench, home, NODES + 1);
-    try (var cluster = SwarmProcesses.found(testbed.lightweightProgram(bench), homes.subList(0, NODES))) {
-      var zones = PlacedZones.make(cluster, GROUPS, COPIES, ZONES, home);
+    try (var cluster = BenchCluster.create(testbed.lightweightProgram(bench), homes.subList(0, NODES))) {
+      var zones = PlacedZones.create(cluster, GROUPS, COPIES, ZONES, home);
       importLarge(cluster, home, quick ? 5_000 : 50_000);
-      cluster.awaitCalm();
-      var writers = new ArrayList<StepWriter>();
+      cluster.awaitIdle();
+      var writers = new ArrayList<EditChainWriter>();
       for (int i = 0; i < WRITERS; i++) {
         String origin = "edited" + i + ".test.";
         cluster.edit(RecordEdits.create(origin));
-        writers.add(StepWriter.start(origin, cluster.admins().subList(0, 3), WRITER_PACE_MILLIS));
+        writers.add(EditChainWriter.start(origin, cluster.admins().subList(0, 3), WRITER_PACE_MILLIS));
       }
-      var moves = new GroupMoves(cluster, GROUPS, COPIES);
+      var moves = new GroupMoveTracker(cluster, GROUPS, COPIES);
 
       var fifth = cluster.node(NODES - 1);
       var streams = startQueries(cluster.nodes(), zones);
       long begun = System.nanoTime();
       cluster.prepare(testbed.lightweightProgram(bench), homes.getLast()).start();
-      cluster.awaitWhole();
+      cluster.awaitHealthy();
       report("node-added", moves.await(begun), streams);
 
       streams = startQueries(cluster.nodes().subList(0, NODES - 1), zones);
@@ -57,7 +57,7 @@ record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSec
   }
 
   /// So that there is something to move.
-  private static void importLarge(SwarmProcesses cluster, Path home, int records)
+  private static void importLarge(BenchCluster cluster, Path home, int records)
       throws IOException, StatusException, InterruptedException {
     Path file = home.resolve("large.zone");
     CommitBench.writeLarge(file, records);
@@ -66,15 +66,15 @@ record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSec
     }
   }
 
-  private List<PacedQueries> startQueries(List<NodeProcess> nodes, PlacedZones zones) throws IOException {
+  private List<PacedQueries> startQueries(List<BenchNode> nodes, PlacedZones zones) throws IOException {
     var streams = new ArrayList<PacedQueries>();
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       streams.add(PacedQueries.start(node.home().dns(), zones.origins(), queriesPerSecond));
     }
     return streams;
   }
 
-  private static void report(String name, GroupMoves.Moved moved, List<PacedQueries> streams)
+  private static void report(String name, GroupMoveTracker.Moved moved, List<PacedQueries> streams)
       throws InterruptedException {
     var outcomes = new ArrayList<PacedQueries.Outcome>();
     for (PacedQueries stream : streams) {
@@ -95,17 +95,17 @@ record RebalanceUnderLoad(Bench bench, ClusterTestbed testbed, int queriesPerSec
         all.p99Micros());
   }
 
-  private static void check(SwarmProcesses cluster, List<StepWriter> writers)
+  private static void check(BenchCluster cluster, List<EditChainWriter> writers)
       throws IOException, InterruptedException {
     int edits = 0;
     int lost = 0;
     int doubled = 0;
-    for (StepWriter writer : writers) {
+    for (EditChainWriter writer : writers) {
       writer.end();
       if (writer.failure().isPresent()) {
         throw new IOException(writer.origin(), writer.failure().get());
       }
-      var found = StepCheck.at(cluster.node(1), writer);
+      var found = EditChainCheck.at(cluster.node(1), writer);
       edits += writer.steps();
       lost += found.lost();
       doubled += found.doubled();

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.NodeAdmin;
+import io.swarmdns.bench.swarm.BenchAdminClient;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
@@ -58,7 +58,7 @@ final class RefreshBench implements Callable<Integer> {
       var admin = cluster.node(0).admin();
       var primary =
           FollowPrimariesRequest.newBuilder().setOrigin(ZONE).addAddresses("127.0.0.1:" + port);
-      admin.once(stub -> stub.followPrimaries(primary.setMustBeNew(true).build()));
+      admin.callWhenSupported(stub -> stub.followPrimaries(primary.setMustBeNew(true).build()));
       var alone = refreshMillis(admin);
       for (int i = 1; i <= SILENT_SERVERS; i++) {
         silent.add(new DatagramSocket(0, InetAddress.ofLiteral("127.0.21." + i)));
@@ -83,15 +83,15 @@ final class RefreshBench implements Callable<Integer> {
     }
   }
 
-  private static Measurements refreshMillis(NodeAdmin admin) throws StatusException {
+  private static Measurements refreshMillis(BenchAdminClient admin) throws StatusException {
     var zone = ZoneRequest.newBuilder().setOrigin(ZONE).build();
     var millis = new Measurements();
     for (int round = 0; round < ROUNDS; round++) {
       long startNanos = System.nanoTime();
-      long request = admin.soon().refreshZone(zone).getSource().getAsked();
+      long request = admin.withDeadline().refreshZone(zone).getSource().getAsked();
       Poll.until(
           "the primary server has confirmed " + ZONE,
-          () -> admin.soon().getPrimaries(zone).getContact().getTaken() >= request);
+          () -> admin.withDeadline().getPrimaries(zone).getContact().getTaken() >= request);
       millis.add((System.nanoTime() - startNanos) / 1e6);
     }
     return millis;

@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeHome;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.Sightings;
+import io.swarmdns.bench.swarm.FailureDetectionProbe;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,10 +27,10 @@ final class RegionsSoak {
 
   private final Bench bench;
   private final ClusterTestbed testbed;
-  private final Namespaces network;
+  private final NetworkNamespaces network;
   private final double minutes;
 
-  RegionsSoak(Bench bench, ClusterTestbed testbed, Namespaces network, double minutes) {
+  RegionsSoak(Bench bench, ClusterTestbed testbed, NetworkNamespaces network, double minutes) {
     this.bench = bench;
     this.testbed = testbed;
     this.network = network;
@@ -47,13 +47,13 @@ final class RegionsSoak {
         proxies.add(startProxies(node));
       }
       Path home = bench.freshDirectory("regions");
-      var homes = new ArrayList<NodeHome>();
+      var homes = new ArrayList<BenchNodeConfig>();
       for (int node = 1; node <= NODES; node++) {
         homes.add(home(node, home.resolve("n" + node)));
       }
       try (var cluster =
-          SwarmProcesses.found(
-              homes, each -> testbed.program(bench).behind(network.inside(homes.indexOf(each) + 1)))) {
+          BenchCluster.create(
+              homes, each -> testbed.program(bench).wrappedIn(network.execPrefix(homes.indexOf(each) + 1)))) {
         return measure(cluster);
       }
     } finally {
@@ -61,8 +61,8 @@ final class RegionsSoak {
     }
   }
 
-  private NodeHome home(int node, Path directory) {
-    return new NodeHome(
+  private BenchNodeConfig home(int node, Path directory) {
+    return new BenchNodeConfig(
         "n" + node,
         ADVERTISED + node,
         network.address(node),
@@ -74,7 +74,7 @@ final class RegionsSoak {
 
   /// One process in a node's namespace, for its connections to all others.
   private Process startProxies(int node) throws IOException, InterruptedException {
-    var command = new ArrayList<>(network.inside(node));
+    var command = new ArrayList<>(network.execPrefix(node));
     command.addAll(
         List.of(
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
@@ -86,7 +86,7 @@ final class RegionsSoak {
             "delay"));
     for (int other = 1; other <= NODES; other++) {
       String advertised = ADVERTISED + other;
-      network.in(node, "ip", "addr", "add", advertised + "/32", "dev", "lo");
+      network.runIn(node, "ip", "addr", "add", advertised + "/32", "dev", "lo");
       // To itself without a delay: nodes know themselves by the address that others use, too.
       double delay = other == node ? 0 : roundTripMillis(node, other) / 2;
       for (int i = 0; i < PORTS; i++) {
@@ -107,11 +107,11 @@ final class RegionsSoak {
     return one == NODES || other == NODES ? FAR_MILLIS : NEAR_MILLIS;
   }
 
-  private boolean measure(SwarmProcesses cluster) throws IOException, InterruptedException {
+  private boolean measure(BenchCluster cluster) throws IOException, InterruptedException {
     try {
       cluster.edit(RecordEdits.create(ORIGIN));
       try (var edits = SteadyEdits.start(cluster.node(1), ORIGIN, EDITS_PER_SECOND)) {
-        int falsePositives = Sightings.falseDeaths(cluster, minutes * 60);
+        int falsePositives = FailureDetectionProbe.countFalsePositives(cluster, minutes * 60);
         var figures = edits.end();
         System.out.printf(
             Locale.ROOT,

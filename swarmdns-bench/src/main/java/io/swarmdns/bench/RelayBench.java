@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.NodeHome;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.Trouble;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.RelayPeerFault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class RelayBench implements Callable<Integer> {
   private static final int GROUPS = 8;
   private static final int COPIES = 3;
   private static final int ZONES = 64;
-  private static final List<Trouble> FAULTS = List.of(Trouble.values());
+  private static final List<RelayPeerFault> FAULTS = List.of(RelayPeerFault.values());
   private static final String RANDOM_ROUTING = "relay:\n  compared-peers: 1\n";
 
   /// What can be measured.
@@ -88,18 +88,18 @@ final class RelayBench implements Callable<Integer> {
   }
 
   /// What became of each trouble, in their order, if they are wanted.
-  private List<Trouble.Outcome> measure(String name, String more, Set<Part> wanted, double seconds)
+  private List<RelayPeerFault.Outcome> measure(String name, String more, Set<Part> wanted, double seconds)
       throws IOException, StatusException, InterruptedException {
     Path home = bench.freshDirectory("relay-" + name);
-    List<NodeHome> homes =
-        testbed.oversubscribedHomes(bench, home, NODES).stream().map(each -> each.withMore(more)).toList();
-    try (var cluster = SwarmProcesses.found(testbed.lightweightProgram(bench), homes)) {
-      var zones = PlacedZones.make(cluster, GROUPS, COPIES, ZONES, home);
-      cluster.awaitCalm();
-      var outcomes = new ArrayList<Trouble.Outcome>();
-      for (Trouble fault : wanted.contains(Part.TROUBLE) ? FAULTS : List.<Trouble>of()) {
-        outcomes.add(fault.befall(cluster, cluster.node(NODES - 1), zones, perSecond, seconds));
-        cluster.awaitWhole();
+    List<BenchNodeConfig> homes =
+        testbed.oversubscribedHomes(bench, home, NODES).stream().map(each -> each.withExtraConfig(more)).toList();
+    try (var cluster = BenchCluster.create(testbed.lightweightProgram(bench), homes)) {
+      var zones = PlacedZones.create(cluster, GROUPS, COPIES, ZONES, home);
+      cluster.awaitIdle();
+      var outcomes = new ArrayList<RelayPeerFault.Outcome>();
+      for (RelayPeerFault fault : wanted.contains(Part.TROUBLE) ? FAULTS : List.<RelayPeerFault>of()) {
+        outcomes.add(fault.measure(cluster, cluster.node(NODES - 1), zones, perSecond, seconds));
+        cluster.awaitHealthy();
         zones.awaitAnswers(cluster);
       }
       if (wanted.contains(Part.FLOOD)) {
@@ -109,7 +109,7 @@ final class RelayBench implements Callable<Integer> {
     }
   }
 
-  private static void compare(Trouble fault, Trouble.Outcome ours, Trouble.Outcome random) {
+  private static void compare(RelayPeerFault fault, RelayPeerFault.Outcome ours, RelayPeerFault.Outcome random) {
     String name = fault.name().toLowerCase(Locale.ROOT);
     System.out.printf(
         Locale.ROOT,
@@ -134,7 +134,7 @@ final class RelayBench implements Callable<Integer> {
             + ours.after().sent());
   }
 
-  private static long refused(Trouble.Outcome outcome) {
+  private static long refused(RelayPeerFault.Outcome outcome) {
     return outcome.before().refused()
         + outcome.firstSecond().refused()
         + outcome.during().refused()

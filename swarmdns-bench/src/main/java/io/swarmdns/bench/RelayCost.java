@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
 import io.grpc.StatusException;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,12 +39,12 @@ record RelayCost(Bench bench, ClusterTestbed testbed) {
 
   void measure(double seconds) throws IOException, StatusException, InterruptedException {
     Path home = bench.freshDirectory("relay-cost");
-    var homes = testbed.homes(bench, home, 2).stream().map(each -> each.withMore(UNLIMITED_RELAY)).toList();
-    try (var cluster = SwarmProcesses.found(testbed.program(bench), homes)) {
-      var zones = PlacedZones.make(cluster, GROUPS, 1, ZONES, home);
+    var homes = testbed.homes(bench, home, 2).stream().map(each -> each.withExtraConfig(UNLIMITED_RELAY)).toList();
+    try (var cluster = BenchCluster.create(testbed.program(bench), homes)) {
+      var zones = PlacedZones.create(cluster, GROUPS, 1, ZONES, home);
       var entry = cluster.node(0);
       var peer = cluster.node(1);
-      cluster.awaitCalm();
+      cluster.awaitIdle();
       entry.pin("0");
       peer.pin("1");
       var held = zones.at(entry, true);
@@ -60,7 +60,7 @@ record RelayCost(Bench bench, ClusterTestbed testbed) {
   }
 
   private void measureThroughput(
-      NodeProcess entry, NodeProcess peer, Path held, Path foreign, double seconds)
+      BenchNode entry, BenchNode peer, Path held, Path foreign, double seconds)
       throws IOException, InterruptedException {
     var local = new Load();
     var relayed = new Load();
@@ -83,7 +83,7 @@ record RelayCost(Bench bench, ClusterTestbed testbed) {
   }
 
   /// Asks as fast as answers come.
-  private void saturate(NodeProcess entry, NodeProcess peer, Path queries, double seconds, Load to)
+  private void saturate(BenchNode entry, BenchNode peer, Path queries, double seconds, Load to)
       throws IOException, InterruptedException {
     long askedBefore = entry.cpuMicros();
     long peerBefore = peer.cpuMicros();
@@ -97,7 +97,7 @@ record RelayCost(Bench bench, ClusterTestbed testbed) {
   }
 
   private static void measureLatency(
-      NodeProcess entry, List<String> held, List<String> foreign, double seconds)
+      BenchNode entry, List<String> held, List<String> foreign, double seconds)
       throws IOException, InterruptedException {
     var local = new Delay();
     var relayed = new Delay();
@@ -121,7 +121,7 @@ record RelayCost(Bench bench, ClusterTestbed testbed) {
   }
 
   /// @return queries lost
-  private static long sampleLatency(NodeProcess entry, List<String> origins, double seconds, Delay to)
+  private static long sampleLatency(BenchNode entry, List<String> origins, double seconds, Delay to)
       throws IOException, InterruptedException {
     try (var queries = PacedQueries.start(entry.home().dns(), origins, LATENCY_QPS)) {
       TimeUnit.NANOSECONDS.sleep((long) (seconds * 1e9));

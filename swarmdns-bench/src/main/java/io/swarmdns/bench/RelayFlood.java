@@ -1,10 +1,10 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// and the flood, all others share the first one, with their clients.
 ///
 /// @param home for the flood's queries
-record RelayFlood(LoadGenerator generator, SwarmProcesses cluster, PlacedZones zones, Path home) {
+record RelayFlood(LoadGenerator generator, BenchCluster cluster, PlacedZones zones, Path home) {
   private static final double FLOOD_PER_SECOND = 200_000;
   private static final int CLIENTS_PER_SECOND = 500;
   private static final int TURNS = 5;
@@ -27,15 +27,15 @@ record RelayFlood(LoadGenerator generator, SwarmProcesses cluster, PlacedZones z
     var flooded = cluster.node(cluster.nodes().size() - 1);
     var others = cluster.nodes().subList(0, cluster.nodes().size() - 1);
     flooded.pin(SECOND_CORE);
-    for (NodeProcess node : others) {
+    for (BenchNode node : others) {
       node.pin(FIRST_CORE);
     }
-    Tool.pinThisProcess(FIRST_CORE);
+    ExternalCommand.pinThisProcess(FIRST_CORE);
     Path queries = PlacedZones.writeQueries(zones.at(flooded, false), home.resolve("flood"));
     flood(flooded, queries, seconds); // once for the compilers
     var streams = new ArrayList<PacedQueries>();
     double sent = 0;
-    for (NodeProcess node : others) {
+    for (BenchNode node : others) {
       streams.add(PacedQueries.start(node.home().dns(), zones.at(node, true), CLIENTS_PER_SECOND));
     }
     for (int turn = 0; turn < TURNS; turn++) {
@@ -45,10 +45,10 @@ record RelayFlood(LoadGenerator generator, SwarmProcesses cluster, PlacedZones z
       streams.forEach(PacedQueries::nextPhase);
     }
     report(streams, sent / (TURNS * seconds));
-    Tool.pinThisProcess(FIRST_CORE + "," + SECOND_CORE);
+    ExternalCommand.pinThisProcess(FIRST_CORE + "," + SECOND_CORE);
   }
 
-  private LoadGenerator.Outcome flood(NodeProcess node, Path queries, double seconds)
+  private LoadGenerator.Outcome flood(BenchNode node, Path queries, double seconds)
       throws IOException, InterruptedException {
     return generator.flood(node.home().dns(), queries, seconds, FLOOD_PER_SECOND);
   }

@@ -2,15 +2,15 @@ package io.swarmdns.bench;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.BackupRecipient;
+import io.swarmdns.bench.swarm.BenchBackupRecipient;
 import io.swarmdns.bench.swarm.HostedZones;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.StepCheck;
-import io.swarmdns.bench.swarm.StepWriter;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.ZoneTexts;
+import io.swarmdns.bench.swarm.EditChainCheck;
+import io.swarmdns.bench.swarm.EditChainWriter;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ZoneContentHashes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class RestoreBench implements Callable<Integer> {
   /// @param edits acknowledged more than a second before the end
   /// @param lastEdits acknowledged after that
   private record SurvivingBackup(
-      Path vault, BackupRecipient recipient, ZoneTexts texts, int edits, int lastEdits) {}
+      Path vault, BenchBackupRecipient recipient, ZoneContentHashes texts, int edits, int lastEdits) {}
 
   @Override
   public Integer call() throws Exception {
@@ -72,16 +72,16 @@ final class RestoreBench implements Callable<Integer> {
     return restoreCluster(zones, left, homes.getLast()) ? 0 : 1;
   }
 
-  private SurvivingBackup destroyCluster(HostedZones zones, List<NodeHome> homes, Path directory)
+  private SurvivingBackup destroyCluster(HostedZones zones, List<BenchNodeConfig> homes, Path directory)
       throws IOException, StatusException, InterruptedException {
     Path vault = directory.resolve("vault");
-    try (var cluster = SwarmProcesses.found(testbed.program(bench), homes)) {
+    try (var cluster = BenchCluster.create(testbed.program(bench), homes)) {
       zones.create(cluster);
       cluster.edit(RecordEdits.create(EDITED));
       var first = cluster.node(0);
-      var recipient = BackupRecipient.make(bench.home().install(), first, directory);
+      var recipient = BenchBackupRecipient.create(bench.home().install(), first, directory);
       long begun = System.nanoTime();
-      var saved = BackupRecipient.saveNow(first).getFirst();
+      var saved = BenchBackupRecipient.saveNow(first).getFirst();
       System.out.printf(
           Locale.ROOT,
           "%d zones are saved on %d nodes after %.1f s: %.1f MB%n",
@@ -89,8 +89,8 @@ final class RestoreBench implements Callable<Integer> {
           saved.getNodesCount(),
           (System.nanoTime() - begun) / 1e9,
           saved.getBytes() / 1e6);
-      var texts = ZoneTexts.of(first, zones.origins());
-      var writer = StepWriter.start(EDITED, cluster.admins(), PACE_MILLIS);
+      var texts = ZoneContentHashes.of(first, zones.origins());
+      var writer = EditChainWriter.start(EDITED, cluster.admins(), PACE_MILLIS);
       Thread.sleep(EDITING_MILLIS);
       cluster.kill();
       long killed = System.nanoTime();
@@ -107,17 +107,17 @@ final class RestoreBench implements Callable<Integer> {
   }
 
   /// @return whether all of it is there
-  private boolean restoreCluster(HostedZones zones, SurvivingBackup left, NodeHome home)
+  private boolean restoreCluster(HostedZones zones, SurvivingBackup left, BenchNodeConfig home)
       throws IOException, InterruptedException {
-    var program = BackupRecipient.knowing(testbed.program(bench));
-    try (var node = NodeProcess.alone(program, home)) {
+    var program = BenchBackupRecipient.withPassphrase(testbed.program(bench));
+    try (var node = BenchNode.standalone(program, home)) {
       long begun = System.nanoTime();
       System.out.print(node.restore(left.vault, left.recipient.key()));
       double restored = secondsSince(begun);
       long started = System.nanoTime();
       node.start();
       Await.until(
-          "a zone is answered", TIMEOUT, () -> zones.answered(home.dns(), zones.some(PROBES)) > 0);
+          "a zone is answered", TIMEOUT, () -> zones.answered(home.dns(), zones.sample(PROBES)) > 0);
       double first = secondsSince(started);
       var all = IntStream.range(0, zones.count()).boxed().toList();
       Await.until(
@@ -126,8 +126,8 @@ final class RestoreBench implements Callable<Integer> {
           () -> zones.answered(home.dns(), all) == zones.count());
       double last = secondsSince(started);
       Await.until("it is ready", TIMEOUT, node::isReady);
-      int different = left.texts.differentAt(node);
-      int edits = StepCheck.stepsAt(node, EDITED);
+      int different = left.texts.countDifferences(node);
+      int edits = EditChainCheck.stepsAt(node, EDITED);
       int missing = Math.max(0, left.edits - edits);
       System.out.printf(
           Locale.ROOT,

@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class SignBench implements Callable<Integer> {
         times.put(other.label(), other.sign(zone, file, algorithm, home()));
       }
       var command = SwarmdnsSigner.command(zone, file, algorithm, EDIT_SECONDS);
-      var ours = KeyValues.parse(Tool.run(home(), command.toArray(String[]::new)));
+      var ours = KeyValues.parse(ExternalCommand.run(home(), command.toArray(String[]::new)));
       print(zone, algorithm, ours, times);
     }
     var _ = home();

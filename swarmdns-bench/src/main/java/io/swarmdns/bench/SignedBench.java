@@ -3,10 +3,10 @@ package io.swarmdns.bench;
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.ClosedLoop;
-import io.swarmdns.bench.swarm.EditsAtNode;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.NodeEditWriters;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.RollKeysRequest;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.SigningPolicy;
@@ -71,15 +71,15 @@ final class SignedBench implements Callable<Integer> {
     return 0;
   }
 
-  private static void sign(NodeProcess node, String origin, Path text) throws Exception {
+  private static void sign(BenchNode node, String origin, Path text) throws Exception {
     node.admin().importZone(origin, text);
     node.admin()
-        .once(admin -> admin.signZone(SignZoneRequest.newBuilder().setOrigin(origin).build()));
+        .callWhenSupported(admin -> admin.signZone(SignZoneRequest.newBuilder().setOrigin(origin).build()));
     Await.until(
-        origin + " is signed", SwarmProcesses.PATIENCE, () -> info(node, origin).getIsSigned());
+        origin + " is signed", BenchCluster.TIMEOUT, () -> info(node, origin).getIsSigned());
   }
 
-  private static ZoneInfo info(NodeProcess node, String origin) throws IOException {
+  private static ZoneInfo info(BenchNode node, String origin) throws IOException {
     try {
       return node.admin().zone(origin);
     } catch (StatusException e) {
@@ -87,7 +87,7 @@ final class SignedBench implements Callable<Integer> {
     }
   }
 
-  private static void edits(NodeProcess node, int writers)
+  private static void edits(BenchNode node, int writers)
       throws IOException, InterruptedException {
     var signed = new Measurements();
     var unsigned = new Measurements();
@@ -104,15 +104,15 @@ final class SignedBench implements Callable<Integer> {
         signed.median() / unsigned.median());
   }
 
-  private static double editsPerSecond(NodeProcess node, String origin, int writers)
+  private static double editsPerSecond(BenchNode node, String origin, int writers)
       throws IOException, InterruptedException {
-    try (var edits = new EditsAtNode(node, origin, writers, Wait.COMMITTED)) {
+    try (var edits = new NodeEditWriters(node, origin, writers, Wait.COMMITTED)) {
       return ClosedLoop.run(edits.writers(), SECONDS).perSecond();
     }
   }
 
   /// The node has one core, the load generator the other.
-  private void refresh(NodeProcess node, BenchZone zone) throws Exception {
+  private void refresh(BenchNode node, BenchZone zone) throws Exception {
     sign(node, zone.origin(), zone.file(bench.home().data(), SigningMode.UNSIGNED));
     Path queries = QueryMix.SIGNED_NSEC.file(zone, bench.home().data());
     var generator = bench.home().loadGenerator();
@@ -128,7 +128,7 @@ final class SignedBench implements Callable<Integer> {
             .setName("default")
             .setPolicy(SigningPolicy.newBuilder().setSignatureDays(LONG_DAYS));
     int serial = info(node, zone.origin()).getSerial();
-    node.admin().once(admin -> admin.setSigningPolicy(longer.build()));
+    node.admin().callWhenSupported(admin -> admin.setSigningPolicy(longer.build()));
     print("refresh", baseline, generator.run(server, queries, WINDOW_SECONDS, rate));
     if (info(node, zone.origin()).getSerial() == serial) {
       throw new IOException("no signatures were renewed");
@@ -152,10 +152,10 @@ final class SignedBench implements Callable<Integer> {
         during.wrong());
   }
 
-  private static void signByNewKey(NodeProcess node, String origin)
+  private static void signByNewKey(BenchNode node, String origin)
       throws IOException, InterruptedException {
     node.admin()
-        .once(admin ->
+        .callWhenSupported(admin ->
             admin.rollKeys(RollKeysRequest.newBuilder().setOrigin(origin).setAtOnce(true).build()));
     int serial;
     do {

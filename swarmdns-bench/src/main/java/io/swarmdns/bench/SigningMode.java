@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,12 +34,12 @@ enum SigningMode {
   /// @param keys the directory for them
   void sign(String origin, Path from, Path to, Path keys) throws IOException, InterruptedException {
     Files.createDirectories(keys);
-    String ksk = Tool.run(keys, "ldns-keygen", "-a", ALGORITHM, "-k", origin).strip();
-    String zsk = Tool.run(keys, "ldns-keygen", "-a", ALGORITHM, origin).strip();
+    String ksk = ExternalCommand.run(keys, "ldns-keygen", "-a", ALGORITHM, "-k", origin).strip();
+    String zsk = ExternalCommand.run(keys, "ldns-keygen", "-a", ALGORITHM, origin).strip();
     List<String> command = new ArrayList<>(List.of("ldns-signzone"));
     command.addAll(List.of(options));
     command.addAll(List.of("-e", EXPIRATION, "-f", to.toAbsolutePath().toString()));
     command.addAll(List.of(from.toAbsolutePath().toString(), ksk, zsk));
-    Tool.run(keys, command.toArray(String[]::new));
+    ExternalCommand.run(keys, command.toArray(String[]::new));
   }
 }

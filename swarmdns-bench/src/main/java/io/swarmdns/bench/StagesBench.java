@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.transport.Frontends;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ final class StagesBench implements Callable<Integer> {
     Path recording = configuration.resolveSibling("stages.jfr");
     try (var server = bench.start(BenchServer.OURS, busy.zone, configuration, "env", EXACT)) {
       var load = busy.warmUp(bench, server);
-      Tool.jcmd(
+      ExternalCommand.jcmd(
           server.pid(),
           "JFR.start",
           "name=stages",
@@ -54,7 +54,7 @@ final class StagesBench implements Callable<Integer> {
       var before = server.cpuTime();
       var outcome = load.saturate(seconds);
       var used = server.cpuTime().minus(before);
-      Tool.jcmd(server.pid(), "JFR.stop", "name=stages");
+      ExternalCommand.jcmd(server.pid(), "JFR.stop", "name=stages");
       double micros = (double) (used.userMicros() + used.systemMicros()) / outcome.answered();
       print(samples(recording), micros, outcome.qps());
     }

@@ -3,8 +3,8 @@ package io.swarmdns.bench;
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
 import io.swarmdns.bench.swarm.ClosedLoop;
-import io.swarmdns.bench.swarm.EditsAtNode;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.NodeEditWriters;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
@@ -88,9 +88,9 @@ final class StartBench implements Callable<Integer> {
   /// Edits until a snapshot has the zone, then so many times more.
   ///
   /// @return how many edits came after the snapshot, roughly
-  private static long editPastSnapshot(NodeProcess node, int behind)
+  private static long editPastSnapshot(BenchNode node, int behind)
       throws IOException, InterruptedException {
-    try (var writers = new EditsAtNode(node, LARGE, WRITERS, Wait.COMMITTED)) {
+    try (var writers = new NodeEditWriters(node, LARGE, WRITERS, Wait.COMMITTED)) {
       var covered = newestSnapshot(node);
       while (newestSnapshot(node).equals(covered)) {
         var unused = ClosedLoop.run(writers.writers(), EDITING_SECONDS);
@@ -104,7 +104,7 @@ final class StartBench implements Callable<Integer> {
   }
 
   /// The name of the log's newest snapshot; empty without one.
-  private static String newestSnapshot(NodeProcess node) throws IOException {
+  private static String newestSnapshot(BenchNode node) throws IOException {
     try (var files = Files.walk(node.home().data())) {
       return files
           .filter(file -> file.getFileName().toString().startsWith("snapshot."))
@@ -115,11 +115,11 @@ final class StartBench implements Callable<Integer> {
     }
   }
 
-  private static int serial(NodeProcess node) throws StatusException {
+  private static int serial(BenchNode node) throws StatusException {
     return node.admin().zone(LARGE).getSerial();
   }
 
-  private static Started start(NodeProcess node, int serial)
+  private static Started start(BenchNode node, int serial)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
     node.start();
@@ -142,7 +142,7 @@ final class StartBench implements Callable<Integer> {
 
   /// The zone's serial as the node answers; [#NO_RESPONSE] without an answer, [#NO_SERIAL] when the
   /// answer has none.
-  private static long querySerial(NodeProcess node) throws IOException {
+  private static long querySerial(BenchNode node) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(LARGE), Type.SOA, DClass.IN));
     try (var client = new UdpClient(node.home().dns(), ANSWER_MAX, 1)) {
       var bytes = client.ask(query.toWire());

@@ -1,11 +1,11 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.BackupRecipient;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchBackupRecipient;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SteadyEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.testkit.wire.TcpClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -76,18 +76,18 @@ final class SteadySoak implements Callable<Integer> {
     Path pauses = home.resolve("gc.log");
     // From its start: the JVM is to know how many cores it has.
     var program =
-        testbed.program(bench, "-Xlog:gc:file=" + pauses).behind(List.of("taskset", "-c", NODE_CORE));
-    var homes = List.of(testbed.homes(bench, home, 1).getFirst().withMore(BACKUP));
-    try (var cluster = SwarmProcesses.found(program, homes)) {
+        testbed.program(bench, "-Xlog:gc:file=" + pauses).wrappedIn(List.of("taskset", "-c", NODE_CORE));
+    var homes = List.of(testbed.homes(bench, home, 1).getFirst().withExtraConfig(BACKUP));
+    try (var cluster = BenchCluster.create(program, homes)) {
       var node = cluster.node(0);
-      var _ = BackupRecipient.make(bench.home().install(), node, home);
+      var _ = BenchBackupRecipient.create(bench.home().install(), node, home);
       node.admin().importZone(zone.origin(), zone.file(bench.home().data(), SigningMode.UNSIGNED));
       cluster.edit(RecordEdits.create(EDITED));
       return run(node, pauses) ? 0 : 1;
     }
   }
 
-  private boolean run(NodeProcess node, Path pauses) throws Exception {
+  private boolean run(BenchNode node, Path pauses) throws Exception {
     var generator = bench.home().loadGenerator();
     Path queries = QueryMix.MIXED.file(zone, bench.home().data());
     var server = node.home().dns();
@@ -95,7 +95,7 @@ final class SteadySoak implements Callable<Integer> {
     if (rate == 0) {
       rate = generator.rateAt(LOAD_SHARE, server, queries, node.pid());
     }
-    Tool.pinThisProcess(CLIENTS_CORE);
+    ExternalCommand.pinThisProcess(CLIENTS_CORE);
     long lost = 0;
     var mebibytes = new ArrayList<Long>();
     try (var edits = SteadyEdits.start(node, EDITED, EDITS_PER_SECOND);
@@ -126,7 +126,7 @@ final class SteadySoak implements Callable<Integer> {
   }
 
   private boolean report(
-      long lost, TcpQueries streams, SteadyEdits.Figures edits, double growth, Path pauses)
+      long lost, TcpQueries streams, SteadyEdits.Result edits, double growth, Path pauses)
       throws IOException {
     var millis = new Measurements();
     for (String line : Files.readAllLines(pauses)) {

@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -102,12 +102,12 @@ final class StreamBench implements Callable<Integer> {
   }
 
   private static void makeCertificate(Path home) throws IOException, InterruptedException {
-    Tool.run(
+    ExternalCommand.run(
         home,
         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
             .concat(" -subj /CN=localhost -keyout tls.key -out tls.pem")
             .split(" ", -1));
-    Tool.run(home, "chmod", "600", "tls.key");
+    ExternalCommand.run(home, "chmod", "600", "tls.key");
   }
 
   private void measure(BenchServerProcess server, Path names, int seconds)
@@ -151,7 +151,7 @@ final class StreamBench implements Callable<Integer> {
   private Done connections(int port, int seconds) throws IOException, InterruptedException {
     var values =
         KeyValues.parse(
-            Tool.run(
+            ExternalCommand.run(
                 Path.of("."),
                 "taskset",
                 "-c",
@@ -176,7 +176,7 @@ final class StreamBench implements Callable<Integer> {
             List.of("taskset", "-c", SECOND_CORE, "dnsperf", "-s", "127.0.0.1", "-p", "" + port));
     command.addAll(List.of("-m", transport, "-d", names.toString(), "-l", "" + seconds));
     command.addAll(List.of("-c", "" + clients, "-q", "" + inFlight));
-    String output = Tool.run(Path.of("."), command.toArray(String[]::new));
+    String output = ExternalCommand.run(Path.of("."), command.toArray(String[]::new));
     if (find(LOST, output) > 0) {
       System.out.println("port " + port + ", " + transport + ": queries were lost\n" + output);
     }
@@ -186,7 +186,7 @@ final class StreamBench implements Callable<Integer> {
   private static Done handshakes(int port, int seconds, String kind)
       throws IOException, InterruptedException {
     String output =
-        Tool.run(
+        ExternalCommand.run(
             Path.of("."),
             "taskset",
             "-c",

@@ -1,7 +1,7 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.swarm.CpuTime;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.io.IOException;
@@ -20,9 +20,9 @@ enum ThirdPartySigner {
         throws IOException, InterruptedException {
       String name = algorithm.name();
       String entry =
-          Tool.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, "-k", zone.origin()).strip();
+          ExternalCommand.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, "-k", zone.origin()).strip();
       String other =
-          Tool.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, zone.origin()).strip();
+          ExternalCommand.run(home, "ldns-keygen", "-a", name, "-b", RSA_BITS, zone.origin()).strip();
       return List.of("-f", SIGNED, file.toString(), entry, other);
     }
   },
@@ -34,8 +34,8 @@ enum ThirdPartySigner {
     List<String> prepare(BenchZone zone, Path file, SigningAlgorithm algorithm, Path home)
         throws IOException, InterruptedException {
       String name = algorithm.name();
-      var _ = Tool.run(home, "dnssec-keygen", "-a", name, "-f", "KSK", zone.origin());
-      var _ = Tool.run(home, "dnssec-keygen", "-a", name, zone.origin());
+      var _ = ExternalCommand.run(home, "dnssec-keygen", "-a", name, "-f", "KSK", zone.origin());
+      var _ = ExternalCommand.run(home, "dnssec-keygen", "-a", name, zone.origin());
       return List.of(
           "-S", "-x", "-P", "-O", "raw", "-f", SIGNED, "-o", zone.origin(), file.toString());
     }
@@ -113,7 +113,7 @@ enum ThirdPartySigner {
     long self = ProcessHandle.current().pid();
     var used = CpuTime.ofEndedChildren(self);
     long begun = System.nanoTime();
-    var _ = Tool.run(home, command.toArray(String[]::new));
+    var _ = ExternalCommand.run(home, command.toArray(String[]::new));
     double seconds = (System.nanoTime() - begun) / 1e9;
     return new SigningTime(seconds, CpuTime.ofEndedChildren(self).minus(used).micros() / 1e6);
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.bench;
 
 import io.swarmdns.bench.faults.UpgradeRun;
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.Program;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.NodeLauncher;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,14 +35,14 @@ final class UpgradeSoak implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var missing = Namespaces.missing();
+    var missing = NetworkNamespaces.missingPrerequisite();
     if (missing.isPresent()) {
       System.err.println("SKIPPED: " + missing.get());
       return 0;
     }
-    var old = Program.installed(bench.unpack(from, "upgrade-from"));
+    var old = NodeLauncher.installed(bench.unpack(from, "upgrade-from"));
     try (var _ = GracefulShutdown.install();
-        var network = Namespaces.make(NODES)) {
+        var network = NetworkNamespaces.create(NODES)) {
       var run =
           new UpgradeRun(
               FaultsSoak.lightweight(old),

@@ -1,6 +1,6 @@
 package io.swarmdns.bench.faults;
 
-import io.swarmdns.bench.swarm.StepWriter;
+import io.swarmdns.bench.swarm.EditChainWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,14 +30,14 @@ final class ExpectedNames {
   }
 
   /// What was written to the newest zones is everywhere.
-  void addWrittenNames(List<StepWriter> writers) {
+  void addWrittenNames(List<EditChainWriter> writers) {
     var questions = rounds.getLast().questions();
-    for (StepWriter writer : writers) {
+    for (EditChainWriter writer : writers) {
       int stride = Math.max(1, writer.steps() / QUERIED_STEPS_MAX);
       for (int step = writer.steps(); step > 0; step -= stride) {
         questions.add(
             new SoakQuery(
-                writer.origin(), StepWriter.owner(step) + "." + writer.origin(), SoakQuery.A));
+                writer.origin(), EditChainWriter.owner(step) + "." + writer.origin(), SoakQuery.A));
       }
     }
     publish();

@@ -2,11 +2,11 @@ package io.swarmdns.bench.faults;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.StepCheck;
-import io.swarmdns.bench.swarm.StepWriter;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.EditChainCheck;
+import io.swarmdns.bench.swarm.EditChainWriter;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,7 +89,7 @@ final class FaultRound {
       TimeUnit.MILLISECONDS.sleep(AFTER_MILLIS);
       end(writers);
     } catch (IOException e) {
-      for (StepWriter writer : writers) {
+      for (EditChainWriter writer : writers) {
         writer.abandon();
       }
       throw new IOException(what + ": " + e.getMessage(), e);
@@ -111,7 +111,7 @@ final class FaultRound {
       for (var node : cluster.processes().nodes()) {
         Await.until(
             origin + " is known at " + node.name() + ", having been made",
-            SwarmProcesses.PATIENCE,
+            BenchCluster.TIMEOUT,
             () -> {
               var group = groupOf(node, origin);
               group.ifPresent(number -> groups.put(origin, number));
@@ -123,7 +123,7 @@ final class FaultRound {
     return groups;
   }
 
-  private static OptionalInt groupOf(NodeProcess node, String origin) {
+  private static OptionalInt groupOf(BenchNode node, String origin) {
     try {
       return OptionalInt.of(node.admin().zone(origin).getGroup());
     } catch (StatusException e) {
@@ -132,26 +132,26 @@ final class FaultRound {
   }
 
   /// Each node is the first that some of them turn to.
-  private List<StepWriter> startWriters(List<String> origins) {
-    var writers = new ArrayList<StepWriter>();
+  private List<EditChainWriter> startWriters(List<String> origins) {
+    var writers = new ArrayList<EditChainWriter>();
     var admins = new ArrayList<>(cluster.processes().admins());
     for (String origin : origins) {
       Collections.rotate(admins, 1);
-      writers.add(StepWriter.start(origin, admins, PACE_MILLIS));
+      writers.add(EditChainWriter.start(origin, admins, PACE_MILLIS));
     }
     return writers;
   }
 
-  private void end(List<StepWriter> writers) throws InterruptedException {
-    for (StepWriter writer : writers) {
+  private void end(List<EditChainWriter> writers) throws InterruptedException {
+    for (EditChainWriter writer : writers) {
       writer.end();
       writer.failure().ifPresent(e -> problems.add(writer.origin() + ": " + e.getMessage()));
     }
   }
 
-  private String awaitEqual(List<StepWriter> writers) throws IOException, InterruptedException {
+  private String awaitEqual(List<EditChainWriter> writers) throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    for (StepWriter writer : writers) {
+    for (EditChainWriter writer : writers) {
       cluster.processes().awaitEqual(writer.origin());
     }
     double seconds = (System.nanoTime() - begun) / 1e9;
@@ -165,15 +165,15 @@ final class FaultRound {
     return String.format(Locale.ROOT, "; equal %.1f s after the last edit", seconds);
   }
 
-  private Outcome check(String what, List<StepWriter> writers, double gapMillis)
+  private Outcome check(String what, List<EditChainWriter> writers, double gapMillis)
       throws IOException, InterruptedException {
     int edits = 0;
     int lost = 0;
     int doubled = 0;
-    for (StepWriter writer : writers) {
+    for (EditChainWriter writer : writers) {
       edits += writer.steps();
       for (var node : cluster.processes().nodes()) {
-        var found = StepCheck.at(node, writer);
+        var found = EditChainCheck.at(node, writer);
         lost += found.lost();
         doubled += found.doubled();
         if (found.lost() + found.doubled() > 0) {
@@ -195,7 +195,7 @@ final class FaultRound {
   /// The longest time without an acknowledgement in any placement group, of those that do not end
   /// before the fault. A group's zones have one leader.
   private static double gapMillis(
-      List<StepWriter> writers, Map<String, Integer> groups, long injectedNanos, long endNanos) {
+      List<EditChainWriter> writers, Map<String, Integer> groups, long injectedNanos, long endNanos) {
     long longest = 0;
     for (Integer group : groups.values().stream().distinct().toList()) {
       long[] times =

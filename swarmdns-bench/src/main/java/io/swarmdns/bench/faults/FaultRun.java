@@ -1,8 +1,8 @@
 package io.swarmdns.bench.faults;
 
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.Program;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.NodeLauncher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 /// @param directory for the nodes' homes, and below `kept` for what broken swarms leave
 /// @param groups that zones are spread over
 public record FaultRun(
-    Program program, Namespaces network, NodeHome.Ports ports, Path directory, int groups) {
+    NodeLauncher program, NetworkNamespaces network, BenchNodeConfig.Ports ports, Path directory, int groups) {
   private static final int BROKEN_MAX = 10;
 
   /// Runs so many faults and prints each.

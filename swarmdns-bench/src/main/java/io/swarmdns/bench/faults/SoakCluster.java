@@ -2,13 +2,13 @@ package io.swarmdns.bench.faults;
 
 import io.grpc.StatusException;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeHome;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
 import io.swarmdns.bench.swarm.PlacedZones;
-import io.swarmdns.bench.swarm.Program;
+import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SmallDisk;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,16 +23,16 @@ final class SoakCluster implements AutoCloseable {
   /// Primaries of a placement group: any of them can fail.
   private static final int COPIES = 3;
 
-  private final Namespaces network;
+  private final NetworkNamespaces network;
   private final Path directory;
   private final int groups;
   private final ExpectedNames names = new ExpectedNames();
   private final List<SmallDisk> disks = new ArrayList<>();
   private final List<SoakNode> nodes = new ArrayList<>();
   private List<String> expiredZones = List.of();
-  private SwarmProcesses processes = new SwarmProcesses();
+  private BenchCluster processes = new BenchCluster();
 
-  private SoakCluster(Namespaces network, Path directory, int groups) {
+  private SoakCluster(NetworkNamespaces network, Path directory, int groups) {
     this.network = network;
     this.directory = directory;
     this.groups = groups;
@@ -43,7 +43,7 @@ final class SoakCluster implements AutoCloseable {
   /// @param directory for the nodes' homes
   /// @param groups that zones are spread over; with 1 every node has every zone
   static SoakCluster create(
-      Program program, Namespaces network, NodeHome.Ports ports, Path directory, int groups)
+      NodeLauncher program, NetworkNamespaces network, BenchNodeConfig.Ports ports, Path directory, int groups)
       throws IOException, InterruptedException {
     var cluster = new SoakCluster(network, directory, groups);
     try {
@@ -55,19 +55,19 @@ final class SoakCluster implements AutoCloseable {
     }
   }
 
-  private void begin(Program program, NodeHome.Ports ports, int count)
+  private void begin(NodeLauncher program, BenchNodeConfig.Ports ports, int count)
       throws IOException, InterruptedException {
-    var homes = new ArrayList<NodeHome>();
+    var homes = new ArrayList<BenchNodeConfig>();
     for (int i = 1; i <= count; i++) {
       var disk = SmallDisk.mount(directory.resolve("disk" + i), DISK_MEBIBYTES);
       disks.add(disk);
       homes.add(
-          NodeHome.of("n" + i, network.address(i), ports, directory.resolve("n" + i))
+          BenchNodeConfig.of("n" + i, network.address(i), ports, directory.resolve("n" + i))
               .withData(disk.data()));
     }
     processes =
-        SwarmProcesses.found(
-            homes, home -> program.behind(network.inside(homes.indexOf(home) + 1)));
+        BenchCluster.create(
+            homes, home -> program.wrappedIn(network.execPrefix(homes.indexOf(home) + 1)));
     if (groups > 1) {
       spread();
     }
@@ -83,7 +83,7 @@ final class SoakCluster implements AutoCloseable {
     } catch (StatusException e) {
       throw new IOException("zones cannot be spread over groups", e);
     }
-    Await.until("groups are on their nodes", SwarmProcesses.PATIENCE, this::isPlaced);
+    Await.until("groups are on their nodes", BenchCluster.TIMEOUT, this::isPlaced);
   }
 
   private boolean isPlaced() {
@@ -92,7 +92,7 @@ final class SoakCluster implements AutoCloseable {
             .allMatch(node -> PlacedZones.arePlaced(node.admin(), groups, COPIES));
   }
 
-  SwarmProcesses processes() {
+  BenchCluster processes() {
     return processes;
   }
 
@@ -110,12 +110,12 @@ final class SoakCluster implements AutoCloseable {
   void awaitHealthy() throws IOException, InterruptedException {
     Await.until(
         "all nodes are READY and agree",
-        SwarmProcesses.PATIENCE,
+        BenchCluster.TIMEOUT,
         () -> {
           for (SoakNode node : nodes) {
             node.supervise();
           }
-          return processes.isWhole() && isPlaced();
+          return processes.isHealthy() && isPlaced();
         });
   }
 

@@ -1,8 +1,8 @@
 package io.swarmdns.bench.faults;
 
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeProcess;
-import io.swarmdns.bench.swarm.Program;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.SmallDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,9 +19,9 @@ final class SoakNode implements AutoCloseable {
   /// After which it is taken for broken.
   private static final int CRASHES_MAX = 5;
 
-  private final NodeProcess process;
+  private final BenchNode process;
   private final SmallDisk disk;
-  private final Namespaces network;
+  private final NetworkNamespaces network;
   private final int number;
   private final ExpectedAvailability availability = new ExpectedAvailability();
   private final QueryChecker checker;
@@ -33,7 +33,7 @@ final class SoakNode implements AutoCloseable {
 
   /// @param process that runs and is READY
   /// @param number in the network, from 1
-  SoakNode(NodeProcess process, SmallDisk disk, Namespaces network, int number, ExpectedNames names) {
+  SoakNode(BenchNode process, SmallDisk disk, NetworkNamespaces network, int number, ExpectedNames names) {
     this.process = process;
     this.disk = disk;
     this.network = network;
@@ -42,7 +42,7 @@ final class SoakNode implements AutoCloseable {
     availability.resume();
   }
 
-  NodeProcess process() {
+  BenchNode process() {
     return process;
   }
 
@@ -55,8 +55,8 @@ final class SoakNode implements AutoCloseable {
   }
 
   /// Lets it run another version of the program from its next start on.
-  void install(Program program) {
-    process.install(program.behind(network.inside(number)));
+  void install(NodeLauncher program) {
+    process.install(program.wrappedIn(network.execPrefix(number)));
   }
 
   void kill() throws InterruptedException {
@@ -89,9 +89,9 @@ final class SoakNode implements AutoCloseable {
     availability.resume();
   }
 
-  void partition(Namespaces.Direction direction) throws IOException, InterruptedException {
+  void partition(NetworkNamespaces.Direction direction) throws IOException, InterruptedException {
     availability.suspend();
-    network.cut(number, direction);
+    network.partition(number, direction);
   }
 
   void heal() throws IOException, InterruptedException {

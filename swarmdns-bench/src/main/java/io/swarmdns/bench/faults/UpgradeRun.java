@@ -1,10 +1,10 @@
 package io.swarmdns.bench.faults;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.Program;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.NodeLauncher;
+import io.swarmdns.bench.swarm.BenchCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 /// @param after the one that it is upgraded to
 /// @param directory for the nodes' homes
 public record UpgradeRun(
-    Program before, Program after, Namespaces network, NodeHome.Ports ports, Path directory) {
+    NodeLauncher before, NodeLauncher after, NetworkNamespaces network, BenchNodeConfig.Ports ports, Path directory) {
   /// What the leader logs when it raises the level.
   private static final String RAISED = "every node knows feature level";
 
@@ -49,13 +49,13 @@ public record UpgradeRun(
             };
         right &= run(cluster, step.node(), step.upgrade() ? "upgrade" : "back", change, ++number);
       }
-      Await.until("the leader raises the level", SwarmProcesses.PATIENCE, () -> isFeatureLevelRaised(cluster));
+      Await.until("the leader raises the level", BenchCluster.TIMEOUT, () -> isFeatureLevelRaised(cluster));
       right &= run(cluster, 0, "too-late", (node, _) -> tryDowngrade(node), ++number);
       return right;
     }
   }
 
-  private static void change(SoakNode node, Program program)
+  private static void change(SoakNode node, NodeLauncher program)
       throws IOException, InterruptedException {
     node.stop();
     node.install(program);
@@ -67,9 +67,9 @@ public record UpgradeRun(
     change(node, before);
     Await.until(
         "the old program says that it is too old",
-        SwarmProcesses.PATIENCE,
+        BenchCluster.TIMEOUT,
         () ->
-            SwarmProcesses.status(node.process()).stream()
+            BenchCluster.status(node.process()).stream()
                 .flatMap(status -> status.getWarningsList().stream())
                 .anyMatch(warning -> warning.contains(TOO_OLD)));
     node.stop();

@@ -63,7 +63,7 @@ public final class AlertScenarioRunner {
         try (var prometheus = cluster.startPrometheus()) {
           round(wanted, prometheus);
         }
-        cluster.processes.awaitWhole();
+        cluster.processes.awaitHealthy();
       }
     }
     return passed;

@@ -1,11 +1,11 @@
 package io.swarmdns.bench.oncall;
 
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeProcess;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNode;
 import io.swarmdns.bench.swarm.PacedQueries;
 import io.swarmdns.bench.swarm.RecordEdits;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.testkit.peer.FreePort;
@@ -159,7 +159,7 @@ record AlertScenarios(MonitoredCluster cluster) {
   }
 
   private void backUp() throws Exception {
-    cluster.node(2).admin().once(admin -> admin.backUpNow(BackupsRequest.getDefaultInstance()));
+    cluster.node(2).admin().callWhenSupported(admin -> admin.backUpNow(BackupsRequest.getDefaultInstance()));
   }
 
   private AutoCloseable loseSecondary() throws Exception {
@@ -174,7 +174,7 @@ record AlertScenarios(MonitoredCluster cluster) {
     int port = FreePort.choose();
     var home = Files.createDirectories(cluster.directory.resolve(zone));
     var file = Files.writeString(home.resolve("zone"), MonitoredCluster.zoneText(expire));
-    var command = new ArrayList<>(cluster.network.inside(MonitoredCluster.SPARE));
+    var command = new ArrayList<>(cluster.network.execPrefix(MonitoredCluster.SPARE));
     command.addAll(new Nsd().prepare(home, port, List.of(new ZoneFile(zone, file))));
     command.addAll(List.of("-a", address + "@" + port));
     Files.writeString(
@@ -184,7 +184,7 @@ record AlertScenarios(MonitoredCluster cluster) {
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       Await.until(
-          "NSD runs", SwarmProcesses.PATIENCE, () -> Files.readString(log).contains("nsd started"));
+          "NSD runs", BenchCluster.TIMEOUT, () -> Files.readString(log).contains("nsd started"));
       cluster.ctl("zone create " + zone + " --from " + address + ":" + port);
     } finally {
       primary.destroy();
@@ -248,7 +248,7 @@ record AlertScenarios(MonitoredCluster cluster) {
     };
   }
 
-  private static AutoCloseable kill(NodeProcess... nodes) throws InterruptedException {
+  private static AutoCloseable kill(BenchNode... nodes) throws InterruptedException {
     for (var node : nodes) {
       node.kill();
     }
@@ -259,19 +259,19 @@ record AlertScenarios(MonitoredCluster cluster) {
     };
   }
 
-  private static AutoCloseable freeze(NodeProcess node) throws Exception {
+  private static AutoCloseable freeze(BenchNode node) throws Exception {
     node.signal("STOP");
     return () -> node.signal("CONT");
   }
 
   private AutoCloseable partition() throws Exception {
-    cluster.network.cut(3, Namespaces.Direction.BOTH);
+    cluster.network.partition(3, NetworkNamespaces.Direction.BOTH);
     return () -> cluster.network.heal(3);
   }
 
   private AutoCloseable closeLogPort() throws Exception {
     cluster.restart(3); // so that it does not lead
-    cluster.network.in(
+    cluster.network.runIn(
         3,
         "nft",
         "table ip swarm { chain in { type filter hook input priority 0; tcp dport 7532 drop; }; }");
@@ -299,7 +299,7 @@ record AlertScenarios(MonitoredCluster cluster) {
         Thread.sleep(Duration.ofSeconds(2));
       }
       Thread.sleep(Duration.ofSeconds(6));
-      cluster.processes.awaitWhole();
+      cluster.processes.awaitHealthy();
     }
     return () -> {};
   }

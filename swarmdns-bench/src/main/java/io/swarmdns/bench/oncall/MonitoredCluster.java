@@ -1,14 +1,14 @@
 package io.swarmdns.bench.oncall;
 
-import io.swarmdns.bench.swarm.BackupRecipient;
-import io.swarmdns.bench.swarm.Namespaces;
-import io.swarmdns.bench.swarm.NodeHome;
-import io.swarmdns.bench.swarm.NodeProcess;
-import io.swarmdns.bench.swarm.Program;
+import io.swarmdns.bench.swarm.BenchBackupRecipient;
+import io.swarmdns.bench.swarm.NetworkNamespaces;
+import io.swarmdns.bench.swarm.BenchNodeConfig;
+import io.swarmdns.bench.swarm.BenchNode;
+import io.swarmdns.bench.swarm.NodeLauncher;
 import io.swarmdns.bench.swarm.RecordEdits;
 import io.swarmdns.bench.swarm.SmallDisk;
-import io.swarmdns.bench.swarm.SwarmProcesses;
-import io.swarmdns.bench.swarm.Tool;
+import io.swarmdns.bench.swarm.BenchCluster;
+import io.swarmdns.bench.swarm.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +28,12 @@ public final class MonitoredCluster implements AutoCloseable {
   static final int SPARE = NODES + 1;
 
   static final String ZONE = "shop.test.";
-  private static final NodeHome.Ports PORTS = new NodeHome.Ports(53, 7530);
+  private static final BenchNodeConfig.Ports PORTS = new BenchNodeConfig.Ports(53, 7530);
   private static final int DISK_MEBIBYTES = 2_048;
 
   final Path directory;
-  final Namespaces network;
-  final SwarmProcesses processes = new SwarmProcesses();
+  final NetworkNamespaces network;
+  final BenchCluster processes = new BenchCluster();
   private final List<SmallDisk> disks = new ArrayList<>();
   private Path install;
 
@@ -41,12 +41,12 @@ public final class MonitoredCluster implements AutoCloseable {
   public MonitoredCluster(Path directory, Path install) throws IOException, InterruptedException {
     this.directory = directory.toAbsolutePath();
     this.install = install;
-    network = Namespaces.make(SPARE);
+    network = NetworkNamespaces.create(SPARE);
   }
 
   /// What this machine lacks for it.
   public static Optional<String> missingPrerequisite() {
-    return Namespaces.missing().or(Prometheus.PROGRAM::missing);
+    return NetworkNamespaces.missingPrerequisite().or(Prometheus.PROGRAM::missing);
   }
 
   public void create() throws IOException, InterruptedException {
@@ -61,7 +61,7 @@ public final class MonitoredCluster implements AutoCloseable {
       join(number);
     }
     processes.edit(RecordEdits.create(ZONE));
-    var _ = BackupRecipient.make(install, node(1), directory);
+    var _ = BenchBackupRecipient.create(install, node(1), directory);
     ctl("backup now");
   }
 
@@ -103,8 +103,8 @@ public final class MonitoredCluster implements AutoCloseable {
         """
             .formatted(number, number == 1, files(number), network.address(number));
     var home =
-        NodeHome.of("n" + number, network.address(number), PORTS, directory.resolve("n" + number));
-    var _ = processes.add(program(number), home.withData(disk(number).data()).withMore(more));
+        BenchNodeConfig.of("n" + number, network.address(number), PORTS, directory.resolve("n" + number));
+    var _ = processes.add(program(number), home.withData(disk(number).data()).withExtraConfig(more));
   }
 
   void remove(int number) throws IOException, InterruptedException {
@@ -114,17 +114,17 @@ public final class MonitoredCluster implements AutoCloseable {
   }
 
   /// @param before more variables, then perhaps a command that starts the node
-  private Program program(int number, String... before) {
-    return Program.installed(install)
-        .behind(List.of(before))
-        .behind(
+  private NodeLauncher program(int number, String... before) {
+    return NodeLauncher.installed(install)
+        .wrappedIn(List.of(before))
+        .wrappedIn(
             List.of(
                 "env",
                 "SWARMDNS_JAVA_OPTS=-XX:TieredStopAtLevel=1", // they share a machine
                 "SWARMDNS_METRICS_ENABLED=true",
                 "SWARMDNS_METRICS_ADDRESS=" + network.address(number),
                 "SWARMDNS_RATE_LIMIT_ENABLED=true"))
-        .behind(network.inside(number));
+        .wrappedIn(network.execPrefix(number));
   }
 
   /// @param before more variables, then perhaps a command that starts the node
@@ -133,7 +133,7 @@ public final class MonitoredCluster implements AutoCloseable {
     var _ = node.stop();
     node.install(program(number, before));
     node.start();
-    processes.awaitWhole();
+    processes.awaitHealthy();
   }
 
   void restartAll() throws IOException, InterruptedException {
@@ -147,14 +147,14 @@ public final class MonitoredCluster implements AutoCloseable {
     restartAll();
   }
 
-  NodeProcess node(int number) {
+  BenchNode node(int number) {
     return processes.nodes().stream()
         .filter(node -> node.name().equals("n" + number))
         .findFirst()
         .orElseThrow();
   }
 
-  NodeProcess leader() {
+  BenchNode leader() {
     return processes.leader().orElseThrow();
   }
 
@@ -169,10 +169,10 @@ public final class MonitoredCluster implements AutoCloseable {
   /// Runs swarmctl at the first node that runs.
   String ctl(String words) throws IOException, InterruptedException {
     return ctl(
-        processes.nodes().stream().filter(NodeProcess::isRunning).findFirst().orElseThrow(), words);
+        processes.nodes().stream().filter(BenchNode::isRunning).findFirst().orElseThrow(), words);
   }
 
-  String ctl(NodeProcess at, String words) throws IOException, InterruptedException {
+  String ctl(BenchNode at, String words) throws IOException, InterruptedException {
     return run(
         directory,
         install.resolve("bin/swarmctl").toString(),
@@ -181,7 +181,7 @@ public final class MonitoredCluster implements AutoCloseable {
 
   static String run(Path directory, String program, String words)
       throws IOException, InterruptedException {
-    return Tool.run(
+    return ExternalCommand.run(
         directory,
         Stream.concat(Stream.of(program), Stream.of(words.split(" "))).toArray(String[]::new));
   }

@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.swarmdns.bench.swarm.Await;
-import io.swarmdns.bench.swarm.SwarmProcesses;
+import io.swarmdns.bench.swarm.BenchCluster;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class Prometheus implements AutoCloseable {
   /// Starts it, and waits until it has heard all nodes.
   Prometheus(Path directory, List<String> targets) throws IOException, InterruptedException {
     this.directory = directory;
-    SwarmProcesses.empty(directory);
+    BenchCluster.clearDirectory(directory);
     setTargets(targets);
     Files.writeString(
         directory.resolve("prometheus.yml"),
@@ -53,7 +53,7 @@ final class Prometheus implements AutoCloseable {
             .start();
     try {
       Await.until(
-          "Prometheus hears all nodes", SwarmProcesses.PATIENCE, () -> scrapesAll(targets.size()));
+          "Prometheus hears all nodes", BenchCluster.TIMEOUT, () -> scrapesAll(targets.size()));
     } catch (IOException | InterruptedException e) {
       process.destroy();
       throw e;

@@ -19,12 +19,12 @@ public final class Await {
   ///
   /// @param what for the message
   /// @throws IOException when it does not in time
-  public static void until(String what, Duration patience, Condition condition)
+  public static void until(String what, Duration timeout, Condition condition)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.holds()) {
       if (System.nanoTime() > deadline) {
-        throw new IOException("after " + patience.toSeconds() + " s still not so: " + what);
+        throw new IOException("after " + timeout.toSeconds() + " s still not so: " + what);
       }
       Thread.sleep(POLL_MILLIS);
     }

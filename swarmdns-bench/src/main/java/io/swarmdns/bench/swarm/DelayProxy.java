@@ -66,8 +66,8 @@ public final class DelayProxy implements AutoCloseable {
       to.connect(target, CONNECT_MILLIS_MAX);
       from.setTcpNoDelay(true);
       to.setTcpNoDelay(true);
-      pass(from, to);
-      pass(to, from);
+      forward(from, to);
+      forward(to, from);
     } catch (IOException e) {
       close(from);
     } catch (InterruptedException e) {
@@ -76,41 +76,41 @@ public final class DelayProxy implements AutoCloseable {
     }
   }
 
-  private void pass(Socket from, Socket to) {
-    var underWay = new ArrayBlockingQueue<Chunk>(CHUNKS_MAX);
-    Thread.ofVirtual().start(() -> read(from, underWay));
-    Thread.ofVirtual().start(() -> write(to, underWay));
+  private void forward(Socket from, Socket to) {
+    var inFlight = new ArrayBlockingQueue<Chunk>(CHUNKS_MAX);
+    Thread.ofVirtual().start(() -> read(from, inFlight));
+    Thread.ofVirtual().start(() -> write(to, inFlight));
   }
 
-  private void read(Socket from, BlockingQueue<Chunk> underWay) {
+  private void read(Socket from, BlockingQueue<Chunk> inFlight) {
     byte[] buffer = new byte[CHUNK_BYTES];
     try {
       try {
         InputStream in = from.getInputStream();
         for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
-          underWay.put(new Chunk(System.nanoTime() + delayNanos, Arrays.copyOf(buffer, length)));
+          inFlight.put(new Chunk(System.nanoTime() + delayNanos, Arrays.copyOf(buffer, length)));
         }
       } catch (IOException e) {
         // It has ended, one way or the other.
       }
-      underWay.put(new Chunk(System.nanoTime() + delayNanos, END));
+      inFlight.put(new Chunk(System.nanoTime() + delayNanos, END));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static void write(Socket to, BlockingQueue<Chunk> underWay) {
+  private static void write(Socket to, BlockingQueue<Chunk> inFlight) {
     boolean gone = false;
     try {
       while (true) {
-        var chunk = underWay.take();
+        var chunk = inFlight.take();
         TimeUnit.NANOSECONDS.sleep(Math.max(0, chunk.dueNanos - System.nanoTime()));
         if (chunk.bytes.length == 0) {
           close(to);
           return;
         }
         if (!gone) {
-          gone = !written(to, chunk.bytes);
+          gone = !tryWrite(to, chunk.bytes);
         }
       }
     } catch (InterruptedException e) {
@@ -119,7 +119,7 @@ public final class DelayProxy implements AutoCloseable {
     }
   }
 
-  private static boolean written(Socket to, byte[] bytes) {
+  private static boolean tryWrite(Socket to, byte[] bytes) {
     try {
       OutputStream out = to.getOutputStream();
       out.write(bytes);

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The disk of one node fills up while edits go on: that node's data lie on a [SmallDisk]. Later
 /// there is space again, and the node is started anew if it has ended.
-public final class FullDisk implements Blow, AutoCloseable {
+public final class FullDisk implements ClusterFault, AutoCloseable {
   /// How long it stays full.
   private static final long FULL_MILLIS = 3_000;
 
@@ -33,12 +33,12 @@ public final class FullDisk implements Blow, AutoCloseable {
   }
 
   @Override
-  public List<NodeProcess> strike(SwarmProcesses swarm) throws IOException, InterruptedException {
+  public List<BenchNode> inject(BenchCluster cluster) throws IOException, InterruptedException {
     disk.fill();
     TimeUnit.MILLISECONDS.sleep(FULL_MILLIS);
-    var hit = swarm.node(node);
+    var hit = cluster.node(node);
     System.out.println("  " + hit.name() + (hit.isRunning() ? " runs on" : " has ended"));
-    return swarm.nodes().stream().filter(each -> !each.equals(hit)).toList();
+    return cluster.nodes().stream().filter(each -> !each.equals(hit)).toList();
   }
 
   @Override
@@ -47,9 +47,9 @@ public final class FullDisk implements Blow, AutoCloseable {
   }
 
   @Override
-  public void mend(SwarmProcesses swarm) throws IOException, InterruptedException {
+  public void repair(BenchCluster cluster) throws IOException, InterruptedException {
     disk.free();
-    var hit = swarm.node(node);
+    var hit = cluster.node(node);
     if (!hit.isRunning()) {
       System.out.println("  " + hit.name() + " had ended with " + hit.exitCode());
       hit.start();

@@ -26,10 +26,10 @@ import java.util.stream.IntStream;
 /// @param records in each, roughly
 public record HostedZones(int count, int records) {
   private static final int ZONES_PER_EDIT = 50;
-  private static final int EDITS_AT_ONCE = 50;
+  private static final int CONCURRENT_EDITS = 50;
   private static final int RECORDS_PER_HOST = 4;
   private static final int APEX_RECORDS = 4;
-  private static final int ASKED_AT_ONCE = 2_000;
+  private static final int QUERY_BATCH_SIZE = 2_000;
   private static final int ADDRESS_BYTES = 4;
   private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(300);
 
@@ -73,23 +73,23 @@ public record HostedZones(int count, int records) {
   }
 
   /// Creates them all in a swarm.
-  public void create(SwarmProcesses swarm) throws IOException, InterruptedException {
+  public void create(BenchCluster cluster) throws IOException, InterruptedException {
     for (int from = 0; from < count; from += ZONES_PER_EDIT) {
       var texts = new LinkedHashMap<String, String>();
       for (int zone = from; zone < Math.min(from + ZONES_PER_EDIT, count); zone++) {
         texts.put(origin(zone), text(zone, 0));
       }
-      swarm.edit(RecordEdits.create(texts));
+      cluster.edit(RecordEdits.create(texts));
     }
   }
 
   /// Gives the first host of some zones its next address, many at a time.
-  public void edit(NodeProcess node, List<Integer> zones) throws IOException, InterruptedException {
-    for (int from = 0; from < zones.size(); from += EDITS_AT_ONCE) {
-      var edits = new ArrayList<Future<Outcome.Done>>();
+  public void edit(BenchNode node, List<Integer> zones) throws IOException, InterruptedException {
+    for (int from = 0; from < zones.size(); from += CONCURRENT_EDITS) {
+      var edits = new ArrayList<Future<AttemptResult.Done>>();
       try (var writers = Executors.newVirtualThreadPerTaskExecutor()) {
-        for (int zone : zones.subList(from, Math.min(from + EDITS_AT_ONCE, zones.size()))) {
-          var client = new RetryingClient(List.of(node.admin()), SwarmProcesses.PATIENCE);
+        for (int zone : zones.subList(from, Math.min(from + CONCURRENT_EDITS, zones.size()))) {
+          var client = new RetryingClient(List.of(node.admin()), BenchCluster.TIMEOUT);
           var edit = RecordEdits.address(origin(zone), "h0", address(zone, 1), Wait.COMMITTED);
           edits.add(writers.submit(() -> client.submit(edit)));
         }
@@ -118,8 +118,8 @@ public record HostedZones(int count, int records) {
   public int answered(InetSocketAddress server, List<Integer> zones) throws IOException {
     int right = 0;
     try (var client = new UdpClient(server, ANSWER_TIMEOUT, 1)) {
-      for (int from = 0; from < zones.size(); from += ASKED_AT_ONCE) {
-        var asked = zones.subList(from, Math.min(from + ASKED_AT_ONCE, zones.size()));
+      for (int from = 0; from < zones.size(); from += QUERY_BATCH_SIZE) {
+        var asked = zones.subList(from, Math.min(from + QUERY_BATCH_SIZE, zones.size()));
         var answers = client.ask(asked.stream().map(this::question).toList());
         for (int i = 0; i < asked.size(); i++) {
           byte[] answer = answers.get(i).orElse(new byte[ADDRESS_BYTES]);
@@ -147,7 +147,7 @@ public record HostedZones(int count, int records) {
   }
 
   /// So many of them, at equal distances.
-  public List<Integer> some(int wanted) {
+  public List<Integer> sample(int wanted) {
     var some = new ArrayList<Integer>();
     for (int i = 0; i < wanted; i++) {
       some.add((int) ((long) i * count / wanted));

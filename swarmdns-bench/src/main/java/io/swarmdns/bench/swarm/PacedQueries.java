@@ -37,16 +37,16 @@ public final class PacedQueries implements AutoCloseable {
   private final AtomicLongArray due = new AtomicLongArray(IDS);
 
   /// By id: what the query counts for. Written before [#due], read after it.
-  private final Tally[] tallies = new Tally[IDS];
+  private final PhaseCounters[] tallies = new PhaseCounters[IDS];
 
-  private final List<Tally> phases = new ArrayList<>(List.of(new Tally()));
+  private final List<PhaseCounters> phases = new ArrayList<>(List.of(new PhaseCounters()));
   private final Thread sender;
   private final Thread receiver;
-  private volatile Tally phase = phases.getFirst();
+  private volatile PhaseCounters phase = phases.getFirst();
   private volatile boolean ended;
 
   /// What is counted of a phase; each counter by one thread.
-  private static final class Tally {
+  private static final class PhaseCounters {
     private final Histogram nanos = new Histogram(TimeUnit.SECONDS.toNanos(10), 3);
     private long sent;
     private long refused;
@@ -98,7 +98,7 @@ public final class PacedQueries implements AutoCloseable {
     var channel = DatagramChannel.open();
     channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);
     channel.connect(server);
-    var messages = origins.stream().map(NodeProcess::soaQuery).toList();
+    var messages = origins.stream().map(BenchNode::soaQuery).toList();
     var queries = new PacedQueries(channel, messages, perSecond);
     queries.receiver.start();
     queries.sender.start();
@@ -135,7 +135,7 @@ public final class PacedQueries implements AutoCloseable {
       message.clear();
       try {
         if (channel.read(message) >= 4) {
-          take(message.flip());
+          handleResponse(message.flip());
         }
       } catch (PortUnreachableException e) {
         // Told by the system that nobody listens.
@@ -149,7 +149,7 @@ public final class PacedQueries implements AutoCloseable {
     }
   }
 
-  private void take(ByteBuffer message) {
+  private void handleResponse(ByteBuffer message) {
     int id = message.getShort(0) & 0xffff;
     long begun = due.getAndSet(id, ANSWERED);
     long nanos = System.nanoTime() - begun;
@@ -166,7 +166,7 @@ public final class PacedQueries implements AutoCloseable {
 
   /// Begins another phase: queries sent from now on are counted by themselves.
   public void nextPhase() {
-    var next = new Tally();
+    var next = new PhaseCounters();
     phases.add(next);
     phase = next;
   }

@@ -28,14 +28,14 @@ public record PlacedZones(
   ///
   /// @param directory for the zones' texts
   /// @throws IOException when that does not come about
-  public static PlacedZones make(
-      SwarmProcesses swarm, int groups, int copies, int zones, Path directory)
+  public static PlacedZones create(
+      BenchCluster cluster, int groups, int copies, int zones, Path directory)
       throws IOException, StatusException, InterruptedException {
-    var admin = swarm.node(0).admin();
+    var admin = cluster.node(0).admin();
     admin.spread(groups, copies);
     Await.until(
         groups + " placement groups are on their nodes",
-        SwarmProcesses.PATIENCE,
+        BenchCluster.TIMEOUT,
         () -> arePlaced(admin, groups, copies));
     var origins = new ArrayList<String>();
     var groupOf = new HashMap<String, Integer>();
@@ -50,7 +50,7 @@ public record PlacedZones(
     var byNumber = new HashMap<Integer, GroupInfo>();
     admin.groups().forEach(group -> byNumber.put(group.getGroup(), group));
     var made = new PlacedZones(origins, groupOf, byNumber);
-    made.awaitAnswers(swarm);
+    made.awaitAnswers(cluster);
     return made;
   }
 
@@ -67,7 +67,7 @@ public record PlacedZones(
   }
 
   /// Whether all placement groups take edits and are on the nodes they are to be on.
-  public static boolean arePlaced(NodeAdmin admin, int count, int copies) {
+  public static boolean arePlaced(BenchAdminClient admin, int count, int copies) {
     try {
       var groups = admin.groups();
       return groups.size() == count + 1
@@ -87,7 +87,7 @@ public record PlacedZones(
   public static Path writeQueries(List<String> origins, Path file) throws IOException {
     try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
       for (String origin : origins) {
-        byte[] query = NodeProcess.soaQuery(origin);
+        byte[] query = BenchNode.soaQuery(origin);
         out.writeShort(query.length);
         out.writeByte(0); // NOERROR
         out.writeByte(EXPECTED);
@@ -98,19 +98,19 @@ public record PlacedZones(
   }
 
   /// Waits until every node answers for every zone, its own or not.
-  public void awaitAnswers(SwarmProcesses swarm) throws IOException, InterruptedException {
-    for (NodeProcess node : swarm.nodes()) {
+  public void awaitAnswers(BenchCluster cluster) throws IOException, InterruptedException {
+    for (BenchNode node : cluster.nodes()) {
       for (String origin : origins) {
         Await.until(
             node.name() + " answers for " + origin,
-            SwarmProcesses.PATIENCE,
+            BenchCluster.TIMEOUT,
             () -> node.answers(origin));
       }
     }
   }
 
   /// The zones that a node has itself, or those that it has not.
-  public List<String> at(NodeProcess node, boolean held) {
+  public List<String> at(BenchNode node, boolean held) {
     return origins.stream()
         .filter(origin ->
             requireNonNull(groups.get(groupOf.get(origin))).getNodesList().stream()

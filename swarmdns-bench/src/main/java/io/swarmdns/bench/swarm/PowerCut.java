@@ -12,7 +12,7 @@ import java.util.List;
 /// processes are killed, and it is mounted again.
 ///
 /// What it does not show: disks that lose what they said was synced. For root on Linux.
-public final class PowerCut implements Blow, AutoCloseable {
+public final class PowerCut implements ClusterFault, AutoCloseable {
   private static final String SIZE = "768M";
 
   private final Path program;
@@ -24,7 +24,7 @@ public final class PowerCut implements Blow, AutoCloseable {
   }
 
   /// Whether this machine can do it; empty when it can, otherwise why not.
-  public static java.util.Optional<String> missing() {
+  public static java.util.Optional<String> missingPrerequisite() {
     if (!"root".equals(System.getProperty("user.name"))) {
       return java.util.Optional.of("power cuts need root: file systems are mounted");
     }
@@ -35,7 +35,7 @@ public final class PowerCut implements Blow, AutoCloseable {
   }
 
   /// The same node with its data on a file system of its own.
-  public NodeHome onItsOwnDisk(NodeHome home) throws IOException, InterruptedException {
+  public BenchNodeConfig withLoopDisk(BenchNodeConfig home) throws IOException, InterruptedException {
     Path mount = home.directory().resolveSibling(home.name() + "-disk").toAbsolutePath();
     Path image = image(mount);
     Files.createDirectories(mount);
@@ -56,12 +56,12 @@ public final class PowerCut implements Blow, AutoCloseable {
   }
 
   @Override
-  public List<NodeProcess> strike(SwarmProcesses swarm) throws IOException, InterruptedException {
+  public List<BenchNode> inject(BenchCluster cluster) throws IOException, InterruptedException {
     var command = new ArrayList<String>();
     command.add(program.toString());
     mounts.forEach(mount -> command.add(mount.toString()));
     run(command.toArray(String[]::new));
-    for (NodeProcess node : swarm.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       node.kill();
     }
     return List.of();
@@ -73,12 +73,12 @@ public final class PowerCut implements Blow, AutoCloseable {
   }
 
   @Override
-  public void mend(SwarmProcesses swarm) throws IOException, InterruptedException {
+  public void repair(BenchCluster cluster) throws IOException, InterruptedException {
     for (Path mount : mounts) {
       run("umount", mount.toString());
       mount(mount);
     }
-    for (NodeProcess node : swarm.nodes()) {
+    for (BenchNode node : cluster.nodes()) {
       node.start();
     }
   }

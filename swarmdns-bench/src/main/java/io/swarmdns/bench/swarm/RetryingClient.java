@@ -11,33 +11,33 @@ public final class RetryingClient {
   private static final long ATTEMPT_MILLIS = 3_000;
   private static final long PAUSE_MILLIS = 20;
 
-  private final List<NodeAdmin> nodes;
-  private final Duration patience;
+  private final List<BenchAdminClient> nodes;
+  private final Duration timeout;
   private int next;
 
   /// @param nodes asked in this order, beginning with the one that answered last
-  /// @param patience for one edit
-  public RetryingClient(List<NodeAdmin> nodes, Duration patience) {
+  /// @param timeout for one edit
+  public RetryingClient(List<BenchAdminClient> nodes, Duration timeout) {
     this.nodes = List.copyOf(nodes);
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /// Sends the edit until it is done.
   ///
   /// @throws IOException when it is refused for good, or not known after all the patience
-  public Outcome.Done submit(EditRequest request) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
+  public AttemptResult.Done submit(EditRequest request) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
-      var outcome = Attempt.at(nodes.get(next), request, ATTEMPT_MILLIS);
+      var outcome = EditAttempt.send(nodes.get(next), request, ATTEMPT_MILLIS);
       switch (outcome) {
-        case Outcome.Done done -> {
+        case AttemptResult.Done done -> {
           return done;
         }
-        case Outcome.Declined declined when !declined.passes() ->
+        case AttemptResult.Rejected declined when !declined.isTransient() ->
             throw new IOException("refused: " + declined.refused());
-        case Outcome.Declined _, Outcome.Unknown _ -> {
+        case AttemptResult.Rejected _, AttemptResult.Unknown _ -> {
           if (System.nanoTime() > deadline) {
-            throw new IOException("no outcome after " + patience + ", at last: " + outcome);
+            throw new IOException("no outcome after " + timeout + ", at last: " + outcome);
           }
           next = (next + 1) % nodes.size();
           Thread.sleep(PAUSE_MILLIS);

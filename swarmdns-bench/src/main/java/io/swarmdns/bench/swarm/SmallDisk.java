@@ -64,7 +64,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   private static void run(String... command) throws IOException, InterruptedException {
-    var _ = Tool.run(Path.of("."), command);
+    var _ = ExternalCommand.run(Path.of("."), command);
   }
 
   /// Unmounts it; the node has ended, or its files vanish when it does.

@@ -13,27 +13,27 @@ import org.HdrHistogram.Histogram;
 public final class SteadyEdits implements AutoCloseable {
   private static final int WRITERS = 10;
   private static final int NAMES = 100;
-  private static final long PATIENCE_MILLIS = 20_000;
+  private static final long TIMEOUT_MILLIS = 20_000;
   private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-  private final NodeAdmin admin;
+  private final BenchAdminClient admin;
   private final List<Thread> threads = new ArrayList<>();
   private final Histogram nanos = new ConcurrentHistogram(NANOS_MAX, 3);
   private final AtomicLong failed = new AtomicLong();
   private volatile boolean ended;
 
   /// What was measured. Times until an edit is durable on a majority.
-  public record Figures(long edits, long failed, double p50Millis, double p99Millis) {}
+  public record Result(long edits, long failed, double p50Millis, double p99Millis) {}
 
-  private SteadyEdits(NodeAdmin admin) {
+  private SteadyEdits(BenchAdminClient admin) {
     this.admin = admin;
   }
 
   /// Begins to edit.
   ///
   /// @param perSecond edits a second, in all, a multiple of 10
-  public static SteadyEdits start(NodeProcess node, String origin, int perSecond) {
-    var edits = new SteadyEdits(node.anotherAdmin());
+  public static SteadyEdits start(BenchNode node, String origin, int perSecond) {
+    var edits = new SteadyEdits(node.newAdminClient());
     long interval = TimeUnit.SECONDS.toNanos(WRITERS) / perSecond;
     for (int i = 0; i < WRITERS; i++) {
       String prefix = "e" + i + "-";
@@ -53,9 +53,9 @@ public final class SteadyEdits implements AutoCloseable {
           TimeUnit.NANOSECONDS.sleep(left);
         }
         var request = RecordEdits.address(origin, prefix + i % NAMES, i, Wait.COMMITTED);
-        switch (Attempt.at(admin, request, PATIENCE_MILLIS)) {
-          case Outcome.Done done -> nanos.recordValue(Math.min(NANOS_MAX, done.committedNanos()));
-          case Outcome.Declined _, Outcome.Unknown _ -> failed.incrementAndGet();
+        switch (EditAttempt.send(admin, request, TIMEOUT_MILLIS)) {
+          case AttemptResult.Done done -> nanos.recordValue(Math.min(NANOS_MAX, done.committedNanos()));
+          case AttemptResult.Rejected _, AttemptResult.Unknown _ -> failed.incrementAndGet();
         }
         // Late ones are not made up for: a swarm that stood still is not flooded after it.
         due = Math.max(due + intervalNanos, System.nanoTime() - intervalNanos);
@@ -66,13 +66,13 @@ public final class SteadyEdits implements AutoCloseable {
   }
 
   /// Ends, when the edits under way have ended, and tells.
-  public Figures end() throws InterruptedException {
+  public Result end() throws InterruptedException {
     ended = true;
     for (Thread thread : threads) {
       thread.join();
     }
     close();
-    return new Figures(
+    return new Result(
         nanos.getTotalCount(),
         failed.get(),
         nanos.getValueAtPercentile(50) / 1e6,

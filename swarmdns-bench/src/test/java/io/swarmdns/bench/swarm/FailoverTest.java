@@ -15,41 +15,41 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FailoverTest {
   private static final int ROUNDS = Integer.getInteger("failover.rounds", 1);
-  private static final NodeHome.Ports PORTS = new NodeHome.Ports(5300, 7530);
+  private static final BenchNodeConfig.Ports PORTS = new BenchNodeConfig.Ports(5300, 7530);
 
   @TempDir Path directory;
 
   @Test
   void killingTheLeaderLosesNoAcknowledgedEditAndDoublesNone() throws Exception {
-    try (var swarm = SwarmProcesses.found(program(), homes())) {
+    try (var cluster = BenchCluster.create(program(), homes())) {
       for (int round = 1; round <= ROUNDS; round++) {
         try {
-          var outcome = BlowRound.run(swarm, new Blow.LeaderKill(), round);
+          var outcome = ClusterFaultRound.run(cluster, new ClusterFault.LeaderKill(), round);
           System.out.println("round " + round + ": " + outcome);
           assertTrue(outcome.edits() > 0, "nothing was edited");
           assertEquals(0, outcome.lostEdits());
           assertEquals(0, outcome.doubledEdits());
           assertEquals(List.of(), outcome.problems());
         } catch (IOException e) {
-          throw new IOException("round " + round + ":\n" + swarm.logTails(), e);
+          throw new IOException("round " + round + ":\n" + cluster.logTails(), e);
         }
       }
     }
   }
 
   /// Uses the AOT cache if `scripts/test` has installed the distribution.
-  private static Program program() {
+  private static NodeLauncher program() {
     var install = System.getProperty("swarmdns.install");
     return install == null
-        ? Program.onClassPath()
-        : Program.installed(Path.of(install))
-            .behind(List.of("env", "SWARMDNS_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
+        ? NodeLauncher.onClassPath()
+        : NodeLauncher.installed(Path.of(install))
+            .wrappedIn(List.of("env", "SWARMDNS_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
   }
 
   /// Addresses of its own in 127.0.0.0/8, so that tests at the same time do not meet.
-  private List<NodeHome> homes() {
+  private List<BenchNodeConfig> homes() {
     var random = ThreadLocalRandom.current();
     String prefix = "127.%d.%d.1".formatted(random.nextInt(64, 128), random.nextInt(256));
-    return SwarmProcesses.homes(3, prefix, PORTS, directory);
+    return BenchCluster.homes(3, prefix, PORTS, directory);
   }
 }

@@ -19,31 +19,31 @@ import org.jspecify.annotations.Nullable;
 /// One node: its home, the process that runs it now, if any, and a connection to its admin service.
 ///
 /// For one thread, but [#admin] for any.
-public final class NodeProcess implements AutoCloseable {
+public final class BenchNode implements AutoCloseable {
   private static final Duration STOP_MAX = Duration.ofSeconds(20);
   private static final Duration COMMAND_MAX = Duration.ofMinutes(2);
   private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(500);
   private static final int LOG_TAIL_CHARACTERS = 6_000;
   private static final int HEADER_BYTES = 12;
 
-  private final NodeHome home;
-  private final NodeAdmin admin;
-  private Program program;
+  private final BenchNodeConfig home;
+  private final BenchAdminClient admin;
+  private NodeLauncher program;
   private @Nullable Process process;
 
-  NodeProcess(Program program, NodeHome home) throws IOException {
+  BenchNode(NodeLauncher program, BenchNodeConfig home) throws IOException {
     this.program = program;
     this.home = home;
     home.writeConfiguration();
-    admin = new NodeAdmin(home.adminSocket());
+    admin = new BenchAdminClient(home.adminSocket());
   }
 
   /// A node that is in no swarm.
-  public static NodeProcess alone(Program program, NodeHome home) throws IOException {
-    return new NodeProcess(program, home);
+  public static BenchNode standalone(NodeLauncher program, BenchNodeConfig home) throws IOException {
+    return new BenchNode(program, home);
   }
 
-  public NodeHome home() {
+  public BenchNodeConfig home() {
     return home;
   }
 
@@ -51,13 +51,13 @@ public final class NodeProcess implements AutoCloseable {
     return home.name();
   }
 
-  public NodeAdmin admin() {
+  public BenchAdminClient admin() {
     return admin;
   }
 
   /// A connection of one's own, to be closed by whoever asks for it.
-  public NodeAdmin anotherAdmin() {
-    return new NodeAdmin(home.adminSocket());
+  public BenchAdminClient newAdminClient() {
+    return new BenchAdminClient(home.adminSocket());
   }
 
   /// Runs a command of `swarmdnsd` that ends by itself, such as `init`.
@@ -83,7 +83,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /// Founds a swarm with this node as its first: `init`.
-  public void found() throws IOException, InterruptedException {
+  public void initCluster() throws IOException, InterruptedException {
     var unused =
         command(
             "init",
@@ -112,7 +112,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /// Takes another program from the next start on.
-  public void install(Program other) {
+  public void install(NodeLauncher other) {
     program = other;
   }
 
@@ -204,7 +204,7 @@ public final class NodeProcess implements AutoCloseable {
               node.getMetadata().getName().equals(name())
                   && node.getMetadata().getPhase() == io.swarmdns.proto.Phase.READY);
     } catch (StatusException e) {
-      admin.connectAnew();
+      admin.resetBackoff();
       return false;
     }
   }

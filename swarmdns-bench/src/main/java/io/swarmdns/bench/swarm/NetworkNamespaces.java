@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /// A network of this machine's own: a network namespace for each node, all on one bridge, on which
 /// this machine has an address too. Traffic between nodes can be cut; that between them and this
 /// machine stays. For root on Linux.
-public final class Namespaces implements AutoCloseable {
+public final class NetworkNamespaces implements AutoCloseable {
   private static final String NETWORKS = "10.213.";
   private static final int NETWORKS_MAX = 250;
   private static final int HOST = 254;
@@ -28,13 +28,13 @@ public final class Namespaces implements AutoCloseable {
     BOTH
   }
 
-  private Namespaces(int network, int count) {
+  private NetworkNamespaces(int network, int count) {
     this.network = network;
     this.count = count;
   }
 
   /// What this machine lacks for it, empty when nothing.
-  public static Optional<String> missing() {
+  public static Optional<String> missingPrerequisite() {
     if (!"root".equals(System.getProperty("user.name"))) {
       return Optional.of("network namespaces need root");
     }
@@ -47,10 +47,10 @@ public final class Namespaces implements AutoCloseable {
   }
 
   /// Makes the network for so many nodes.
-  public static Namespaces make(int count) throws IOException, InterruptedException {
-    var made = new Namespaces(freeNetwork(), count);
+  public static NetworkNamespaces create(int count) throws IOException, InterruptedException {
+    var made = new NetworkNamespaces(freeNetwork(), count);
     try {
-      made.makeAll();
+      made.createAll();
       return made;
     } catch (IOException | InterruptedException e) {
       made.close();
@@ -73,7 +73,7 @@ public final class Namespaces implements AutoCloseable {
     }
   }
 
-  private void makeAll() throws IOException, InterruptedException {
+  private void createAll() throws IOException, InterruptedException {
     run("ip", "addr", "add", address(HOST) + "/24", "dev", bridge());
     run("ip", "link", "set", bridge(), "up");
     for (int i = 1; i <= count; i++) {
@@ -91,9 +91,9 @@ public final class Namespaces implements AutoCloseable {
           "netns",
           namespace(i));
       run("ip", "link", "set", port(i), "master", bridge(), "up");
-      in(i, "ip", "addr", "add", address(i) + "/24", "dev", "eth0");
-      in(i, "ip", "link", "set", "eth0", "up");
-      in(i, "ip", "link", "set", "lo", "up");
+      runIn(i, "ip", "addr", "add", address(i) + "/24", "dev", "eth0");
+      runIn(i, "ip", "link", "set", "eth0", "up");
+      runIn(i, "ip", "link", "set", "lo", "up");
     }
   }
 
@@ -124,26 +124,26 @@ public final class Namespaces implements AutoCloseable {
   }
 
   /// What a command is put behind to run in a node's namespace.
-  public List<String> inside(int node) {
+  public List<String> execPrefix(int node) {
     return List.of("ip", "netns", "exec", namespace(node));
   }
 
   /// Runs a command in a node's namespace.
-  public void in(int node, String... command) throws IOException, InterruptedException {
-    var all = new ArrayList<>(inside(node));
+  public void runIn(int node, String... command) throws IOException, InterruptedException {
+    var all = new ArrayList<>(execPrefix(node));
     all.addAll(Arrays.asList(command));
     run(all.toArray(String[]::new));
   }
 
   /// Drops what goes between a node and the others.
-  public void cut(int node, Direction direction) throws IOException, InterruptedException {
+  public void partition(int node, Direction direction) throws IOException, InterruptedException {
     drop(node, direction, "");
   }
 
   /// Drops a part of the packets between a node and the others, each way.
   ///
   /// @param percent of the packets
-  public void lose(int node, int percent) throws IOException, InterruptedException {
+  public void dropPackets(int node, int percent) throws IOException, InterruptedException {
     drop(node, Direction.IN, "numgen random mod 100 < " + percent + " ");
   }
 
@@ -166,16 +166,16 @@ public final class Namespaces implements AutoCloseable {
       rules.append(set).append(condition).append("drop; }\n");
     }
     heal(node);
-    in(node, "nft", rules.append('}').toString());
+    runIn(node, "nft", rules.append('}').toString());
   }
 
   /// Lets all of a node's traffic through again.
   public void heal(int node) throws IOException, InterruptedException {
-    in(node, "nft", "table ip swarm {}; delete table ip swarm");
+    runIn(node, "nft", "table ip swarm {}; delete table ip swarm");
   }
 
   private static void run(String... command) throws IOException, InterruptedException {
-    var _ = Tool.run(Path.of("."), command);
+    var _ = ExternalCommand.run(Path.of("."), command);
   }
 
   /// Takes it all away. Processes in it should have ended.

@@ -13,10 +13,10 @@ import java.nio.file.Path;
 /// @param ports of the node
 /// @param directory of its own
 /// @param data its data directory, perhaps on a file system of its own
-/// @param more what the configuration says beside: more lines of its last section, `swarm`, then
+/// @param extraConfig what the configuration says beside: more lines of its last section, `swarm`, then
 ///   other sections; may be empty
-public record NodeHome(
-    String name, String host, String bind, Ports ports, Path directory, Path data, String more) {
+public record BenchNodeConfig(
+    String name, String host, String bind, Ports ports, Path directory, Path data, String extraConfig) {
   /// Longest path that a Unix socket may have, with its end.
   private static final int SOCKET_PATH_MAX = 107;
 
@@ -24,7 +24,7 @@ public record NodeHome(
   /// @param control the first of three TCP ports
   public record Ports(int dns, int control) {}
 
-  public NodeHome {
+  public BenchNodeConfig {
     directory = directory.toAbsolutePath();
     data = data.toAbsolutePath();
     if (directory.resolve("a.sock").toString().length() > SOCKET_PATH_MAX) {
@@ -33,18 +33,18 @@ public record NodeHome(
   }
 
   /// A node whose data lie below its directory.
-  public static NodeHome of(String name, String host, Ports ports, Path directory) {
-    return new NodeHome(name, host, host, ports, directory, directory.resolve("data"), "");
+  public static BenchNodeConfig of(String name, String host, Ports ports, Path directory) {
+    return new BenchNodeConfig(name, host, host, ports, directory, directory.resolve("data"), "");
   }
 
   /// The same node with more configuration.
-  public NodeHome withMore(String text) {
-    return new NodeHome(name, host, bind, ports, directory, data, more + text);
+  public BenchNodeConfig withExtraConfig(String text) {
+    return new BenchNodeConfig(name, host, bind, ports, directory, data, extraConfig + text);
   }
 
   /// The same node with another data directory.
-  public NodeHome withData(Path other) {
-    return new NodeHome(name, host, bind, ports, directory, other, more);
+  public BenchNodeConfig withData(Path other) {
+    return new BenchNodeConfig(name, host, bind, ports, directory, other, extraConfig);
   }
 
   public Path configuration() {
@@ -92,6 +92,6 @@ public record NodeHome(
         %s\
         """
             .formatted(
-                name, data, bind, ports.dns(), host, bind, ports.control(), adminSocket(), more));
+                name, data, bind, ports.dns(), host, bind, ports.control(), adminSocket(), extraConfig));
   }
 }

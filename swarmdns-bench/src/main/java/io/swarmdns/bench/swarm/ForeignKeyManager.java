@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A key that is shown to any server, whomever that says it trusts: the JDK's own would keep it
 /// back.
-final class ForeignKey extends X509ExtendedKeyManager {
+final class ForeignKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "foreign";
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\\s]+)-----END");
@@ -30,13 +30,13 @@ final class ForeignKey extends X509ExtendedKeyManager {
   private final PrivateKey key;
   private final List<X509Certificate> chain;
 
-  private ForeignKey(PrivateKey key, List<X509Certificate> chain) {
+  private ForeignKeyManager(PrivateKey key, List<X509Certificate> chain) {
     this.key = key;
     this.chain = List.copyOf(chain);
   }
 
   /// Reads a PEM file with a private key (PKCS #8) and certificates, the key's own first.
-  static ForeignKey read(Path file) throws IOException, GeneralSecurityException {
+  static ForeignKeyManager read(Path file) throws IOException, GeneralSecurityException {
     byte[] keyBytes = {};
     var chain = new ArrayList<X509Certificate>();
     var blocks = BLOCK.matcher(Files.readString(file));
@@ -57,7 +57,7 @@ final class ForeignKey extends X509ExtendedKeyManager {
     PrivateKey key =
         KeyFactory.getInstance(chain.getFirst().getPublicKey().getAlgorithm())
             .generatePrivate(new PKCS8EncodedKeySpec(keyBytes));
-    return new ForeignKey(key, chain);
+    return new ForeignKeyManager(key, chain);
   }
 
   @Override

@@ -7,19 +7,19 @@ import java.util.List;
 /// How `swarmdnsd` is started.
 ///
 /// @param command to which its arguments are appended
-public record Program(List<String> command) {
-  public Program {
+public record NodeLauncher(List<String> command) {
+  public NodeLauncher {
     command = List.copyOf(command);
   }
 
   /// The launcher of an unpacked archive.
-  public static Program installed(Path install) {
-    return new Program(List.of(install.resolve("bin/swarmdnsd").toString()));
+  public static NodeLauncher installed(Path install) {
+    return new NodeLauncher(List.of(install.resolve("bin/swarmdnsd").toString()));
   }
 
   /// The classes that this JVM runs with, with the flags of the launcher: for tests.
-  public static Program onClassPath() {
-    return new Program(
+  public static NodeLauncher onClassPath() {
+    return new NodeLauncher(
         List.of(
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
             "--sun-misc-unsafe-memory-access=allow",
@@ -34,10 +34,10 @@ public record Program(List<String> command) {
   }
 
   /// The same behind another command, such as `ip netns exec NAME`.
-  public Program behind(List<String> wrapper) {
+  public NodeLauncher wrappedIn(List<String> wrapper) {
     var all = new ArrayList<>(wrapper);
     all.addAll(command);
-    return new Program(all);
+    return new NodeLauncher(all);
   }
 
   List<String> with(List<String> arguments) {

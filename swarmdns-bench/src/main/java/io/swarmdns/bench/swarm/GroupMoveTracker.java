@@ -20,25 +20,25 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Sees placement groups move to other nodes, and how long and how much that is.
-public final class GroupMoves {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+public final class GroupMoveTracker {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /// Without a change for so long, there will be none: groups move one after the other.
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final int PIECE_BYTES = 64 << 10;
 
-  private final SwarmProcesses swarm;
+  private final BenchCluster cluster;
   private final int groups;
   private final int copies;
   private Map<Integer, Set<String>> holders;
 
   /// Takes down who has what, before anything happens.
-  public GroupMoves(SwarmProcesses swarm, int groups, int copies) throws StatusException {
-    this.swarm = swarm;
+  public GroupMoveTracker(BenchCluster cluster, int groups, int copies) throws StatusException {
+    this.cluster = cluster;
     this.groups = groups;
     this.copies = copies;
-    holders = holders(swarm.node(0).admin().groups());
+    holders = holders(cluster.node(0).admin().groups());
   }
 
   /// What has moved.
@@ -52,10 +52,10 @@ public final class GroupMoves {
   ///
   /// @param begunNanos when what makes them move began
   public Moved await(long begunNanos) throws IOException, InterruptedException, StatusException {
-    var admin = swarm.node(0).admin();
+    var admin = cluster.node(0).admin();
     long settled = 0;
     Map<Integer, Set<String>> seen = Map.of();
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (settled == 0 || System.nanoTime() - settled < QUIET_NANOS) {
       if (System.nanoTime() > deadline) {
         throw new IOException("groups are not where they belong: " + admin.groups());
@@ -93,7 +93,7 @@ public final class GroupMoves {
   /// What a node has on its disk of a group: its state, its log, or both.
   private long bytes(String name, int group) throws IOException {
     var node =
-        swarm.nodes().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+        cluster.nodes().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
     long[] bytes = {0};
     try (var directories =
         Files.newDirectoryStream(node.home().data().resolve("groups"), group + ".*")) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Runs programs to their end.
-public final class Tool {
-  private Tool() {}
+public final class ExternalCommand {
+  private ExternalCommand() {}
 
   /// Runs the command in a directory and returns what it printed.
   ///

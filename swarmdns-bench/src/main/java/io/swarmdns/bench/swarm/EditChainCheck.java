@@ -13,52 +13,52 @@ import java.util.stream.IntStream;
 ///
 /// @param lost acknowledged steps whose record is not there
 /// @param doubled requests that the zone's history has more than once
-public record StepCheck(int lost, int doubled) {
+public record EditChainCheck(int lost, int doubled) {
   /// Looks at the zone that a writer has ended with.
   ///
   /// @throws IOException when the node does not say
-  public static StepCheck at(NodeProcess node, StepWriter writer)
+  public static EditChainCheck at(BenchNode node, EditChainWriter writer)
       throws IOException, InterruptedException {
     try {
       var owners = owners(node.admin().text(writer.origin()));
       int lost = 0;
       for (int step = 1; step <= writer.steps(); step++) {
-        if (!owners.contains(RecordEdits.owner(StepWriter.CHAIN, step))) {
+        if (!owners.contains(RecordEdits.owner(EditChainWriter.CHAIN, step))) {
           lost++;
         }
       }
-      return new StepCheck(lost, doubled(node, writer));
+      return new EditChainCheck(lost, doubled(node, writer));
     } catch (StatusException e) {
       throw new IOException(node.name() + " does not show " + writer.origin(), e);
     }
   }
 
   /// Whether a node has exactly the first steps of the chain in a zone.
-  public static boolean isChain(NodeProcess node, String origin, int steps)
+  public static boolean isChain(BenchNode node, String origin, int steps)
       throws IOException, InterruptedException {
     try {
       var owners = owners(node.admin().text(origin));
       return IntStream.rangeClosed(1, steps)
-          .allMatch(step -> owners.contains(RecordEdits.owner(StepWriter.CHAIN, step)));
+          .allMatch(step -> owners.contains(RecordEdits.owner(EditChainWriter.CHAIN, step)));
     } catch (StatusException e) {
       throw new IOException(node.name() + " does not show " + origin, e);
     }
   }
 
   /// Steps that a node has of the chain in a zone.
-  public static int stepsAt(NodeProcess node, String origin)
+  public static int stepsAt(BenchNode node, String origin)
       throws IOException, InterruptedException {
     try {
       return (int)
           owners(node.admin().text(origin)).stream()
-              .filter(owner -> owner.matches(StepWriter.CHAIN + "-[0-9]+"))
+              .filter(owner -> owner.matches(EditChainWriter.CHAIN + "-[0-9]+"))
               .count();
     } catch (StatusException e) {
       throw new IOException(node.name() + " does not show " + origin, e);
     }
   }
 
-  private static int doubled(NodeProcess node, StepWriter writer) throws StatusException {
+  private static int doubled(BenchNode node, EditChainWriter writer) throws StatusException {
     Set<ByteString> seen = new HashSet<>();
     int doubled = 0;
     for (HistoryEntry entry : node.admin().history(writer.origin())) {
@@ -77,7 +77,7 @@ public record StepCheck(int lost, int doubled) {
         .collect(Collectors.toSet());
   }
 
-  StepCheck plus(StepCheck other) {
-    return new StepCheck(lost + other.lost, doubled + other.doubled);
+  EditChainCheck plus(EditChainCheck other) {
+    return new EditChainCheck(lost + other.lost, doubled + other.doubled);
   }
 }

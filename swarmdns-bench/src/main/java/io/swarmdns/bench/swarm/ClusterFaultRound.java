@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// afterwards.
 ///
 /// Writers make chains of steps, each in its own zone, from clients that know all nodes.
-public final class BlowRound {
+public final class ClusterFaultRound {
   private static final int WRITERS = 8;
   private static final int PACE_MILLIS = 20;
   private static final int QUERIES_PER_SECOND = 500;
@@ -24,8 +24,8 @@ public final class BlowRound {
   /// How long edits go on once they are possible again.
   private static final long AFTER_MILLIS = 1_500;
 
-  private final SwarmProcesses swarm;
-  private final Blow blow;
+  private final BenchCluster cluster;
+  private final ClusterFault fault;
   private final int number;
 
   /// What a round has shown.
@@ -43,14 +43,14 @@ public final class BlowRound {
       long lostQueries,
       double gapMillis,
       List<String> problems) {
-    public boolean isRight() {
+    public boolean passed() {
       return lostEdits == 0 && doubledEdits == 0 && problems.isEmpty();
     }
   }
 
-  private BlowRound(SwarmProcesses swarm, Blow blow, int number) {
-    this.swarm = swarm;
-    this.blow = blow;
+  private ClusterFaultRound(BenchCluster cluster, ClusterFault fault, int number) {
+    this.cluster = cluster;
+    this.fault = fault;
     this.number = number;
   }
 
@@ -58,73 +58,73 @@ public final class BlowRound {
   ///
   /// @param number names the zones, and must be another one each time
   /// @throws IOException when the swarm does not become whole and equal again
-  public static Outcome run(SwarmProcesses swarm, Blow blow, int number)
+  public static Outcome run(BenchCluster cluster, ClusterFault fault, int number)
       throws IOException, InterruptedException {
-    return new BlowRound(swarm, blow, number).run();
+    return new ClusterFaultRound(cluster, fault, number).run();
   }
 
   private Outcome run() throws IOException, InterruptedException {
     for (int i = 0; i < WRITERS; i++) {
-      swarm.edit(RecordEdits.create(origin(i)));
+      cluster.edit(RecordEdits.create(origin(i)));
     }
     var writers = startWriters();
     var streams = new ArrayList<PacedQueries>();
-    var watched = swarm.nodes();
-    for (NodeProcess node : watched) {
+    var watched = cluster.nodes();
+    for (BenchNode node : watched) {
       streams.add(PacedQueries.start(node.home().dns(), List.of(origin(0)), QUERIES_PER_SECOND));
     }
     TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(BEFORE_MIN, BEFORE_MAX));
-    var survivors = blow.strike(swarm);
-    long struck = System.nanoTime();
-    if (blow.leavesMajority()) {
-      awaitEdits(writers, struck);
+    var survivors = fault.inject(cluster);
+    long injected = System.nanoTime();
+    if (fault.leavesMajority()) {
+      awaitEdits(writers, injected);
     }
     var queries = endQueries(watched, streams, survivors);
-    blow.mend(swarm);
-    if (!blow.leavesMajority()) {
-      awaitEdits(writers, struck);
+    fault.repair(cluster);
+    if (!fault.leavesMajority()) {
+      awaitEdits(writers, injected);
     }
-    for (StepWriter writer : writers) {
+    for (EditChainWriter writer : writers) {
       writer.end();
     }
-    swarm.awaitWhole();
-    return check(writers, queries, struck);
+    cluster.awaitHealthy();
+    return check(writers, queries, injected);
   }
 
   private String origin(int writer) {
     return "w" + writer + ".r" + number + ".test.";
   }
 
-  private List<StepWriter> startWriters() {
-    var writers = new ArrayList<StepWriter>();
-    var admins = new ArrayList<>(swarm.admins());
+  private List<EditChainWriter> startWriters() {
+    var writers = new ArrayList<EditChainWriter>();
+    var admins = new ArrayList<>(cluster.admins());
     for (int i = 0; i < WRITERS; i++) {
       java.util.Collections.rotate(admins, 1);
-      writers.add(StepWriter.start(origin(i), admins, PACE_MILLIS));
+      writers.add(EditChainWriter.start(origin(i), admins, PACE_MILLIS));
     }
     return writers;
   }
 
   /// Waits until each writer has gone on after the blow, and a little longer.
-  private static void awaitEdits(List<StepWriter> writers, long struckNanos)
+  private static void awaitEdits(List<EditChainWriter> writers, long injectedNanos)
       throws IOException, InterruptedException {
     Await.until(
         "edits go on after the blow",
-        SwarmProcesses.PATIENCE,
-        () -> writers.stream().allMatch(writer -> hasGoneOn(writer, struckNanos)));
+        BenchCluster.TIMEOUT,
+        () -> writers.stream().allMatch(writer -> hasResumed(writer, injectedNanos)));
     TimeUnit.MILLISECONDS.sleep(AFTER_MILLIS);
   }
 
-  private static boolean hasGoneOn(StepWriter writer, long struckNanos) {
+  private static boolean hasResumed(EditChainWriter writer, long injectedNanos) {
     long[] times = writer.acknowledged();
     return writer.failure().isPresent()
-        || (times.length > 0 && times[times.length - 1] - struckNanos > 0);
+        || (times.length > 0 && times[times.length - 1] - injectedNanos > 0);
   }
 
   private record Queries(long sent, long lost) {}
 
   private static Queries endQueries(
-      List<NodeProcess> nodes, List<PacedQueries> streams, List<NodeProcess> survivors)
+      List<BenchNode> nodes, List<PacedQueries> streams, List<BenchNode> survivors)
       throws InterruptedException {
     long sent = 0;
     long lost = 0;
@@ -140,19 +140,19 @@ public final class BlowRound {
     return new Queries(sent, lost);
   }
 
-  private Outcome check(List<StepWriter> writers, Queries queries, long struckNanos)
+  private Outcome check(List<EditChainWriter> writers, Queries queries, long injectedNanos)
       throws IOException, InterruptedException {
-    var found = new StepCheck(0, 0);
+    var found = new EditChainCheck(0, 0);
     var problems = new ArrayList<String>();
     int edits = 0;
-    for (StepWriter writer : writers) {
+    for (EditChainWriter writer : writers) {
       edits += writer.steps();
       writer.failure().ifPresent(e -> problems.add(writer.origin() + ": " + e.getMessage()));
-      swarm.awaitEqual(writer.origin());
-      for (NodeProcess node : swarm.nodes()) {
-        found = found.plus(StepCheck.at(node, writer));
+      cluster.awaitEqual(writer.origin());
+      for (BenchNode node : cluster.nodes()) {
+        found = found.plus(EditChainCheck.at(node, writer));
       }
-      swarm.edit(RecordEdits.remove(writer.origin()));
+      cluster.edit(RecordEdits.remove(writer.origin()));
     }
     return new Outcome(
         edits,
@@ -160,16 +160,16 @@ public final class BlowRound {
         found.doubled(),
         queries.sent(),
         queries.lost(),
-        gapMillis(writers, struckNanos),
+        gapMillis(writers, injectedNanos),
         problems);
   }
 
   /// The longest time without an acknowledgement, of those that do not end before the blow.
-  private static double gapMillis(List<StepWriter> writers, long struckNanos) {
+  private static double gapMillis(List<EditChainWriter> writers, long injectedNanos) {
     long[] times =
         writers.stream()
             .flatMapToLong(writer -> Arrays.stream(writer.acknowledged()))
-            .map(nanos -> nanos - struckNanos)
+            .map(nanos -> nanos - injectedNanos)
             .sorted()
             .toArray();
     long longest = 0;

@@ -8,24 +8,24 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Who takes whom for dead, as the nodes' status says.
-public final class Sightings {
+public final class FailureDetectionProbe {
   private static final long POLL_MILLIS = 10;
 
-  private Sightings() {}
+  private FailureDetectionProbe() {}
 
   /// Waits until every running node has noticed that one is dead.
   ///
   /// @param fromNanos from when to count, by [System#nanoTime]
   /// @return milliseconds at which each noticed, by its name; without those that did not in time
   public static Map<String, Double> awaitDead(
-      SwarmProcesses swarm, String dead, long fromNanos, double secondsMax)
+      BenchCluster cluster, String dead, long fromNanos, double secondsMax)
       throws InterruptedException {
     var noticed = new HashMap<String, Double>();
-    var others = swarm.nodes().stream().filter(node -> !node.name().equals(dead)).toList();
+    var others = cluster.nodes().stream().filter(node -> !node.name().equals(dead)).toList();
     long deadline = fromNanos + (long) (secondsMax * 1e9);
     while (noticed.size() < others.size() && System.nanoTime() < deadline) {
-      for (NodeProcess node : others) {
-        if (!noticed.containsKey(node.name()) && silent(node).contains(dead)) {
+      for (BenchNode node : others) {
+        if (!noticed.containsKey(node.name()) && unreachablePeers(node).contains(dead)) {
           noticed.put(node.name(), (System.nanoTime() - fromNanos) / 1e6);
         }
       }
@@ -35,13 +35,13 @@ public final class Sightings {
   }
 
   /// Watches nodes that all live, and counts how often one takes another for dead.
-  public static int falseDeaths(SwarmProcesses swarm, double seconds) throws InterruptedException {
+  public static int countFalsePositives(BenchCluster cluster, double seconds) throws InterruptedException {
     long end = System.nanoTime() + (long) (seconds * 1e9);
     var before = new HashMap<String, Set<String>>();
     int count = 0;
     while (System.nanoTime() < end) {
-      for (NodeProcess node : swarm.nodes()) {
-        var now = silent(node);
+      for (BenchNode node : cluster.nodes()) {
+        var now = unreachablePeers(node);
         var known = before.put(node.name(), now);
         for (String name : now) {
           if (known == null || !known.contains(name)) {
@@ -56,9 +56,9 @@ public final class Sightings {
   }
 
   /// The nodes that a node does not see alive.
-  private static Set<String> silent(NodeProcess node) {
+  private static Set<String> unreachablePeers(BenchNode node) {
     var silent = new HashSet<String>();
-    SwarmProcesses.status(node)
+    BenchCluster.status(node)
         .ifPresent(status ->
             status.getNodesList().stream()
                 .filter(each -> each.getLiveness() == NodeStatus.Liveness.SILENT)

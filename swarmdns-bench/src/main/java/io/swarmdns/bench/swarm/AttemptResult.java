@@ -3,17 +3,17 @@ package io.swarmdns.bench.swarm;
 import io.swarmdns.proto.Refused;
 
 /// What became of one attempt to edit.
-public sealed interface Outcome {
+public sealed interface AttemptResult {
   /// It is durable on a majority.
   ///
   /// @param committedNanos from sending to knowing
   /// @param liveNanos until all live nodes answered with it; -1 when that was not asked for
-  record Done(long committedNanos, long liveNanos) implements Outcome {}
+  record Done(long committedNanos, long liveNanos) implements AttemptResult {}
 
   /// Nothing was done.
-  record Declined(Refused refused) implements Outcome {
+  record Rejected(Refused refused) implements AttemptResult {
     /// Whether another attempt may succeed.
-    boolean passes() {
+    boolean isTransient() {
       return switch (refused.getKind()) {
         case NO_LEADER, OVERLOADED, STALE, DISK_FULL -> true;
         default -> false;
@@ -22,5 +22,5 @@ public sealed interface Outcome {
   }
 
   /// It may have been done, or will be: the same request must be sent again.
-  record Unknown(String why) implements Outcome {}
+  record Unknown(String why) implements AttemptResult {}
 }

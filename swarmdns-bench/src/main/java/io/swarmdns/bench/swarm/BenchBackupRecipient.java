@@ -15,7 +15,7 @@ import java.util.List;
 /// Somebody who can open the backups of a swarm.
 ///
 /// @param key the identity file
-public record BackupRecipient(Path key) {
+public record BenchBackupRecipient(Path key) {
   private static final Duration SAVED_MAX = Duration.ofMinutes(5);
   private static final List<String> PASSPHRASE = List.of("env", "SWARMDNS_PASSPHRASE=benchmark");
 
@@ -23,24 +23,24 @@ public record BackupRecipient(Path key) {
   ///
   /// @param install where it is unpacked
   /// @param directory for the identity
-  public static BackupRecipient make(Path install, NodeProcess node, Path directory)
+  public static BenchBackupRecipient create(Path install, BenchNode node, Path directory)
       throws IOException, InterruptedException {
-    return make(install, node, directory, "alice");
+    return create(install, node, directory, "alice");
   }
 
   /// The same for somebody else.
-  public static BackupRecipient make(Path install, NodeProcess node, Path directory, String name)
+  public static BenchBackupRecipient create(Path install, BenchNode node, Path directory, String name)
       throws IOException, InterruptedException {
     Path file = directory.resolve(name);
     run(install, node, "keygen", file.toString());
     run(install, node, "recipients", "add", name, file + ".pub");
-    return new BackupRecipient(Path.of(file + ".key"));
+    return new BenchBackupRecipient(Path.of(file + ".key"));
   }
 
   /// Brings a zone back as it was at some time, by `swarmctl` as well.
   ///
   /// @param install where it is unpacked
-  public void restore(Path install, NodeProcess node, String zone, Instant until)
+  public void restore(Path install, BenchNode node, String zone, Instant until)
       throws IOException, InterruptedException {
     run(
         install,
@@ -55,41 +55,41 @@ public record BackupRecipient(Path key) {
         until.toString());
   }
 
-  private static void run(Path install, NodeProcess node, String... words)
+  private static void run(Path install, BenchNode node, String... words)
       throws IOException, InterruptedException {
-    var swarmctl = new Program(List.of(install.resolve("bin/swarmctl").toString(), "backup"));
+    var swarmctl = new NodeLauncher(List.of(install.resolve("bin/swarmctl").toString(), "backup"));
     var arguments = new ArrayList<>(List.of(words));
     arguments.addAll(List.of("--socket", node.home().adminSocket().toString()));
     var process =
-        new ProcessBuilder(knowing(swarmctl).with(arguments)).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        new ProcessBuilder(withPassphrase(swarmctl).with(arguments)).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
-      throw new IOException("swarmctl backup " + arguments + ": " + said);
+      throw new IOException("swarmctl backup " + arguments + ": " + output);
     }
   }
 
   /// The same program with the passphrase of the identity.
-  public static Program knowing(Program program) {
-    return program.behind(PASSPHRASE);
+  public static NodeLauncher withPassphrase(NodeLauncher program) {
+    return program.wrappedIn(PASSPHRASE);
   }
 
   /// Has a swarm save everything, and waits for it.
   ///
   /// @return how it is saved, by group
-  public static List<SavedGroup> saveNow(NodeProcess node)
+  public static List<SavedGroup> saveNow(BenchNode node)
       throws IOException, StatusException, InterruptedException {
     var admin = node.admin().stub();
     var request = BackupsRequest.getDefaultInstance();
     var _ = admin.backUpNow(request);
-    int asked = admin.getBackups(request).getAsked();
-    Await.until("all is saved", SAVED_MAX, () -> isSaved(backups(node), asked));
+    int requestNumber = admin.getBackups(request).getAsked();
+    Await.until("all is saved", SAVED_MAX, () -> isSaved(backups(node), requestNumber));
     return backups(node).getGroupsList().stream().map(group -> group.getSaved()).toList();
   }
 
   /// Up to when all acknowledged edits of a zone are in backups, as a node says.
   ///
   /// @return milliseconds since 1970, by the nodes' clock
-  public static long savedUntilMillis(NodeProcess node, String origin)
+  public static long savedUntilMillis(BenchNode node, String origin)
       throws IOException, StatusException {
     int group = node.admin().zone(origin).getGroup();
     return backups(node).getGroupsList().stream()
@@ -100,7 +100,7 @@ public record BackupRecipient(Path key) {
         .orElse(0);
   }
 
-  private static BackupsReply backups(NodeProcess node) throws IOException {
+  private static BackupsReply backups(BenchNode node) throws IOException {
     try {
       return node.admin().stub().getBackups(BackupsRequest.getDefaultInstance());
     } catch (StatusException e) {
@@ -108,8 +108,8 @@ public record BackupRecipient(Path key) {
     }
   }
 
-  private static boolean isSaved(BackupsReply reply, int asked) {
+  private static boolean isSaved(BackupsReply reply, int requestNumber) {
     return reply.getGroupsList().stream()
-        .allMatch(group -> group.hasSaved() && group.getSaved().getAsked() >= asked);
+        .allMatch(group -> group.hasSaved() && group.getSaved().getAsked() >= requestNumber);
   }
 }

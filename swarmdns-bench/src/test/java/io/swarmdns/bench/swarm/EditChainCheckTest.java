@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import org.junit.jupiter.api.Test;
 
 /// Steps that are the same would hide what they are there to show.
-final class StepCheckTest {
+final class EditChainCheckTest {
   @Test
-  void eachStepHasARequestOfItsOwnAndDependsOnTheOneBefore() {
+  void eachStepHasItsOwnRequestIdAndDependsOnThePreviousStep() {
     var first = RecordEdits.step("x.test.", "s", 1).getChangeset();
     var second = RecordEdits.step("x.test.", "s", 2).getChangeset();
     assertNotEquals(first.getRequestId(), second.getRequestId());

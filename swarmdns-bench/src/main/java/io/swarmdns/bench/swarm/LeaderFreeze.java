@@ -7,22 +7,22 @@ import org.jspecify.annotations.Nullable;
 
 /// SIGSTOP of the leader for a while: longer than it takes the others to give it up. When it goes
 /// on, it still takes itself for the leader.
-public final class Freeze implements Blow {
+public final class LeaderFreeze implements ClusterFault {
   private final double seconds;
-  private long struckNanos;
-  private @Nullable NodeProcess frozen;
+  private long injectedNanos;
+  private @Nullable BenchNode frozen;
 
-  public Freeze(double seconds) {
+  public LeaderFreeze(double seconds) {
     this.seconds = seconds;
   }
 
   @Override
-  public List<NodeProcess> strike(SwarmProcesses swarm) throws IOException, InterruptedException {
-    var leader = Cut.Whom.LEADER.in(swarm);
+  public List<BenchNode> inject(BenchCluster cluster) throws IOException, InterruptedException {
+    var leader = NetworkPartition.Target.LEADER.select(cluster);
     leader.signal("STOP");
-    struckNanos = System.nanoTime();
+    injectedNanos = System.nanoTime();
     frozen = leader;
-    return swarm.nodes().stream().filter(node -> !node.equals(leader)).toList();
+    return cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();
   }
 
   @Override
@@ -31,10 +31,10 @@ public final class Freeze implements Blow {
   }
 
   @Override
-  public void mend(SwarmProcesses swarm) throws IOException, InterruptedException {
+  public void repair(BenchCluster cluster) throws IOException, InterruptedException {
     var node = frozen;
     if (node != null) {
-      long left = struckNanos + (long) (seconds * 1e9) - System.nanoTime();
+      long left = injectedNanos + (long) (seconds * 1e9) - System.nanoTime();
       TimeUnit.NANOSECONDS.sleep(Math.max(0, left));
       node.signal("CONT");
     }

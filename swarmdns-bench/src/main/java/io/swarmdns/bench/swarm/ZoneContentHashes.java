@@ -14,18 +14,18 @@ import java.util.stream.Collectors;
 /// What zones held, to compare it later: every record but the SOA, whose serial may rise.
 ///
 /// @param hashes of each zone's text, by origin
-public record ZoneTexts(Map<String, ByteBuffer> hashes) {
+public record ZoneContentHashes(Map<String, ByteBuffer> hashes) {
   /// As a node has them.
-  public static ZoneTexts of(NodeProcess node, List<String> origins)
+  public static ZoneContentHashes of(BenchNode node, List<String> origins)
       throws IOException, InterruptedException {
     var hashes = new HashMap<String, ByteBuffer>();
     for (String origin : origins) {
       hashes.put(origin, hash(node, origin));
     }
-    return new ZoneTexts(hashes);
+    return new ZoneContentHashes(hashes);
   }
 
-  private static ByteBuffer hash(NodeProcess node, String origin)
+  private static ByteBuffer hash(BenchNode node, String origin)
       throws IOException, InterruptedException {
     try {
       String records =
@@ -42,7 +42,7 @@ public record ZoneTexts(Map<String, ByteBuffer> hashes) {
   }
 
   /// How many of the zones another node has otherwise.
-  public int differentAt(NodeProcess node) throws IOException, InterruptedException {
+  public int countDifferences(BenchNode node) throws IOException, InterruptedException {
     int different = 0;
     for (var each : of(node, List.copyOf(hashes.keySet())).hashes.entrySet()) {
       different += each.getValue().equals(hashes.get(each.getKey())) ? 0 : 1;

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// What befalls a node that others relay queries to.
-public enum Trouble {
+public enum RelayPeerFault {
   /// `kill -9`: its connections end at once.
   KILLED {
     @Override
-    void begin(NodeProcess node) throws InterruptedException {
+    void begin(BenchNode node) throws InterruptedException {
       node.kill();
     }
 
     @Override
-    void end(NodeProcess node) throws IOException {
+    void end(BenchNode node) throws IOException {
       node.start();
     }
   },
@@ -23,12 +23,12 @@ public enum Trouble {
   /// SIGSTOP: its connections stay open, and nothing comes back.
   STOPPED {
     @Override
-    void begin(NodeProcess node) throws IOException, InterruptedException {
+    void begin(BenchNode node) throws IOException, InterruptedException {
       node.signal("STOP");
     }
 
     @Override
-    void end(NodeProcess node) throws IOException, InterruptedException {
+    void end(BenchNode node) throws IOException, InterruptedException {
       node.signal("CONT");
     }
   },
@@ -36,12 +36,12 @@ public enum Trouble {
   /// It runs for 10 of every 100 ms.
   SLOW {
     @Override
-    void begin(NodeProcess node) throws IOException, InterruptedException {
+    void begin(BenchNode node) throws IOException, InterruptedException {
       node.signal("STOP");
     }
 
     @Override
-    void go(NodeProcess node, double seconds) throws IOException, InterruptedException {
+    void sustain(BenchNode node, double seconds) throws IOException, InterruptedException {
       long end = System.nanoTime() + (long) (seconds * 1e9);
       while (System.nanoTime() < end) {
         TimeUnit.MILLISECONDS.sleep(STOPPED_MILLIS);
@@ -52,7 +52,7 @@ public enum Trouble {
     }
 
     @Override
-    void end(NodeProcess node) throws IOException, InterruptedException {
+    void end(BenchNode node) throws IOException, InterruptedException {
       node.signal("CONT");
     }
   };
@@ -60,14 +60,14 @@ public enum Trouble {
   private static final long STOPPED_MILLIS = 90;
   private static final long RUNNING_MILLIS = 10;
 
-  abstract void begin(NodeProcess node) throws IOException, InterruptedException;
+  abstract void begin(BenchNode node) throws IOException, InterruptedException;
 
   /// Keeps it in trouble for so long.
-  void go(NodeProcess node, double seconds) throws IOException, InterruptedException {
+  void sustain(BenchNode node, double seconds) throws IOException, InterruptedException {
     sleep(seconds);
   }
 
-  abstract void end(NodeProcess node) throws IOException, InterruptedException;
+  abstract void end(BenchNode node) throws IOException, InterruptedException;
 
   /// What clients of the other nodes noticed.
   ///
@@ -85,12 +85,12 @@ public enum Trouble {
   ///
   /// @param perSecond queries a second at each
   /// @param seconds how long each of the phases lasts but the first second
-  public Outcome befall(
-      SwarmProcesses swarm, NodeProcess victim, PlacedZones zones, int perSecond, double seconds)
+  public Outcome measure(
+      BenchCluster cluster, BenchNode victim, PlacedZones zones, int perSecond, double seconds)
       throws IOException, InterruptedException {
     var streams = new ArrayList<PacedQueries>();
     try {
-      for (NodeProcess node : swarm.nodes()) {
+      for (BenchNode node : cluster.nodes()) {
         if (!node.equals(victim)) {
           streams.add(PacedQueries.start(node.home().dns(), zones.origins(), perSecond));
         }
@@ -99,21 +99,21 @@ public enum Trouble {
       streams.forEach(PacedQueries::nextPhase);
       begin(victim);
       try {
-        go(victim, 1);
+        sustain(victim, 1);
         streams.forEach(PacedQueries::nextPhase);
-        go(victim, seconds);
+        sustain(victim, seconds);
       } finally {
         end(victim);
       }
       streams.forEach(PacedQueries::nextPhase);
       sleep(seconds);
-      return together(streams);
+      return combine(streams);
     } finally {
       streams.forEach(PacedQueries::close);
     }
   }
 
-  private static Outcome together(List<PacedQueries> streams) throws InterruptedException {
+  private static Outcome combine(List<PacedQueries> streams) throws InterruptedException {
     var phases = new ArrayList<List<PacedQueries.Outcome>>();
     for (PacedQueries stream : streams) {
       phases.add(stream.end());

@@ -7,17 +7,17 @@ import io.swarmdns.proto.Wait;
 import java.util.concurrent.TimeUnit;
 
 /// Sends an edit to a node once.
-public final class Attempt {
-  private Attempt() {}
+public final class EditAttempt {
+  private EditAttempt() {}
 
   /// Sends it and waits for what becomes of it.
   ///
-  /// @param patienceMillis after which the outcome is unknown
-  public static Outcome at(NodeAdmin node, EditRequest request, long patienceMillis)
+  /// @param timeoutMillis after which the outcome is unknown
+  public static AttemptResult send(BenchAdminClient node, EditRequest request, long timeoutMillis)
       throws InterruptedException {
     long begun = System.nanoTime();
     long committedNanos = -1;
-    var stub = node.stub().withDeadlineAfter(patienceMillis, TimeUnit.MILLISECONDS);
+    var stub = node.stub().withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     try {
       var call = stub.edit(request);
       for (EditProgress next = call.read(); next != null; next = call.read()) {
@@ -26,29 +26,29 @@ public final class Attempt {
             committedNanos = System.nanoTime() - begun;
             if (request.getWait() == Wait.COMMITTED) {
               call.cancel("known", null);
-              return new Outcome.Done(committedNanos, -1);
+              return new AttemptResult.Done(committedNanos, -1);
             }
           }
           case REFUSED -> {
-            return new Outcome.Declined(next.getRefused());
+            return new AttemptResult.Rejected(next.getRefused());
           }
           case UNKNOWN -> {
-            return new Outcome.Unknown(next.getUnknown());
+            return new AttemptResult.Unknown(next.getUnknown());
           }
           case LIVE -> {
             return next.getLive().getAllLive()
-                ? new Outcome.Done(committedNanos, System.nanoTime() - begun)
-                : new Outcome.Unknown("not live on all nodes: " + next.getLive());
+                ? new AttemptResult.Done(committedNanos, System.nanoTime() - begun)
+                : new AttemptResult.Unknown("not live on all nodes: " + next.getLive());
           }
           case NODE, IMPORTING, PROGRESS_NOT_SET -> {
             // on the way
           }
         }
       }
-      return new Outcome.Unknown("the answer ended without an outcome");
+      return new AttemptResult.Unknown("the answer ended without an outcome");
     } catch (StatusException e) {
-      node.connectAnew();
-      return new Outcome.Unknown(e.getStatus().toString());
+      node.resetBackoff();
+      return new AttemptResult.Unknown(e.getStatus().toString());
     }
   }
 }

@@ -12,14 +12,14 @@ import java.util.Map;
 /// @param name the first 15 characters of it
 /// @param nanos of processor time
 /// @param wakeUps how often it has waited for something
-public record ThreadUse(String name, long nanos, long wakeUps) {
+public record ThreadUsage(String name, long nanos, long wakeUps) {
   private static final String SWITCHES = "voluntary_ctxt_switches:";
 
   /// The threads of a process, by the system's numbers for them.
   ///
   /// @throws IOException when it has ended, or the system does not tell
-  public static Map<String, ThreadUse> of(long pid) throws IOException {
-    var all = new HashMap<String, ThreadUse>();
+  public static Map<String, ThreadUsage> of(long pid) throws IOException {
+    var all = new HashMap<String, ThreadUsage>();
     try (var threads = Files.newDirectoryStream(Path.of("/proc", "" + pid, "task"))) {
       for (Path thread : threads) {
         try {
@@ -32,7 +32,7 @@ public record ThreadUse(String name, long nanos, long wakeUps) {
     return all;
   }
 
-  private static ThreadUse read(Path thread) throws IOException {
+  private static ThreadUsage read(Path thread) throws IOException {
     String nanos = Files.readString(thread.resolve("schedstat")).split(" ", 2)[0];
     long wakeUps = 0;
     for (String line : Files.readAllLines(thread.resolve("status"))) {
@@ -40,12 +40,12 @@ public record ThreadUse(String name, long nanos, long wakeUps) {
         wakeUps = Long.parseLong(line.substring(SWITCHES.length()).strip());
       }
     }
-    return new ThreadUse(
+    return new ThreadUsage(
         Files.readString(thread.resolve("comm")).strip(), Long.parseLong(nanos), wakeUps);
   }
 
   /// What was used since then.
-  public ThreadUse minus(ThreadUse earlier) {
-    return new ThreadUse(name, nanos - earlier.nanos, wakeUps - earlier.wakeUps);
+  public ThreadUsage minus(ThreadUsage earlier) {
+    return new ThreadUsage(name, nanos - earlier.nanos, wakeUps - earlier.wakeUps);
   }
 }

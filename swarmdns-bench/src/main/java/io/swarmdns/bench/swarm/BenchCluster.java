@@ -20,49 +20,49 @@ import java.util.Set;
 /// A swarm of real processes on this machine, founded by `init` and `join` as an operator would.
 ///
 /// For one thread; the connections of its nodes for any. Closing it ends all of its processes.
-public final class SwarmProcesses implements AutoCloseable {
+public final class BenchCluster implements AutoCloseable {
   /// Generous: machines are shared.
-  public static final Duration PATIENCE = Duration.ofMinutes(2);
+  public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /// Of a core, for each node.
-  private static final double CALM_SHARE = 0.12;
+  private static final double IDLE_CPU_SHARE = 0.12;
 
-  private static final long CALM_LOOK_MILLIS = 3_000;
-  private static final int CALM_LOOKS_MAX = 30;
+  private static final long IDLE_POLL_MILLIS = 3_000;
+  private static final int IDLE_POLLS_MAX = 30;
 
-  private final List<NodeProcess> nodes = new ArrayList<>();
+  private final List<BenchNode> nodes = new ArrayList<>();
 
   /// A swarm without a node yet.
-  public SwarmProcesses() {}
+  public BenchCluster() {}
 
   /// Founds a swarm of these nodes and waits until all are READY and vote, or listen where there
   /// are more than voters are wanted.
   ///
   /// @param homes emptied at first; at least one
   /// @throws IOException when it does not come about, with the logs' ends
-  public static SwarmProcesses found(Program program, List<NodeHome> homes)
+  public static BenchCluster create(NodeLauncher program, List<BenchNodeConfig> homes)
       throws IOException, InterruptedException {
-    return found(homes, home -> program);
+    return create(homes, home -> program);
   }
 
   /// How the node of a home is started.
   @FunctionalInterface
   public interface Programs {
-    Program of(NodeHome home);
+    NodeLauncher of(BenchNodeConfig home);
   }
 
   /// The same with a program for each node.
-  public static SwarmProcesses found(List<NodeHome> homes, Programs programs)
+  public static BenchCluster create(List<BenchNodeConfig> homes, Programs programs)
       throws IOException, InterruptedException {
-    var swarm = new SwarmProcesses();
+    var cluster = new BenchCluster();
     try {
-      for (NodeHome home : homes) {
-        swarm.add(programs.of(home), home);
+      for (BenchNodeConfig home : homes) {
+        cluster.add(programs.of(home), home);
       }
-      return swarm;
+      return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      e.addSuppressed(new IOException(swarm.logTails()));
-      swarm.close();
+      e.addSuppressed(new IOException(cluster.logTails()));
+      cluster.close();
       throw e;
     }
   }
@@ -70,32 +70,32 @@ public final class SwarmProcesses implements AutoCloseable {
   /// Homes of nodes `n1`, `n2`, … on addresses PREFIX1, PREFIX2, … below a directory.
   ///
   /// @param prefix the beginning of an address, such as `127.0.0.1`, which n1 makes 127.0.0.11
-  public static List<NodeHome> homes(
-      int count, String prefix, NodeHome.Ports ports, Path directory) {
-    var homes = new ArrayList<NodeHome>();
+  public static List<BenchNodeConfig> homes(
+      int count, String prefix, BenchNodeConfig.Ports ports, Path directory) {
+    var homes = new ArrayList<BenchNodeConfig>();
     for (int i = 1; i <= count; i++) {
-      homes.add(NodeHome.of("n" + i, prefix + i, ports, directory.resolve("n" + i)));
+      homes.add(BenchNodeConfig.of("n" + i, prefix + i, ports, directory.resolve("n" + i)));
     }
     return homes;
   }
 
   /// Adds a node: the first one founds the swarm, each other joins it. Waits until it is READY and
   /// the swarm has found its place for it.
-  public NodeProcess add(Program program, NodeHome home) throws IOException, InterruptedException {
+  public BenchNode add(NodeLauncher program, BenchNodeConfig home) throws IOException, InterruptedException {
     var node = prepare(program, home);
     node.start();
-    awaitWhole();
+    awaitHealthy();
     return node;
   }
 
   /// Adds a node and leaves it to the caller to start it.
-  public NodeProcess prepare(Program program, NodeHome home)
+  public BenchNode prepare(NodeLauncher program, BenchNodeConfig home)
       throws IOException, InterruptedException {
-    empty(home.directory());
-    empty(home.data());
-    var node = new NodeProcess(program, home);
+    clearDirectory(home.directory());
+    clearDirectory(home.data());
+    var node = new BenchNode(program, home);
     if (nodes.isEmpty()) {
-      node.found();
+      node.initCluster();
     } else {
       node.command("join", List.of(token()));
     }
@@ -112,7 +112,7 @@ public final class SwarmProcesses implements AutoCloseable {
   }
 
   /// Empties a directory, which itself stays: it may be where a file system is mounted.
-  public static void empty(Path directory) throws IOException {
+  public static void clearDirectory(Path directory) throws IOException {
     Files.createDirectories(directory);
     try (var files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -124,33 +124,33 @@ public final class SwarmProcesses implements AutoCloseable {
   }
 
   /// Ends a node that the swarm has removed, and waits for it no more.
-  public void forget(NodeProcess node) {
+  public void forget(BenchNode node) {
     node.close();
     nodes.remove(node);
   }
 
-  public List<NodeProcess> nodes() {
+  public List<BenchNode> nodes() {
     return List.copyOf(nodes);
   }
 
-  public NodeProcess node(int index) {
+  public BenchNode node(int index) {
     return nodes.get(index);
   }
 
-  public List<NodeAdmin> admins() {
-    return nodes.stream().map(NodeProcess::admin).toList();
+  public List<BenchAdminClient> admins() {
+    return nodes.stream().map(BenchNode::admin).toList();
   }
 
   /// Waits until every node is READY, sees all others alive and in the log, as many as wanted as
   /// voters, and all know one leader.
-  public void awaitWhole() throws IOException, InterruptedException {
-    awaitWhole(PATIENCE);
+  public void awaitHealthy() throws IOException, InterruptedException {
+    awaitHealthy(TIMEOUT);
   }
 
   /// The same, for nodes that have much to catch up with.
-  public void awaitWhole(Duration patience) throws IOException, InterruptedException {
+  public void awaitHealthy(Duration timeout) throws IOException, InterruptedException {
     try {
-      Await.until("all of " + nodes.size() + " nodes are READY and agree", patience, this::isWhole);
+      Await.until("all of " + nodes.size() + " nodes are READY and agree", timeout, this::isHealthy);
     } catch (IOException e) {
       throw new IOException(e.getMessage() + statuses(), e);
     }
@@ -158,19 +158,19 @@ public final class SwarmProcesses implements AutoCloseable {
 
   /// Waits until the nodes have little to do: for the first minute they compile what they run.
   /// Whatever is measured then is measured of nodes as they are in service.
-  public void awaitCalm() throws IOException, InterruptedException {
+  public void awaitIdle() throws IOException, InterruptedException {
     double busy = 1;
-    for (int i = 0; i < CALM_LOOKS_MAX && busy > CALM_SHARE; i++) {
+    for (int i = 0; i < IDLE_POLLS_MAX && busy > IDLE_CPU_SHARE; i++) {
       long before = cpuMicros();
-      Thread.sleep(CALM_LOOK_MILLIS);
-      busy = (cpuMicros() - before) / 1e3 / CALM_LOOK_MILLIS / nodes.size();
+      Thread.sleep(IDLE_POLL_MILLIS);
+      busy = (cpuMicros() - before) / 1e3 / IDLE_POLL_MILLIS / nodes.size();
     }
   }
 
   /// Processor time of all nodes so far, in microseconds.
   public long cpuMicros() throws IOException {
     long all = 0;
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       all += node.cpuMicros();
     }
     return all;
@@ -179,7 +179,7 @@ public final class SwarmProcesses implements AutoCloseable {
   /// How each node sees the swarm, for messages.
   public String statuses() {
     var statuses = new StringBuilder();
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       statuses.append("\n").append(node.name()).append(": ");
       statuses.append(
           node.isRunning() ? status(node).map(SwarmStatus::toString).orElse("silent") : "ended");
@@ -187,10 +187,10 @@ public final class SwarmProcesses implements AutoCloseable {
     return statuses.toString();
   }
 
-  /// Whether it is as [#awaitWhole] wants it.
-  public boolean isWhole() {
+  /// Whether it is as [#awaitHealthy] wants it.
+  public boolean isHealthy() {
     Set<String> leaders = new HashSet<>();
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       if (!node.isRunning()) {
         return false;
       }
@@ -204,7 +204,7 @@ public final class SwarmProcesses implements AutoCloseable {
   }
 
   private boolean seesAll(SwarmStatus status) {
-    long ready = status.getNodesList().stream().filter(SwarmProcesses::isReady).count();
+    long ready = status.getNodesList().stream().filter(BenchCluster::isReady).count();
     long voters =
         status.getNodesList().stream()
             .filter(node ->
@@ -225,18 +225,18 @@ public final class SwarmProcesses implements AutoCloseable {
   }
 
   /// A node's view, empty when it does not say.
-  public static Optional<SwarmStatus> status(NodeProcess node) {
+  public static Optional<SwarmStatus> status(BenchNode node) {
     try {
       return Optional.of(node.admin().status());
     } catch (StatusException e) {
-      node.admin().connectAnew();
+      node.admin().resetBackoff();
       return Optional.empty();
     }
   }
 
   /// The leader, as the first running node that knows one says.
-  public Optional<NodeProcess> leader() {
-    for (NodeProcess node : nodes) {
+  public Optional<BenchNode> leader() {
+    for (BenchNode node : nodes) {
       if (!node.isRunning()) {
         continue;
       }
@@ -251,7 +251,7 @@ public final class SwarmProcesses implements AutoCloseable {
 
   /// Makes an edit and sees it through.
   public void edit(EditRequest request) throws IOException, InterruptedException {
-    new RetryingClient(admins(), PATIENCE).submit(request);
+    new RetryingClient(admins(), TIMEOUT).submit(request);
   }
 
   /// Waits until all running nodes hold the zone with the same serial and digest.
@@ -260,7 +260,7 @@ public final class SwarmProcesses implements AutoCloseable {
   public void awaitEqual(String origin) throws IOException, InterruptedException {
     try {
       Await.until(
-          "all nodes hold the same of " + origin, PATIENCE, () -> contents(origin).size() == 1);
+          "all nodes hold the same of " + origin, TIMEOUT, () -> contents(origin).size() == 1);
     } catch (IOException e) {
       throw new IOException(e.getMessage() + views(origin), e);
     }
@@ -269,7 +269,7 @@ public final class SwarmProcesses implements AutoCloseable {
   /// What each running node has of a zone, and thinks of the log, for messages.
   private String views(String origin) {
     var views = new StringBuilder();
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       if (node.isRunning()) {
         views.append('\n').append(node.name()).append(": ").append(content(node, origin));
         status(node)
@@ -290,7 +290,7 @@ public final class SwarmProcesses implements AutoCloseable {
   /// say has a content of its own.
   private Set<String> contents(String origin) {
     var contents = new HashSet<String>();
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       if (node.isRunning()) {
         contents.add(content(node, origin));
       }
@@ -298,12 +298,12 @@ public final class SwarmProcesses implements AutoCloseable {
     return contents;
   }
 
-  private static String content(NodeProcess node, String origin) {
+  private static String content(BenchNode node, String origin) {
     try {
       var zone = node.admin().zone(origin);
       return zone.getSerial() + " " + hex(zone.getDigest());
     } catch (StatusException e) {
-      node.admin().connectAnew();
+      node.admin().resetBackoff();
       boolean gone = e.getStatus().getCode() == Status.Code.NOT_FOUND;
       return gone ? "none" : node.name() + " does not say: " + e.getMessage();
     }
@@ -315,25 +315,25 @@ public final class SwarmProcesses implements AutoCloseable {
 
   /// `kill -9` of all nodes at once.
   public void kill() throws IOException, InterruptedException {
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       node.signal("KILL");
     }
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       node.kill(); // waits
     }
   }
 
   /// Deletes what the nodes had, when none of them runs.
   public void deleteData() throws IOException {
-    for (NodeProcess node : nodes) {
-      empty(node.home().data());
+    for (BenchNode node : nodes) {
+      clearDirectory(node.home().data());
     }
   }
 
   /// The ends of all logs, for messages.
   public String logTails() throws IOException {
     var tails = new StringBuilder();
-    for (NodeProcess node : nodes) {
+    for (BenchNode node : nodes) {
       tails.append("---- ").append(node.name()).append('\n').append(node.logTail()).append('\n');
     }
     return tails.toString();
@@ -342,6 +342,6 @@ public final class SwarmProcesses implements AutoCloseable {
   @Override
   public void close() {
     // All at once: a leader need not hand over to one that ends next.
-    nodes.parallelStream().forEach(NodeProcess::close);
+    nodes.parallelStream().forEach(BenchNode::close);
   }
 }

@@ -46,7 +46,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The admin service of one node, by its Unix socket. Connects when it is asked, and again when the
 /// node was gone. Thread-safe; one connection carries at most [#CALLS_MAX] calls at once.
-public final class NodeAdmin implements AutoCloseable {
+public final class BenchAdminClient implements AutoCloseable {
   /// Calls that a server takes at once from one connection.
   public static final int CALLS_MAX = 64;
 
@@ -54,7 +54,7 @@ public final class NodeAdmin implements AutoCloseable {
   private static final int MESSAGE_MAX_BYTES = 16 << 20;
   private static final long CALL_SECONDS_MAX = 20;
   private static final long START_SECONDS_MAX = 120;
-  private static final long START_LOOK_MILLIS = 100;
+  private static final long START_POLL_MILLIS = 100;
   private static final int LIVE_WAIT_MILLIS = 60_000;
   private static final EventLoopGroup LOOP =
       new MultiThreadIoEventLoopGroup(
@@ -63,7 +63,7 @@ public final class NodeAdmin implements AutoCloseable {
   private final ManagedChannel channel;
 
   /// @param socket that need not be there yet
-  public NodeAdmin(Path socket) {
+  public BenchAdminClient(Path socket) {
     channel =
         NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
             .channelType(NioDomainSocketChannel.class)
@@ -81,21 +81,21 @@ public final class NodeAdmin implements AutoCloseable {
   }
 
   /// For a call that must be over soon.
-  public AdminBlockingV2Stub soon() {
+  public AdminBlockingV2Stub withDeadline() {
     return stub().withDeadlineAfter(CALL_SECONDS_MAX, TimeUnit.SECONDS);
   }
 
   /// Lets the next call connect at once: gRPC waits longer and longer for a node that was gone.
-  public void connectAnew() {
+  public void resetBackoff() {
     channel.resetConnectBackoff();
   }
 
   public SwarmStatus status() throws StatusException {
-    return soon().getStatus(StatusRequest.getDefaultInstance());
+    return withDeadline().getStatus(StatusRequest.getDefaultInstance());
   }
 
   public ZoneInfo zone(String origin) throws StatusException {
-    return soon().getZone(ZoneRequest.newBuilder().setOrigin(origin).build());
+    return withDeadline().getZone(ZoneRequest.newBuilder().setOrigin(origin).build());
   }
 
   /// Waits for a node that is starting.
@@ -109,8 +109,8 @@ public final class NodeAdmin implements AutoCloseable {
         if (System.nanoTime() - end > 0) {
           throw e;
         }
-        Thread.sleep(START_LOOK_MILLIS);
-        connectAnew();
+        Thread.sleep(START_POLL_MILLIS);
+        resetBackoff();
       }
     }
   }
@@ -118,23 +118,23 @@ public final class NodeAdmin implements AutoCloseable {
   /// Lets whoever is in this network do so with every zone.
   public void grant(Verb verb, String network) throws IOException, InterruptedException {
     var grant = Grant.newBuilder().addVerbs(verb).addNetworks(network).build();
-    once(admin -> admin.addGrant(grant));
+    callWhenSupported(admin -> admin.addGrant(grant));
   }
 
   /// One call of the service.
   @FunctionalInterface
   public interface Call {
-    Object make(AdminBlockingV2Stub admin) throws StatusException;
+    Object invoke(AdminBlockingV2Stub admin) throws StatusException;
   }
 
   /// Makes a call that a swarm takes only once all nodes are known to understand it.
-  public void once(Call call) throws IOException, InterruptedException {
-    Await.until("the call is taken", Duration.ofSeconds(CALL_SECONDS_MAX), () -> isTaken(call));
+  public void callWhenSupported(Call call) throws IOException, InterruptedException {
+    Await.until("the call is taken", Duration.ofSeconds(CALL_SECONDS_MAX), () -> tryCall(call));
   }
 
-  private boolean isTaken(Call call) throws IOException {
+  private boolean tryCall(Call call) throws IOException {
     try {
-      var _ = call.make(soon());
+      var _ = call.invoke(withDeadline());
       return true;
     } catch (StatusException e) {
       if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
@@ -147,7 +147,7 @@ public final class NodeAdmin implements AutoCloseable {
   /// Has a new zone come from another server, and does not wait for it.
   public void follow(String origin, String primary) throws StatusException {
     var _ =
-        soon()
+        withDeadline()
             .followPrimaries(
                 FollowPrimariesRequest.newBuilder()
                     .setOrigin(origin)
@@ -158,24 +158,24 @@ public final class NodeAdmin implements AutoCloseable {
 
   /// A token with which one machine may join.
   public String token() throws StatusException {
-    return soon().createToken(CreateTokenRequest.getDefaultInstance()).getToken();
+    return withDeadline().createToken(CreateTokenRequest.getDefaultInstance()).getToken();
   }
 
   /// Removes a node for good.
   public void remove(String node) throws StatusException {
-    var _ = soon().removeNode(NodeRequest.newBuilder().setNode(node).build());
+    var _ = withDeadline().removeNode(NodeRequest.newBuilder().setNode(node).build());
   }
 
   /// Puts new zones into so many placement groups, each on so many primaries.
   public void spread(int groups, int copies) throws StatusException {
     var _ =
-        soon()
+        withDeadline()
             .spreadZones(
                 SpreadZonesRequest.newBuilder().setGroups(groups).setCopies(copies).build());
   }
 
   public List<GroupInfo> groups() throws StatusException {
-    return soon().listGroups(ListGroupsRequest.getDefaultInstance()).getGroupsList();
+    return withDeadline().listGroups(ListGroupsRequest.getDefaultInstance()).getGroupsList();
   }
 
   /// What was done to a zone, the newest first: as much as the swarm keeps.
@@ -183,7 +183,7 @@ public final class NodeAdmin implements AutoCloseable {
     var all = new ArrayList<HistoryEntry>();
     var request = HistoryRequest.newBuilder().setOrigin(origin).setPageSize(1000);
     while (true) {
-      var page = soon().getHistory(request.build());
+      var page = withDeadline().getHistory(request.build());
       all.addAll(page.getEntriesList());
       if (!page.getMore() || page.getEntriesCount() == 0) {
         return all;
@@ -194,7 +194,7 @@ public final class NodeAdmin implements AutoCloseable {
 
   /// A zone's text as this node has it.
   public String text(String origin) throws StatusException, InterruptedException {
-    var call = soon().exportZone(ExportRequest.newBuilder().setOrigin(origin).build());
+    var call = withDeadline().exportZone(ExportRequest.newBuilder().setOrigin(origin).build());
     var text = new StringBuilder();
     for (TextPiece piece = call.read(); piece != null; piece = call.read()) {
       text.append(piece.getText());

@@ -13,7 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /// A node is killed, and what it has on disk is not what it wrote.
-public final class DamagedDisk implements Blow {
+public final class DiskCorruption implements ClusterFault {
   /// What is done to which file.
   public enum Damage {
     /// The last entry of the log ends in the middle.
@@ -40,26 +40,26 @@ public final class DamagedDisk implements Blow {
   private static final int TAIL_BYTES = 11;
 
   private final Damage damage;
-  private @Nullable NodeProcess node;
+  private @Nullable BenchNode node;
 
-  public DamagedDisk(Damage damage) {
+  public DiskCorruption(Damage damage) {
     this.damage = damage;
   }
 
   /// Whether a node has a file that the damage is for.
-  public boolean canStrike(NodeProcess victim) throws IOException {
+  public boolean isApplicable(BenchNode victim) throws IOException {
     return file(victim.home().data()).isPresent();
   }
 
   @Override
-  public List<NodeProcess> strike(SwarmProcesses swarm) throws IOException, InterruptedException {
-    var victim = Cut.Whom.FOLLOWER.in(swarm);
+  public List<BenchNode> inject(BenchCluster cluster) throws IOException, InterruptedException {
+    var victim = NetworkPartition.Target.FOLLOWER.select(cluster);
     node = victim;
     victim.kill();
     apply(
         file(victim.home().data())
             .orElseThrow(() -> new IOException("no file " + damage.prefix + "* to damage")));
-    return swarm.nodes().stream().filter(each -> !each.equals(victim)).toList();
+    return cluster.nodes().stream().filter(each -> !each.equals(victim)).toList();
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class DamagedDisk implements Blow {
   }
 
   @Override
-  public void mend(SwarmProcesses swarm) throws IOException {
+  public void repair(BenchCluster cluster) throws IOException {
     var victim = node;
     if (victim != null) {
       victim.start();
@@ -82,7 +82,7 @@ public final class DamagedDisk implements Blow {
           .filter(Files::isRegularFile)
           .filter(file -> file.getFileName().toString().startsWith(damage.prefix))
           .filter(file -> !file.getFileName().toString().endsWith(".md5"))
-          .filter(DamagedDisk::isNotEmpty)
+          .filter(DiskCorruption::isNotEmpty)
           .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
     }
   }

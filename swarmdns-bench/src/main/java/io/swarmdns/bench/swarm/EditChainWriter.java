@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /// A client that makes one step of a chain after the other (see [RecordEdits#step]) in a zone of
 /// its own, at a steady pace, and remembers when each was acknowledged. It asks for a step again,
 /// with the same request id, until it knows what became of it.
-public final class StepWriter {
+public final class EditChainWriter {
   /// The chain's name in its zone.
   static final String CHAIN = "s";
 
   /// Steps that a zone's history surely holds: with more, a doubled one could not be told.
   private static final int STEPS_MAX = 900;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final String origin;
   private final RetryingClient client;
@@ -30,9 +30,9 @@ public final class StepWriter {
   private volatile boolean ended;
   private volatile @Nullable Exception failure;
 
-  private StepWriter(String origin, List<NodeAdmin> nodes, long paceMillis) {
+  private EditChainWriter(String origin, List<BenchAdminClient> nodes, long paceMillis) {
     this.origin = origin;
-    this.client = new RetryingClient(nodes, PATIENCE);
+    this.client = new RetryingClient(nodes, TIMEOUT);
     this.paceMillis = paceMillis;
     thread = Thread.ofVirtual().name("writer of " + origin).unstarted(this::write);
   }
@@ -42,8 +42,8 @@ public final class StepWriter {
   /// @param origin of a zone that exists and that nobody else edits
   /// @param nodes asked in this order
   /// @param paceMillis between the end of a step and the next one
-  public static StepWriter start(String origin, List<NodeAdmin> nodes, long paceMillis) {
-    var writer = new StepWriter(origin, nodes, paceMillis);
+  public static EditChainWriter start(String origin, List<BenchAdminClient> nodes, long paceMillis) {
+    var writer = new EditChainWriter(origin, nodes, paceMillis);
     writer.thread.start();
     return writer;
   }

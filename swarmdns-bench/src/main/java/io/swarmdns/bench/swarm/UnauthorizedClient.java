@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /// Somebody who does not belong to the swarm, at its ports.
-public final class Stranger {
+public final class UnauthorizedClient {
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final int NOISE_BYTES_MAX = 4_096;
 
@@ -25,13 +25,13 @@ public final class Stranger {
   private static final byte[] HTTP2 =
       "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.ISO_8859_1);
 
-  private Stranger() {}
+  private UnauthorizedClient() {}
 
   /// Shows a certificate at a port, and speaks HTTP/2 if it is let.
   ///
   /// @param identity PEM file with key and certificates; empty: none is shown
   /// @return what the server did; anything but an answer is a refusal
-  public static Reception knock(InetSocketAddress port, Optional<Path> identity)
+  public static Reaction connect(InetSocketAddress port, Optional<Path> identity)
       throws IOException {
     try (Socket plain = new Socket()) {
       plain.connect(port, TIMEOUT_MILLIS);
@@ -48,18 +48,18 @@ public final class Stranger {
       tls.startHandshake();
       tls.getOutputStream().write(HTTP2);
       tls.getOutputStream().flush();
-      return tls.getInputStream().read() < 0 ? Reception.REFUSED : Reception.ANSWERED;
+      return tls.getInputStream().read() < 0 ? Reaction.REFUSED : Reaction.ANSWERED;
     } catch (SocketTimeoutException e) {
-      return Reception.SILENCE;
+      return Reaction.SILENCE;
     } catch (IOException e) {
-      return Reception.REFUSED;
+      return Reaction.REFUSED;
     } catch (GeneralSecurityException e) {
       throw new IOException("the stranger's own identity cannot be used", e);
     }
   }
 
   /// How a server receives a stranger.
-  public enum Reception {
+  public enum Reaction {
     /// With an alert, or the end of the connection.
     REFUSED,
     /// As one of its own.
@@ -73,7 +73,7 @@ public final class Stranger {
     var context = SSLContext.getInstance("TLS");
     var keys =
         identity.isPresent()
-            ? new KeyManager[] {ForeignKey.read(identity.get())}
+            ? new KeyManager[] {ForeignKeyManager.read(identity.get())}
             : new KeyManager[0];
     var anybody = InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
     context.init(keys, anybody, null);
@@ -82,7 +82,7 @@ public final class Stranger {
 
   /// Sends noise to a TCP port and goes: random bytes, sometimes after the beginning of a TLS
   /// handshake or of HTTP/2, cut anywhere.
-  public static void noise(InetSocketAddress port, SplittableRandom random) throws IOException {
+  public static void sendNoise(InetSocketAddress port, SplittableRandom random) throws IOException {
     byte[] bytes = new byte[1 + random.nextInt(NOISE_BYTES_MAX)];
     random.nextBytes(bytes);
     switch (random.nextInt(3)) {
