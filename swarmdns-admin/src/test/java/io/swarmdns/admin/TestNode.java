@@ -54,8 +54,8 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.cluster.audit.AuditFiles;
-import io.swarmdns.cluster.audit.AuditLines;
-import io.swarmdns.cluster.audit.AuditTrail;
+import io.swarmdns.cluster.audit.AuditLogger;
+import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.cluster.backup.AnsweringVaults;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.testkit.peer.FreePort;
@@ -183,11 +183,11 @@ public final class TestNode implements AutoCloseable {
     log = rootGroup.log;
     leader = rootGroup.leader;
     state.audit(
-        new AuditTrail(
+        new AuditRecorder(
             AuditFiles.of(directory, 0, 0),
             0,
             name::equals,
-            new AuditLines(timer, System::nanoTime)));
+            new AuditLogger(timer, System::nanoTime)));
     board = rootGroup.board;
     liveNodes = rootGroup.liveNodes;
     groups.put(0, rootGroup);

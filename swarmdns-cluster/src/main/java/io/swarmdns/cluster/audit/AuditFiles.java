@@ -33,10 +33,10 @@ public final class AuditFiles {
   private static final int FRAME_BYTES = 2 * Integer.BYTES;
 
   private final Path directory;
-  private @Nullable Newest newest;
+  private @Nullable Tail tail;
 
   /// The file that is written, and the last entry in it.
-  private record Newest(int number, long bytes, long index, long timeMillis) {}
+  private record Tail(int number, long bytes, long index, long timeMillis) {}
 
   AuditFiles(Path directory) {
     this.directory = directory;
@@ -53,11 +53,11 @@ public final class AuditFiles {
   ///
   /// @return false when it is there already
   boolean append(List<AuditEntry> changes) throws IOException {
-    var last = newest == null ? open() : newest;
+    var last = tail == null ? open() : tail;
     var first = changes.getFirst();
     // A log that has lost its end begins again below, but later.
     if (first.getIndex() <= last.index() && first.getTimeMillis() <= last.timeMillis()) {
-      newest = last;
+      tail = last;
       return false;
     }
     write(last, changes);
@@ -68,23 +68,23 @@ public final class AuditFiles {
   ///
   /// @param entries at least one
   public void restore(List<AuditEntry> entries) throws IOException {
-    write(newest == null ? open() : newest, entries);
+    write(tail == null ? open() : tail, entries);
   }
 
-  private void write(Newest end, List<AuditEntry> changes) throws IOException {
+  private void write(Tail end, List<AuditEntry> changes) throws IOException {
     var last = end;
     var first = changes.getFirst();
     if (last.bytes() >= FILE_BYTES_MAX) {
-      last = new Newest(last.number() + 1, 0, last.index(), last.timeMillis());
+      last = new Tail(last.number() + 1, 0, last.index(), last.timeMillis());
       Files.deleteIfExists(file(last.number() - FILES_MAX));
     }
-    newest = null; // what a failure leaves is looked at again
+    tail = null; // what a failure leaves is looked at again
     var bytes = new ByteArrayOutputStream();
     var out = new DataOutputStream(bytes);
     for (var change : changes) {
       byte[] entry = change.toByteArray();
       out.writeInt(entry.length);
-      out.writeInt(sum(entry));
+      out.writeInt(checksum(entry));
       out.write(entry);
     }
     Files.write(
@@ -92,8 +92,8 @@ public final class AuditFiles {
         bytes.toByteArray(),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
-    newest =
-        new Newest(
+    tail =
+        new Tail(
             last.number(), last.bytes() + bytes.size(), first.getIndex(), first.getTimeMillis());
   }
 
@@ -102,23 +102,23 @@ public final class AuditFiles {
   }
 
   /// Finds the end of what is there.
-  private Newest open() throws IOException {
+  private Tail open() throws IOException {
     Files.createDirectories(directory);
     var files = files();
     if (files.isEmpty()) {
-      return new Newest(0, 0, -1, -1);
+      return new Tail(0, 0, -1, -1);
     }
     var file = files.getLast();
     var last = new AuditEntry[] {AuditEntry.newBuilder().setIndex(-1).build()};
-    long sound = read(file, entry -> last[0] = entry);
+    long validBytes = read(file, entry -> last[0] = entry);
     try (var channel = Files.newByteChannel(file, StandardOpenOption.WRITE)) {
-      channel.truncate(sound);
+      channel.truncate(validBytes);
     }
-    if (sound == 0 && files.size() > 1) {
+    if (validBytes == 0 && files.size() > 1) {
       read(files.get(files.size() - 2), entry -> last[0] = entry);
     }
     int number = Integer.parseInt(file.getFileName().toString());
-    return new Newest(number, sound, last[0].getIndex(), last[0].getTimeMillis());
+    return new Tail(number, validBytes, last[0].getIndex(), last[0].getTimeMillis());
   }
 
   private List<Path> files() throws IOException {
@@ -147,7 +147,7 @@ public final class AuditFiles {
   ///
   /// @return where the last sound entry ends
   private static long read(Path file, Consumer<AuditEntry> reader) throws IOException {
-    long sound = 0;
+    long validBytes = 0;
     try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       long at = 0;
       while (true) {
@@ -156,17 +156,17 @@ public final class AuditFiles {
         byte[] entry = new byte[Math.clamp(length, 0, ENTRY_BYTES_MAX)];
         in.readFully(entry);
         at += FRAME_BYTES + entry.length;
-        if (length == entry.length && sum == sum(entry)) {
+        if (length == entry.length && sum == checksum(entry)) {
           reader.accept(AuditEntry.parseFrom(entry));
-          sound = at;
+          validBytes = at;
         }
       }
     } catch (EOFException _) {
-      return sound;
+      return validBytes;
     }
   }
 
-  private static int sum(byte[] entry) {
+  private static int checksum(byte[] entry) {
     var sum = new CRC32C();
     sum.update(entry);
     return (int) sum.getValue();

@@ -21,8 +21,8 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.cluster.audit.AuditFiles;
-import io.swarmdns.cluster.audit.AuditLines;
-import io.swarmdns.cluster.audit.AuditTrail;
+import io.swarmdns.cluster.audit.AuditLogger;
+import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.SerialArithmetic;
 import io.swarmdns.zone.store.ServedZones;
@@ -87,7 +87,7 @@ final class HeldGroup implements AutoCloseable {
       Admission admission,
       ServedZones served,
       Supplier<Settings> settings,
-      AuditLines audit,
+      AuditLogger audit,
       ClusterSigner signer,
       PlacementGroup.Shared shared) {
     /// Whether the swarm counts this node as one of its own.
@@ -108,7 +108,7 @@ final class HeldGroup implements AutoCloseable {
         around.settings().get().zoneDefaults().getDatedSerials()
             ? SerialArithmetic.ofDay(LocalDate.now(ZoneOffset.UTC))
             : last);
-    group.state().audit(new AuditTrail(kept, place.group(), this::tells, around.audit()));
+    group.state().audit(new AuditRecorder(kept, place.group(), this::tells, around.audit()));
     store.signBy(around.signer());
     group.state().setTextSigner(text -> around.signer().sign(text, around.shared().workers()));
     contact = new LeaderContact(place.contact(), around.shared().clock(), System::nanoTime);

@@ -38,7 +38,7 @@ import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.cluster.audit.AuditLines;
+import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.SwarmSummary;
 import io.swarmdns.cluster.relay.Relaying;
@@ -202,7 +202,7 @@ public final class SwarmNode implements AutoCloseable {
             admission,
             served,
             this::settings,
-            new AuditLines(timer, System::nanoTime),
+            new AuditLogger(timer, System::nanoTime),
             signer,
             new PlacementGroup.Shared(
                 name,

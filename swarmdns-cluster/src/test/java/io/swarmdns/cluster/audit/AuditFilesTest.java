@@ -26,14 +26,14 @@ class AuditFilesTest {
         .build();
   }
 
-  private List<Long> kept() throws IOException {
+  private List<Long> storedIndexes() throws IOException {
     var indexes = new ArrayList<Long>();
     new AuditFiles(directory).read(entry -> indexes.add(entry.getIndex()));
     return indexes;
   }
 
   @Test
-  void whatANodeReadsAgainIsKeptOnce() throws IOException {
+  void replayedEntriesAreStoredOnce() throws IOException {
     var files = new AuditFiles(directory);
     assertTrue(files.append(List.of(entry(1))));
     assertTrue(files.append(List.of(entry(5))));
@@ -41,7 +41,7 @@ class AuditFilesTest {
     assertFalse(restarted.append(List.of(entry(1))));
     assertFalse(restarted.append(List.of(entry(5))));
     assertTrue(restarted.append(List.of(entry(6))));
-    assertEquals(List.of(1L, 5L, 6L), kept());
+    assertEquals(List.of(1L, 5L, 6L), storedIndexes());
     // After swarmdnsd recover the log may go on from an earlier entry, at a later time.
     assertTrue(restarted.append(List.of(entry(4).toBuilder().setTimeMillis(9_000).build())));
   }
@@ -57,13 +57,13 @@ class AuditFilesTest {
     try (var all = Files.list(directory)) {
       assertEquals(AuditFiles.FILES_MAX, all.count());
     }
-    assertEquals(count - 1L, kept().getLast());
-    assertTrue(kept().getFirst() > 0);
+    assertEquals(count - 1L, storedIndexes().getLast());
+    assertTrue(storedIndexes().getFirst() > 0);
   }
 
   /// After a crash, a power cut, or a damage of the disk.
   @Test
-  void whateverIsLeftOfTheNewestFileItGoesOn() throws IOException {
+  void appendingResumesAfterADamagedTail() throws IOException {
     var files = new AuditFiles(directory);
     for (int i = 0; i < 20; i++) {
       files.append(List.of(entry(i)));
@@ -78,7 +78,7 @@ class AuditFilesTest {
       }
       Files.write(file, left);
       assertTrue(new AuditFiles(directory).append(List.of(entry(1L << 40))), "round " + round);
-      assertEquals(1L << 40, kept().getLast(), "round " + round);
+      assertEquals(1L << 40, storedIndexes().getLast(), "round " + round);
     }
   }
 

@@ -19,9 +19,9 @@ import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.cluster.audit.AuditFiles;
-import io.swarmdns.cluster.audit.AuditLines;
+import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.audit.AuditReader;
-import io.swarmdns.cluster.audit.AuditTrail;
+import io.swarmdns.cluster.audit.AuditRecorder;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
@@ -81,8 +81,8 @@ final class JournalledGroup implements AutoCloseable {
     auditLog = AuditReader.of(dataDirectory);
     var files = AuditFiles.of(dataDirectory, number, 0);
     // The timer is unused, because no change is logged.
-    var lines = new AuditLines(ForkJoinPool.commonPool(), System::nanoTime);
-    state.audit(new AuditTrail(files, number, _ -> false, lines));
+    var lines = new AuditLogger(ForkJoinPool.commonPool(), System::nanoTime);
+    state.audit(new AuditRecorder(files, number, _ -> false, lines));
   }
 
   GroupState state() {

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class AuditLinesTest {
+class AuditLoggerTest {
   private static final AuditEntry CHANGE =
       AuditEntry.newBuilder()
           .setAuthor("alice")
@@ -26,19 +26,19 @@ class AuditLinesTest {
           .build();
 
   @Test
-  void aLineSaysWhoDidWhatAndWhy() {
+  void aLineHasAuthorChangeAndComment() {
     assertEquals(
         "alice: example.org. serial 7 -> 8, example.net. deleted (new mail server)",
-        AuditLines.line(CHANGE));
+        AuditLogger.line(CHANGE));
     assertEquals(
         "local: node n3 removed",
-        AuditLines.line(
+        AuditLogger.line(
             AuditEntry.newBuilder().setAuthor("local").addSettings("node n3 removed").build()));
   }
 
   @Test
-  void manyChangesWithinASecondAreToldByTheirNumber() throws Exception {
-    var log = (Logger) LoggerFactory.getLogger(AuditLines.class);
+  void changesAboveTheRateLimitAreCounted() throws Exception {
+    var log = (Logger) LoggerFactory.getLogger(AuditLogger.class);
     var told = new ListAppender<ILoggingEvent>();
     told.start();
     log.addAppender(told);
@@ -46,9 +46,9 @@ class AuditLinesTest {
     log.setLevel(Level.INFO);
     try (var timer = Executors.newSingleThreadScheduledExecutor()) {
       var now = new AtomicLong();
-      var lines = new AuditLines(timer, now::get);
+      var lines = new AuditLogger(timer, now::get);
       for (int i = 0; i < 250; i++) {
-        lines.tell(CHANGE);
+        lines.log(CHANGE);
       }
       timer.shutdown(); // what is planned is still done
       assertTrue(timer.awaitTermination(30, TimeUnit.SECONDS));
@@ -57,7 +57,7 @@ class AuditLinesTest {
           "150 more changes within a second: see swarmctl audit",
           told.list.getLast().getFormattedMessage());
       now.addAndGet(TimeUnit.SECONDS.toNanos(1));
-      lines.tell(CHANGE);
+      lines.log(CHANGE);
       assertEquals(102, told.list.size());
     } finally {
       log.detachAppender(told);

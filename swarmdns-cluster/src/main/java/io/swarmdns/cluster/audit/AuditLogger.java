@@ -12,31 +12,31 @@ import org.slf4j.LoggerFactory;
 
 /// Lines in this node's log about changes that it was asked for: one for each, and above a number
 /// in a second one with how many more there were. Thread-safe.
-public final class AuditLines {
+public final class AuditLogger {
   static final int LINES_PER_SECOND_MAX = 100;
   private static final int ZONES_NAMED_MAX = 5;
   private static final int SETTINGS_NAMED_MAX = 10;
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final Logger LOG = LoggerFactory.getLogger(AuditLines.class);
+  private static final Logger LOG = LoggerFactory.getLogger(AuditLogger.class);
 
   private final ScheduledExecutorService timer;
   private final LongSupplier nanoTime;
-  private long secondBegan;
+  private long windowStartNanos;
   private int lines;
-  private int untold;
+  private int suppressed;
 
   /// @param timer for delays; nothing that blocks runs there
   /// @param nanoTime as [System#nanoTime]
-  public AuditLines(ScheduledExecutorService timer, LongSupplier nanoTime) {
+  public AuditLogger(ScheduledExecutorService timer, LongSupplier nanoTime) {
     this.timer = timer;
     this.nanoTime = nanoTime;
-    secondBegan = nanoTime.getAsLong();
+    windowStartNanos = nanoTime.getAsLong();
   }
 
-  synchronized void tell(AuditEntry change) {
+  synchronized void log(AuditEntry change) {
     long now = nanoTime.getAsLong();
-    if (now - secondBegan >= SECOND_NANOS) {
-      secondBegan = now;
+    if (now - windowStartNanos >= SECOND_NANOS) {
+      windowStartNanos = now;
       lines = 0;
     }
     if (lines < LINES_PER_SECOND_MAX) {
@@ -44,20 +44,20 @@ public final class AuditLines {
       LOG.info("{}", line(change));
       return;
     }
-    if (untold++ == 0) {
-      var _ = timer.schedule(this::tellNumber, 1, TimeUnit.SECONDS);
+    if (suppressed++ == 0) {
+      var _ = timer.schedule(this::logSuppressed, 1, TimeUnit.SECONDS);
     }
   }
 
-  private synchronized void tellNumber() {
-    LOG.info("{} more changes within a second: see swarmctl audit", untold);
-    untold = 0;
+  private synchronized void logSuppressed() {
+    LOG.info("{} more changes within a second: see swarmctl audit", suppressed);
+    suppressed = 0;
   }
 
   static String line(AuditEntry change) {
     var what =
         Stream.concat(
-                change.getZonesList().stream().limit(ZONES_NAMED_MAX).map(AuditLines::text),
+                change.getZonesList().stream().limit(ZONES_NAMED_MAX).map(AuditLogger::text),
                 change.getSettingsList().stream().limit(SETTINGS_NAMED_MAX))
             .collect(Collectors.joining(", "));
     int more = change.getZonesCount() - ZONES_NAMED_MAX;

@@ -13,38 +13,38 @@ import org.slf4j.LoggerFactory;
 /// Keeps who has changed what in a placement group, and tells in the log what came by this node.
 /// The other nodes of the group keep the same, so that a node that is lost, or whose files somebody
 /// has changed, takes nothing along. For the thread that applies.
-public final class AuditTrail implements GroupState.AuditListener {
-  private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
+public final class AuditRecorder implements GroupState.AuditListener {
+  private static final Logger LOG = LoggerFactory.getLogger(AuditRecorder.class);
 
   /// After a failure, before the disk is tried again: each time a file is read.
-  private static final Duration PAUSE = Duration.ofSeconds(10);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
   private final AuditFiles files;
   private final int group;
-  private final Predicate<String> toldHere;
-  private final AuditLines lines;
+  private final Predicate<String> logsAuditFor;
+  private final AuditLogger logger;
 
   /// Until when nothing is kept because the disk has failed; of no meaning while it has not.
-  private long pauseEndNanos;
+  private long retryNanos;
 
   private boolean failing;
 
   /// @param files of this group alone
-  /// @param toldHere whether this node's log tells what was asked of the node of a name
-  public AuditTrail(AuditFiles files, int group, Predicate<String> toldHere, AuditLines lines) {
+  /// @param logsAuditFor whether this node's log tells what was asked of the node of a name
+  public AuditRecorder(AuditFiles files, int group, Predicate<String> logsAuditFor, AuditLogger logger) {
     this.files = files;
     this.group = group;
-    this.toldHere = toldHere;
-    this.lines = lines;
+    this.logsAuditFor = logsAuditFor;
+    this.logger = logger;
   }
 
   @Override
-  public void made(List<AuditEntry.Builder> changes) {
+  public void onChanges(List<AuditEntry.Builder> changes) {
     var numbered = new ArrayList<AuditEntry>(changes.size());
     for (var change : changes) {
       numbered.add(change.setGroup(group).setNumber(numbered.size()).build());
     }
-    if (!failing || System.nanoTime() - pauseEndNanos > 0) {
+    if (!failing || System.nanoTime() - retryNanos > 0) {
       try {
         if (!files.append(numbered)) {
           return; // the node reads its log again
@@ -55,12 +55,12 @@ public final class AuditTrail implements GroupState.AuditListener {
           LOG.warn("who changes what is not kept at this node now: {}", e.toString());
         }
         failing = true;
-        pauseEndNanos = System.nanoTime() + PAUSE.toNanos();
+        retryNanos = System.nanoTime() + RETRY_INTERVAL.toNanos();
       }
     }
     for (var change : numbered) {
-      if (toldHere.test(change.getNode())) {
-        lines.tell(change);
+      if (logsAuditFor.test(change.getNode())) {
+        logger.log(change);
       }
     }
   }
