@@ -56,7 +56,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.cluster.audit.AuditFiles;
 import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.audit.AuditRecorder;
-import io.swarmdns.cluster.backup.AnsweringVaults;
+import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.zone.check.ZoneTextLoader;
@@ -241,7 +241,7 @@ public final class TestNode implements AutoCloseable {
                 () -> 0),
             new ZoneTextLoader(hasher, clock),
             directory,
-            () -> new AnsweringVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
+            () -> new ReachableVaults(vault, () -> Map.of(name, vault), (_, _) -> true),
             secondaries(),
             workers,
             timer,

@@ -9,7 +9,7 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.ratis.RatisPlanting;
-import io.swarmdns.cluster.backup.Restoration;
+import io.swarmdns.cluster.backup.ClusterRestore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -146,7 +146,7 @@ enum ArchiveStage {
       var self = new LogMember("n1", "127.0.0.1", 1, LogMember.Vote.VOTER);
       return () -> {
         try (var backup =
-            Restoration.open(material.vault(), identity, Long.MAX_VALUE, 1, new ArrayList<>())) {
+            ClusterRestore.open(material.vault(), identity, Long.MAX_VALUE, 1, new ArrayList<>())) {
           RatisPlanting.plant(fresh(scratch), UUID.randomUUID(), self, backup);
           return backup.bytes();
         }

@@ -18,7 +18,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.StoredObject;
 import io.swarmdns.proto.WrappedKey;
-import io.swarmdns.cluster.backup.AnsweringVaults;
+import io.swarmdns.cluster.backup.ReachableVaults;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public final class BackupHistoryHandler {
   private static final Logger LOG = LoggerFactory.getLogger(BackupHistoryHandler.class);
   private static final int OBJECT_BYTES_MAX = 16 << 20;
 
-  private final AnsweringVaults vaults;
+  private final ReachableVaults vaults;
   private final Settings settings;
   private final Map<ByteString, List<WrappedKey>> keys = new HashMap<>();
 

@@ -26,7 +26,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.TextPiece;
 import io.swarmdns.cluster.backup.DrillProcess;
-import io.swarmdns.cluster.backup.SavedZones;
+import io.swarmdns.cluster.backup.ZoneBackupReader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.RRsetChange;
 import io.swarmdns.zone.store.SerialArithmetic;
@@ -90,8 +90,8 @@ public final class BackupRestoreHandler {
     responses.end();
   }
 
-  private SavedZones zones() {
-    return new SavedZones(context.vaults().get(), signer());
+  private ZoneBackupReader zones() {
+    return new ZoneBackupReader(context.vaults().get(), signer());
   }
 
   private SignerKeys signer() {

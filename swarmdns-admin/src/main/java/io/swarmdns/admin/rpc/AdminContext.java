@@ -13,7 +13,7 @@ import io.swarmdns.gossip.identity.NodeClocks;
 import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.relay.PeerTrail;
-import io.swarmdns.cluster.backup.AnsweringVaults;
+import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.ZoneStore;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ public record AdminContext(
     LocalNodeInfo nodeInfo,
     ZoneTextLoader loader,
     Path dataDirectory,
-    Supplier<AnsweringVaults> vaults,
+    Supplier<ReachableVaults> vaults,
     NotifyService secondaries,
     Executor workers,
     ScheduledExecutorService timer,

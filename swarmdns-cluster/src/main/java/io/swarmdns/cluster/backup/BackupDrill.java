@@ -25,7 +25,7 @@ public record BackupDrill(IntFunction<Optional<GroupContext>> groups, Vault vaul
   /// How long what was committed may take into the vault.
   private static final long JOURNAL_SECONDS_MAX = 10;
 
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   /// Restores groups, elsewhere.
   @FunctionalInterface
@@ -40,20 +40,20 @@ public record BackupDrill(IntFunction<Optional<GroupContext>> groups, Vault vaul
   /// @param keys that open the backups
   /// @return what is to be remembered, but for when and where it was
   public io.swarmdns.proto.BackupDrill run(
-      Settings swarm, SignerKeys signer, List<OpenedKey> keys, Restorer restorer)
+      Settings cluster, SignerKeys signer, List<OpenedKey> keys, Restorer restorer)
       throws InterruptedException {
     var outcome = io.swarmdns.proto.BackupDrill.newBuilder();
     var order = DrillOrder.newBuilder().setSigner(signer).addAllKeys(keys);
     try {
-      order.addAllGroups(frozen(swarm));
+      order.addAllGroups(capturePositions(cluster));
       if (order.getGroupsCount() == 0) {
         throw new IOException("there are no backups yet");
       }
       var restored = restorer.restore(order.build());
       for (int i = 0; i < order.getGroupsCount(); i++) {
         var group = restored.get(i);
-        var lives = order.getGroups(i).getDigest();
-        if (!lives.isEmpty() && !group.getDigest().equals(lives)) {
+        var liveDigest = order.getGroups(i).getDigest();
+        if (!liveDigest.isEmpty() && !group.getDigest().equals(liveDigest)) {
           outcome.addDiffering(group.getGroup());
         }
         outcome.setGroups(i + 1);
@@ -68,9 +68,9 @@ public record BackupDrill(IntFunction<Optional<GroupContext>> groups, Vault vaul
 
   /// Where the groups are now, once their backups and journals are as far. The digest stands for
   /// every record of their zones.
-  private List<DrilledGroup> frozen(Settings swarm) throws IOException, InterruptedException {
+  private List<DrilledGroup> capturePositions(Settings cluster) throws IOException, InterruptedException {
     var frozen = new ArrayList<DrilledGroup>();
-    for (var saved : swarm.savedGroups().entrySet()) {
+    for (var saved : cluster.savedGroups().entrySet()) {
       int number = saved.getKey();
       var group = groups.apply(number);
       if (group.isEmpty()) {
@@ -97,13 +97,13 @@ public record BackupDrill(IntFunction<Optional<GroupContext>> groups, Vault vaul
   /// Waits for a journal, a while: the last entries may be none that are saved.
   private void awaitJournal(int group, long index) throws IOException, InterruptedException {
     long begunNanos = System.nanoTime();
-    while (saved(group) < index
+    while (journalEndIndex(group) < index
         && System.nanoTime() - begunNanos < TimeUnit.SECONDS.toNanos(JOURNAL_SECONDS_MAX)) {
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
     }
   }
 
-  private long saved(int group) throws IOException {
+  private long journalEndIndex(int group) throws IOException {
     return vault.list(ObjectName.journal(group)).stream()
         .mapToLong(name -> name.span().orElseThrow().last())
         .max()

@@ -18,10 +18,10 @@ public final class BackupSigners {
 
   /// What it takes to check the swarm's signatures; empty before its first backup where this node
   /// has no issuing key.
-  static Optional<SignerKeys> known(SwarmParts parts) {
-    return of(parts.trust().identity())
+  static Optional<SignerKeys> verificationKeys(SwarmParts context) {
+    return of(context.trust().identity())
         .map(PointSigner::keys)
-        .or(() -> parts.state().settings().backupSigner());
+        .or(() -> context.state().settings().backupSigner());
   }
 
   /// The signer of a node's backups; empty if the node has no issuing key. A single node has one,
@@ -40,13 +40,13 @@ public final class BackupSigners {
     return of(issuer.swarm(), issuer.issuing());
   }
 
-  private static PointSigner of(String swarm, Identity.Issuing issuing) {
+  private static PointSigner of(String cluster, Identity.Issuing issuing) {
     var key = (ECPrivateKey) issuing.signer();
-    return new PointSigner(identity(swarm), key.getS().toByteArray());
+    return new PointSigner(identity(cluster), key.getS().toByteArray());
   }
 
   /// A swarm's identity, as backups have it.
-  public static ByteString identity(String swarm) {
-    return ByteString.copyFrom(HexFormat.of().parseHex(swarm));
+  public static ByteString identity(String cluster) {
+    return ByteString.copyFrom(HexFormat.of().parseHex(cluster));
   }
 }

@@ -28,7 +28,7 @@ record CommittedEdits(
     long firstMillis,
     long lastMillis) {
   /// Settings that only tell of backups: to save them would bring the next ones about.
-  private static final Set<Kind> OF_BACKUPS =
+  private static final Set<Kind> BACKUP_METADATA =
       EnumSet.of(Kind.SAVED_GROUP, Kind.SAVED_JOURNAL, Kind.BACKUP_DRILL, Kind.SAVED_FILES);
 
   static CommittedEdits of(CommittedEntries committed) {
@@ -44,7 +44,7 @@ record CommittedEdits(
       } catch (InvalidProtocolBufferException e) {
         continue; // it changed nothing, on no node
       }
-      if (!isOfBackups(read)) {
+      if (!isBackupMetadata(read)) {
         firstMillis = firstMillis == 0 ? read.getTimeMillis() : firstMillis;
         lastMillis = read.getTimeMillis();
       }
@@ -61,17 +61,17 @@ record CommittedEdits(
   }
 
   /// Whether anybody would miss something of it.
-  boolean matter() {
+  boolean needSaving() {
     return firstMillis > 0;
   }
 
-  private static boolean isOfBackups(LogEntry entry) {
+  private static boolean isBackupMetadata(LogEntry entry) {
     var settings = entry.getSettings();
     return switch (entry.getBodyCase()) {
       case SETTINGS ->
           settings.getRemoveCount() == 0
               && settings.getSetList().stream()
-                  .allMatch(setting -> OF_BACKUPS.contains(setting.getKey().getKind()));
+                  .allMatch(setting -> BACKUP_METADATA.contains(setting.getKey().getKind()));
       case CHANGESETS, UPLOAD -> false;
       case BODY_NOT_SET -> true;
     };

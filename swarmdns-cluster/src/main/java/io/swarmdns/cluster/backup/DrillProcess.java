@@ -58,7 +58,7 @@ public record DrillProcess(Vault vault) implements BackupDrill.Restorer {
             if (step.hasRestored()) {
               restored.add(step.getRestored());
             } else {
-              AskedVault.answer(vault, step).writeDelimitedTo(in);
+              DrillPipeVault.answer(vault, step).writeDelimitedTo(in);
               in.flush();
             }
           }

@@ -38,13 +38,13 @@ final class GroupJournal {
   /// Else a restore would take long to read it.
   private static final int BACKUP_SHARE = 5;
 
-  private final SwarmParts parts;
+  private final SwarmParts context;
   private final GroupContext group;
-  private final Tools tools;
-  private final SegmentWriter writer;
-  private final JournalReport report;
+  private final Context tools;
+  private final JournalSegmentWriter writer;
+  private final JournalReporter reporter;
   private final AtomicBoolean due = new AtomicBoolean();
-  private volatile @Nullable JournalCourse course;
+  private volatile @Nullable JournalSession session;
   private volatile long unsavedSinceMillis;
 
   /// Since when this node's vault has not taken what is to be saved; 0: it does.
@@ -56,57 +56,57 @@ final class GroupJournal {
   /// @param delay how long after the first edit that is not saved yet the next ones are waited for
   /// @param bytes counts what was saved, as it is stored
   /// @param failures counts what could not be saved at once
-  record Tools(
+  record Context(
       DirectoryVault vault,
-      SealingKeys epochs,
-      BackupHolders holders,
+      EpochKeyRotation epochs,
+      VaultRegistry holders,
       Duration delay,
       LongAdder bytes,
       LongAdder failures) {}
 
   /// @param settings the swarm's
-  GroupJournal(SwarmParts parts, GroupContext group, Tools tools, SettingsWriter settings) {
-    this.parts = parts;
+  GroupJournal(SwarmParts context, GroupContext group, Context tools, SettingsWriter settings) {
+    this.context = context;
     this.group = group;
     this.tools = tools;
-    writer = new SegmentWriter(parts, group.number(), tools);
-    report =
-        new JournalReport(
-            parts,
+    writer = new JournalSegmentWriter(context, group.number(), tools);
+    reporter =
+        new JournalReporter(
+            context,
             settings,
             group.number(),
-            () -> Optional.ofNullable(course).flatMap(JournalCourse::durable));
+            () -> Optional.ofNullable(session).flatMap(JournalSession::durable));
   }
 
   /// Begins, until the group's log is closed.
   void start() {
-    group.state().subscribe((_, _) -> soon());
+    group.state().subscribe((_, _) -> scheduleSave());
     group
         .log()
         .subscribe(
             new LogListener() {
               @Override
               public void leadershipGained(long term) {
-                soon(); // the leader before may not have saved everything
+                scheduleSave(); // the leader before may not have saved everything
               }
             });
   }
 
   /// Whether it is of this state: a group that goes and comes again has another.
-  boolean isOf(GroupState state) {
+  boolean belongsTo(GroupState state) {
     return group.state() == state;
   }
 
-  private void soon() {
+  private void scheduleSave() {
     if (unsavedSinceMillis == 0) {
-      unsavedSinceMillis = parts.clock().millis();
+      unsavedSinceMillis = context.clock().millis();
     }
     if (due.compareAndSet(false, true)) {
       var _ =
-          parts
+          context
               .timer()
               .schedule(
-                  () -> parts.workers().execute(this::save),
+                  () -> context.workers().execute(this::save),
                   tools.delay.toMillis(),
                   TimeUnit.MILLISECONDS);
     }
@@ -116,16 +116,16 @@ final class GroupJournal {
   synchronized void save() {
     due.set(false);
     try {
-      var now = currentCourse();
+      var now = currentSession();
       // What comes meanwhile is waited for again: each segment has signatures of 3 kB.
       long committed = group.log().status().committedIndex();
       boolean more = now.isPresent();
-      while (more && now.get().saved() < committed) {
+      while (more && now.get().savedIndex() < committed) {
         more = saveNext(now.get());
       }
-      var crowd = now.flatMap(JournalCourse::crowd);
-      if (crowd.isPresent()) {
-        join(now.get(), crowd.get());
+      var span = now.flatMap(JournalSession::compactableSpan);
+      if (span.isPresent()) {
+        compact(now.get(), span.get());
       }
       if (!due.get()) {
         unsavedSinceMillis = 0;
@@ -134,7 +134,7 @@ final class GroupJournal {
     } catch (IOException | RuntimeException e) {
       tools.failures.increment();
       if (failingSinceMillis == 0) { // it is tried again every other second
-        failingSinceMillis = parts.clock().millis();
+        failingSinceMillis = context.clock().millis();
         LOG.warn(
             "the newest edits of group {} are not saved yet: {}",
             group.number(),
@@ -144,52 +144,52 @@ final class GroupJournal {
   }
 
   /// What this node saves; empty when it does not lead, or there is no backup to go on from.
-  private Optional<JournalCourse> currentCourse() {
+  private Optional<JournalSession> currentSession() {
     var status = group.log().status();
-    var settings = parts.state().settings();
+    var settings = context.state().settings();
     var point = settings.savedGroup(group.number());
-    var now = course;
+    var now = session;
     if (!status.leads() || point.isEmpty() || settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
-      end();
+      stop();
       return Optional.empty();
     }
     if (now != null && now.term() == status.term()) {
-      now.follow(point.get());
+      now.updateBackup(point.get());
       return Optional.of(now);
     }
-    end();
-    now = begin(status.term(), point.get());
-    course = now;
+    stop();
+    now = newSession(status.term(), point.get());
+    session = now;
     return Optional.of(now);
   }
 
-  private JournalCourse begin(long term, SavedGroup point) {
-    return new JournalCourse(
+  private JournalSession newSession(long term, SavedGroup point) {
+    return new JournalSession(
         term,
         point,
-        parts.state().settings().savedJournal(group.number()),
-        new JournalCourse.Surroundings(
-            parts.name(),
+        context.state().settings().savedJournal(group.number()),
+        new JournalSession.Context(
+            context.name(),
             tools.vault,
             tools.holders::vault,
             tools.holders::region,
-            parts.workers(),
+            context.workers(),
             tools.failures,
-            report::soon));
+            reporter::schedule));
   }
 
   /// Whether it takes a new backup: the journal has grown large beside the last one, the log was
   /// deleted before it was saved, or it cannot be saved. In the last case the backup fails, too, as
   /// a rule, and the swarm hears why.
   boolean needsBackup() {
-    var now = course;
+    var now = session;
     return now != null
-        && (now.isInterrupted() || now.bytes() > bytesMax(now.point()) || isFailing());
+        && (now.hasLogGap() || now.bytes() > bytesMax(now.point()) || isFailing());
   }
 
   private boolean isFailing() {
     long since = failingSinceMillis;
-    return since > 0 && parts.clock().millis() - since > FAILING_MILLIS_MAX;
+    return since > 0 && context.clock().millis() - since > FAILING_MILLIS_MAX;
   }
 
   private static long bytesMax(SavedGroup point) {
@@ -198,51 +198,51 @@ final class GroupJournal {
 
   /// When the oldest edit was made that is not durable yet; empty when all are, or another node
   /// leads.
-  Optional<Long> lackingSinceMillis() {
-    var now = course;
+  Optional<Long> notDurableSinceMillis() {
+    var now = session;
     long unsaved = unsavedSinceMillis;
     return now == null
         ? Optional.empty()
-        : now.lackingSinceMillis().or(() -> Optional.of(unsaved).filter(since -> since > 0));
+        : now.notDurableSinceMillis().or(() -> Optional.of(unsaved).filter(since -> since > 0));
   }
 
   /// Saves no more, until this node leads again.
-  synchronized void end() {
-    var last = course;
+  synchronized void stop() {
+    var last = session;
     if (last != null) {
-      last.end();
+      last.stop();
     }
-    course = null;
+    session = null;
     failingSinceMillis = 0;
   }
 
   /// @return whether there may be more
-  private boolean saveNext(JournalCourse now) throws IOException {
-    var read = group.log().committedAfter(now.saved(), SEGMENT_BYTES_MAX);
+  private boolean saveNext(JournalSession now) throws IOException {
+    var read = group.log().committedAfter(now.savedIndex(), SEGMENT_BYTES_MAX);
     if (read.isEmpty()) {
-      now.interrupt();
+      now.markLogGap();
       return false;
     }
     // The backup before goes on beyond the newest one, too: should that be lost, nothing else is.
     long backup = now.point().getIndex();
-    boolean before = now.saved() < backup;
+    boolean before = now.savedIndex() < backup;
     var edits = CommittedEdits.of(before ? read.get().upTo(backup) : read.get());
-    if (!before && !edits.matter()) {
+    if (!before && !edits.needSaving()) {
       return false;
     }
     var segment = writer.write(now.term(), edits);
     segment.ifPresent(now::add);
-    report.soon();
+    reporter.schedule();
     return segment.isPresent();
   }
 
   /// Saves in one piece what lies in very many.
-  private void join(JournalCourse now, ObjectName.Span crowd) throws IOException {
-    var read = group.log().committedAfter(crowd.after(), SEGMENT_BYTES_MAX);
+  private void compact(JournalSession now, ObjectName.Span span) throws IOException {
+    var read = group.log().committedAfter(span.after(), SEGMENT_BYTES_MAX);
     if (read.isPresent()) { // else they stay as they are
       writer
-          .write(now.term(), CommittedEdits.of(read.get().upTo(crowd.last())))
-          .ifPresent(now::join);
+          .write(now.term(), CommittedEdits.of(read.get().upTo(span.last())))
+          .ifPresent(now::replaceCompacted);
     }
   }
 }

@@ -12,37 +12,37 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The journals of the placement groups that this node holds. Thread-safe.
 final class GroupJournals {
-  private final SwarmParts parts;
+  private final SwarmParts context;
   private final SettingsWriter settings;
-  private final GroupJournal.Tools tools;
+  private final GroupJournal.Context tools;
   private final Map<Integer, GroupJournal> journals = new ConcurrentHashMap<>();
 
-  GroupJournals(SwarmParts parts, SettingsWriter settings, GroupJournal.Tools tools) {
-    this.parts = parts;
+  GroupJournals(SwarmParts context, SettingsWriter settings, GroupJournal.Context tools) {
+    this.context = context;
     this.settings = settings;
     this.tools = tools;
   }
 
   /// Looks which groups there are now, and whether something was left to be saved.
-  void look() {
-    var numbers = new TreeSet<>(parts.state().settings().groups().keySet());
+  void poll() {
+    var numbers = new TreeSet<>(context.state().settings().groups().keySet());
     numbers.add(0);
     numbers.addAll(journals.keySet());
     for (int number : numbers) {
-      var held = parts.groups().apply(number);
+      var held = context.groups().apply(number);
       var journal = of(number);
       if (journal.isPresent()
-          && !held.map(GroupContext::state).filter(journal.get()::isOf).isPresent()) {
+          && !held.map(GroupContext::state).filter(journal.get()::belongsTo).isPresent()) {
         journals.remove(number);
-        parts.workers().execute(journal.get()::end);
+        context.workers().execute(journal.get()::stop);
       }
-      held.ifPresent(group -> journals.computeIfAbsent(number, _ -> begin(group)));
+      held.ifPresent(group -> journals.computeIfAbsent(number, _ -> startJournal(group)));
     }
-    journals.values().forEach(journal -> parts.workers().execute(journal::save));
+    journals.values().forEach(journal -> context.workers().execute(journal::save));
   }
 
-  private GroupJournal begin(GroupContext group) {
-    var journal = new GroupJournal(parts, group, tools, settings);
+  private GroupJournal startJournal(GroupContext group) {
+    var journal = new GroupJournal(context, group, tools, settings);
     journal.start();
     return journal;
   }
@@ -54,10 +54,10 @@ final class GroupJournals {
 
   /// How far they are, for metrics.
   JournalSummary summary() {
-    long now = parts.clock().millis();
+    long now = context.clock().millis();
     long oldest =
         journals.values().stream()
-            .flatMap(journal -> journal.lackingSinceMillis().stream())
+            .flatMap(journal -> journal.notDurableSinceMillis().stream())
             .min(Comparator.naturalOrder())
             .orElse(now);
     return new JournalSummary(

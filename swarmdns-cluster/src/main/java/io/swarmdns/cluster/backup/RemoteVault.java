@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /// Another node's [VaultService]. What it gives has the hash that its name says. Blocks;
 /// thread-safe.
 public final class RemoteVault implements Vault {
-  private static final long QUESTION_SECONDS_MAX = 20;
+  private static final long CALL_TIMEOUT_SECONDS = 20;
 
   /// 32 MiB at 1 MB/s, and some patience.
   private static final long OBJECT_SECONDS_MAX = 120;
@@ -33,8 +33,8 @@ public final class RemoteVault implements Vault {
     stub = VaultGrpc.newBlockingV2Stub(channel);
   }
 
-  private VaultGrpc.VaultBlockingV2Stub asking() {
-    return stub.withDeadlineAfter(QUESTION_SECONDS_MAX, TimeUnit.SECONDS);
+  private VaultGrpc.VaultBlockingV2Stub stubWithDeadline() {
+    return stub.withDeadlineAfter(CALL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Override
@@ -42,7 +42,7 @@ public final class RemoteVault implements Vault {
     var request = io.swarmdns.proto.ObjectName.newBuilder().setName(start).build();
     var names = new ArrayList<ObjectName>();
     try {
-      var call = asking().list(request);
+      var call = stubWithDeadline().list(request);
       for (var some = call.read(); some != null; some = call.read()) {
         some.getNamesList().stream()
             .flatMap(name -> ObjectName.parse(name).stream())
@@ -57,7 +57,7 @@ public final class RemoteVault implements Vault {
   }
 
   /// Whether it can be asked now.
-  boolean answers() {
+  boolean isReachable() {
     try {
       var _ = lacking(List.of(ObjectName.ofPoint(0, 1)));
       return true;
@@ -128,7 +128,7 @@ public final class RemoteVault implements Vault {
         var some = left.subList(from, Math.min(left.size(), from + VaultService.NAMES_MAX));
         var names = some.stream().map(ObjectName::text).toList();
         var request = ObjectNames.newBuilder().addAllNames(names).build();
-        var answer = new HashSet<>(asking().lack(request).getNamesList());
+        var answer = new HashSet<>(stubWithDeadline().lack(request).getNamesList());
         some.stream().filter(name -> answer.contains(name.text())).forEach(lacking::add);
       }
       return lacking;
@@ -141,8 +141,8 @@ public final class RemoteVault implements Vault {
   private boolean send(ObjectName name, byte[] bytes) throws StatusException, InterruptedException {
     var call = stub.withDeadlineAfter(OBJECT_SECONDS_MAX, TimeUnit.SECONDS).keep();
     boolean open = true;
-    for (int at = 0; open && at < bytes.length; at += Outgoing.PIECE_BYTES) {
-      int length = Math.min(Outgoing.PIECE_BYTES, bytes.length - at);
+    for (int at = 0; open && at < bytes.length; at += VaultObjectSender.CHUNK_BYTES) {
+      int length = Math.min(VaultObjectSender.CHUNK_BYTES, bytes.length - at);
       var piece = ObjectPiece.newBuilder();
       if (at == 0) {
         piece.setName(name.text());

@@ -44,27 +44,27 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
 
   /// How far a point may be ahead of this node's clock. One from the future would be the newest for
   /// as long.
-  private static final Duration AHEAD_MAX = Duration.ofHours(1);
+  private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
 
   /// Of what is signed; longer parts of journals are taken as they come.
   private static final int SIGNED_BYTES_MAX = 32 << 20;
 
   private final DirectoryVault vault;
   private final Supplier<Optional<SignerKeys>> signer;
-  private final Predicate<String> bound;
+  private final Predicate<String> isRestricted;
   private final InstantSource clock;
   private final Semaphore incoming = new Semaphore(INCOMING_MAX);
 
   /// @param signer whose backups are kept; empty before the swarm has agreed on it
-  /// @param bound whether the node of a name brings its own files and nothing else
+  /// @param isRestricted whether the node of a name brings its own files and nothing else
   public VaultService(
       DirectoryVault vault,
       Supplier<Optional<SignerKeys>> signer,
-      Predicate<String> bound,
+      Predicate<String> isRestricted,
       InstantSource clock) {
     this.vault = vault;
     this.signer = signer;
-    this.bound = bound;
+    this.isRestricted = isRestricted;
     this.clock = clock;
   }
 
@@ -126,7 +126,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
           ObjectName.parse(request.getName())
               .orElseThrow(
                   () -> CallFailure.of(Status.INVALID_ARGUMENT, "not the name of an object"));
-      Outgoing.send((ServerCallStreamObserver<ObjectPiece>) observer, name, vault.open(name));
+      VaultObjectSender.send((ServerCallStreamObserver<ObjectPiece>) observer, name, vault.open(name));
     } catch (NoSuchFileException e) {
       observer.onError(CallFailure.of(Status.NOT_FOUND, request.getName() + " is not here"));
     } catch (IOException e) {
@@ -138,11 +138,11 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
   }
 
   /// Zones are saved by those that lead, which are primaries.
-  private void requireOwn(ObjectName name) {
+  private void requireOwnObject(ObjectName name) {
     var node = Caller.currentNode().orElseThrow().name();
     if (name.hash().isEmpty()
         && !name.text().startsWith(ObjectName.files(node))
-        && bound.test(node)) {
+        && isRestricted.test(node)) {
       throw CallFailure.of(
           Status.PERMISSION_DENIED, node + " is no primary: " + name + " is not its own");
     }
@@ -150,7 +150,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
 
   /// Whoever could bring an older point as the newest could undo what was saved since.
   private void requireNewest(ObjectName point) throws IOException {
-    if (point.sequence() > clock.instant().plus(AHEAD_MAX).getEpochSecond()) {
+    if (point.sequence() > clock.instant().plus(CLOCK_SKEW_MAX).getEpochSecond()) {
       throw CallFailure.of(
           Status.FAILED_PRECONDITION, point + " is from the future: see the clocks");
     }
@@ -163,17 +163,17 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
 
   @Override
   public StreamObserver<ObjectPiece> keep(StreamObserver<Kept> observer) {
-    return new Incoming(observer);
+    return new ObjectReceiver(observer);
   }
 
   /// An object that comes in. gRPC calls one method after the other.
-  private final class Incoming implements StreamObserver<ObjectPiece> {
+  private final class ObjectReceiver implements StreamObserver<ObjectPiece> {
     private final StreamObserver<Kept> observer;
     private DirectoryVault.@Nullable Draft draft;
     private @Nullable ObjectName name;
     private boolean ended;
 
-    Incoming(StreamObserver<Kept> observer) {
+    ObjectReceiver(StreamObserver<Kept> observer) {
       this.observer = observer;
     }
 
@@ -203,7 +203,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
           ObjectName.parse(piece.getName())
               .orElseThrow(
                   () -> CallFailure.of(Status.INVALID_ARGUMENT, "not the name of an object"));
-      requireOwn(name);
+      requireOwnObject(name);
       if (name.isPoint()) {
         requireNewest(name);
       }

@@ -40,19 +40,19 @@ class CommittedEditsTest {
   }
 
   @Test
-  void whatOnlyTellsOfBackupsNeedNotBeSaved() {
+  void backupMetadataAloneNeedsNoSaving() {
     assertFalse(
         committed(
                 setting(1, Kind.SAVED_GROUP),
                 setting(2, Kind.SAVED_JOURNAL),
                 setting(3, Kind.SAVED_FILES),
                 setting(4, Kind.BACKUP_DRILL))
-            .matter());
-    assertTrue(committed(setting(1, Kind.TSIG_KEY)).matter());
+            .needSaving());
+    assertTrue(committed(setting(1, Kind.TSIG_KEY)).needSaving());
   }
 
   @Test
-  void itIsSavedWithTheEditsAroundIt() {
+  void backupMetadataIsSavedWithOtherEdits() {
     var edits =
         committed(setting(1, Kind.SAVED_GROUP), edit(2), edit(3), setting(4, Kind.SAVED_GROUP));
     assertEquals(2, edits.firstMillis());
@@ -64,10 +64,10 @@ class CommittedEditsTest {
 
   /// Nodes ignore it, too.
   @Test
-  void whatIsNoMessageIsLeftOut() {
+  void unparsableEntriesAreSkipped() {
     var entry = new CommittedEntries.Entry(1, 11, new byte[] {-1});
     var edits = CommittedEdits.of(new CommittedEntries(10, 11, List.of(entry)));
-    assertFalse(edits.matter());
+    assertFalse(edits.needSaving());
     assertEquals(List.of(), edits.entries());
     assertEquals(11, edits.last());
   }

@@ -53,7 +53,7 @@ final class JournalledGroup implements AutoCloseable {
 
   private final int number;
   private final NameHash hasher = NameHash.random();
-  private final ZoneStore decided = new ZoneStore(hasher, ZoneValidator.NONE);
+  private final ZoneStore leaderStore = new ZoneStore(hasher, ZoneValidator.NONE);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
   private final GroupState state = new GroupState(store, new ProposedVersions(store));
   private final SecureRandom random = new SecureRandom();
@@ -101,7 +101,7 @@ final class JournalledGroup implements AutoCloseable {
   }
 
   private void change(ZoneChange... changes) throws IOException {
-    var proposal = (Proposal) decided.propose(List.of(changes), List.of());
+    var proposal = (Proposal) leaderStore.propose(List.of(changes), List.of());
     var changeset = FinishedChangeset.newBuilder().setAuthor("somebody");
     for (var result : proposal.results()) {
       var message = ZoneMessages.message(result);
@@ -112,7 +112,7 @@ final class JournalledGroup implements AutoCloseable {
       }
       changeset.addZones(message);
     }
-    decided.publish(proposal);
+    leaderStore.publish(proposal);
     append(
         LogEntry.newBuilder().setChangesets(ChangesetBatch.newBuilder().addChangesets(changeset)));
   }
@@ -172,7 +172,7 @@ final class JournalledGroup implements AutoCloseable {
                 }
               });
       if (auditLog != null) {
-        SavedAudit.save(auditLog, number, Set.of(1), _ -> true, archive);
+        AuditLogBackup.save(auditLog, number, Set.of(1), _ -> true, archive);
       }
       var point = new Points.State(number, ++sequence, ByteString.EMPTY, last(), term, timeMillis);
       Points.add(vault, epoch, point, archive.finish(), signer);
@@ -197,8 +197,8 @@ final class JournalledGroup implements AutoCloseable {
     state.clear();
     store.epochs().collect();
     var gone = new ArrayList<ZoneChange>();
-    decided.current().zones().forEach(zone -> gone.add(new ZoneChange.Remove(zone.origin())));
-    decided.commit(gone);
-    decided.epochs().collect();
+    leaderStore.current().zones().forEach(zone -> gone.add(new ZoneChange.Remove(zone.origin())));
+    leaderStore.commit(gone);
+    leaderStore.epochs().collect();
   }
 }

@@ -44,14 +44,14 @@ class ReleasedBackupTest {
     var refused = new ArrayList<String>();
     var snapshot = new ByteArrayOutputStream();
     try (var backup =
-        Restoration.open(
+        ClusterRestore.open(
             new DirectoryVault(released().resolve("backup")),
             identity,
             Long.MAX_VALUE,
             LATER_MILLIS,
             refused)) {
       backup.writeTo(snapshot);
-      assertEquals(List.of(DomainName.parse("signed.test.")), backup.signed());
+      assertEquals(List.of(DomainName.parse("signed.test.")), backup.signedZones());
     }
     assertEquals(List.of(), refused);
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);

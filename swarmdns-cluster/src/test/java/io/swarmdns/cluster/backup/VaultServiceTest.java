@@ -41,20 +41,20 @@ class VaultServiceTest {
   Path directory;
 
   @SuppressWarnings("NullAway.Init") // setUp makes them
-  private DirectoryVault own;
+  private DirectoryVault local;
 
   @SuppressWarnings("NullAway.Init")
-  private ServedVault other;
+  private TestVaultServer other;
 
   @BeforeEach
   void setUp() throws IOException {
-    own = new DirectoryVault(directory.resolve("own"));
+    local = new DirectoryVault(directory.resolve("own"));
     other = serve("other", Room.ALL);
   }
 
-  private ServedVault serve(String name, Room room) throws IOException {
+  private TestVaultServer serve(String name, Room room) throws IOException {
     var vault = new DirectoryVault(directory.resolve(name), room);
-    return new ServedVault(vault, Optional.of(SavedPoint.SIGNER.keys()), CLOCK);
+    return new TestVaultServer(vault, Optional.of(TestBackups.SIGNER.keys()), CLOCK);
   }
 
   @AfterEach
@@ -62,10 +62,10 @@ class VaultServiceTest {
     other.close();
   }
 
-  private void giveAll() throws IOException {
-    var names = own.list("");
+  private void uploadAll() throws IOException {
+    var names = local.list("");
     for (ObjectName name : other.remote.lacking(names)) {
-      other.remote.put(name, own.read(name, 1 << 24));
+      other.remote.put(name, local.read(name, 1 << 24));
     }
     assertEquals(List.of(), other.remote.lacking(names));
   }
@@ -76,42 +76,42 @@ class VaultServiceTest {
   }
 
   @Test
-  void whatIsGivenIsThereAndComesBack() throws IOException {
-    var point = SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW);
-    giveAll();
-    assertEquals(own.list(""), other.remote.list(""));
+  void uploadedObjectsCanBeReadBack() throws IOException {
+    var point = TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
+    uploadAll();
+    assertEquals(local.list(""), other.remote.list(""));
     assertEquals(List.of(point), other.remote.list("points/0/"));
-    for (ObjectName name : own.list("")) {
-      assertArrayEquals(own.read(name, 1 << 20), other.remote.read(name, 1 << 20));
+    for (ObjectName name : local.list("")) {
+      assertArrayEquals(local.read(name, 1 << 20), other.remote.read(name, 1 << 20));
     }
-    assertTrue(SavedPoint.canBeRestored(other.vault, 0));
+    assertTrue(TestBackups.canBeRestored(other.vault, 0));
     assertThrows(
         NoSuchFileException.class, () -> other.remote.read(ObjectName.ofPoint(0, 1), 1 << 20));
     assertThrows(IOException.class, () -> other.remote.read(point, 10));
   }
 
   @Test
-  void aLargeObjectGoesInPieces() throws IOException {
-    byte[] large = new byte[3 * Outgoing.PIECE_BYTES];
+  void aLargeObjectIsSentInChunks() throws IOException {
+    byte[] large = new byte[3 * VaultObjectSender.CHUNK_BYTES];
     new Random(1).nextBytes(large);
     ObjectName name;
-    try (var draft = own.draft()) {
+    try (var draft = local.draft()) {
       draft.write(large);
       var hash = ByteString.copyFrom(draft.keep());
       name = ObjectName.of(StoredObject.newBuilder().setHash(hash).build());
     }
-    giveAll();
+    uploadAll();
     assertArrayEquals(large, other.remote.read(name, large.length));
   }
 
   @Test
   void nothingCanBeOverwrittenOrDeleted() throws IOException {
-    var point = SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW);
-    giveAll();
+    var point = TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
+    uploadAll();
     var elsewhere = new DirectoryVault(directory.resolve("elsewhere"));
-    SavedPoint.save(elsewhere, SavedPoint.SIGNER, 0, NOW);
+    TestBackups.save(elsewhere, TestBackups.SIGNER, 0, NOW);
     assertRefused("ALREADY_EXISTS", point, elsewhere.read(point, 1 << 20));
-    assertArrayEquals(own.read(point, 1 << 20), other.remote.read(point, 1 << 20));
+    assertArrayEquals(local.read(point, 1 << 20), other.remote.read(point, 1 << 20));
     assertEquals(
         Set.of("Lack", "Keep", "List", "Give"),
         VaultGrpc.getServiceDescriptor().getMethods().stream()
@@ -120,76 +120,76 @@ class VaultServiceTest {
   }
 
   @Test
-  void anOlderPointIsNotTakenForTheNewest() throws IOException {
-    var old = SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW - 100);
-    SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW);
-    byte[] replayed = own.read(old, 1 << 20);
-    Files.delete(own.directory().resolve(old.text()));
-    giveAll();
+  void anOlderPointIsRejected() throws IOException {
+    var old = TestBackups.save(local, TestBackups.SIGNER, 0, NOW - 100);
+    TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
+    byte[] replayed = local.read(old, 1 << 20);
+    Files.delete(local.directory().resolve(old.text()));
+    uploadAll();
     assertRefused("FAILED_PRECONDITION", old, replayed);
-    var ofAnotherGroup = SavedPoint.save(own, SavedPoint.SIGNER, 1, NOW - 100);
-    assertTrue(other.remote.put(ofAnotherGroup, own.read(ofAnotherGroup, 1 << 20)));
+    var ofAnotherGroup = TestBackups.save(local, TestBackups.SIGNER, 1, NOW - 100);
+    assertTrue(other.remote.put(ofAnotherGroup, local.read(ofAnotherGroup, 1 << 20)));
   }
 
   @Test
   void aPointFromTheFutureIsRefused() throws IOException {
-    var late = SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW + 7200);
-    assertRefused("future", late, own.read(late, 1 << 20));
+    var late = TestBackups.save(local, TestBackups.SIGNER, 0, NOW + 7200);
+    assertRefused("future", late, local.read(late, 1 << 20));
   }
 
   @Test
-  void whatTheSwarmHasNotSignedIsRefused() throws IOException {
-    var mallory = new PointSigner(SavedPoint.SIGNER.keys().getSwarm(), new byte[] {8});
-    SavedPoint.save(own, mallory, 0, NOW);
-    for (ObjectName name : own.list("")) {
+  void objectsNotSignedByTheClusterAreRejected() throws IOException {
+    var mallory = new PointSigner(TestBackups.SIGNER.keys().getSwarm(), new byte[] {8});
+    TestBackups.save(local, mallory, 0, NOW);
+    for (ObjectName name : local.list("")) {
       if (name.hash().isEmpty()) {
-        assertRefused("not signed", name, own.read(name, 1 << 20));
+        assertRefused("not signed", name, local.read(name, 1 << 20));
       }
     }
   }
 
   @Test
   void anObjectWithAnotherHashIsRefused() throws IOException {
-    SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW);
-    var name = own.list("objects/").getFirst();
+    TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
+    var name = local.list("objects/").getFirst();
     assertRefused("has the hash", name, new byte[10]);
     assertFalse(other.vault.has(name));
   }
 
   @Test
-  void whatIsDamagedOnTheOthersDiskIsNotTaken() throws IOException {
-    SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW);
-    giveAll();
-    var name = own.list("objects/").getFirst();
+  void aDamagedRemoteObjectIsRejected() throws IOException {
+    TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
+    uploadAll();
+    var name = local.list("objects/").getFirst();
     Files.write(other.vault.directory().resolve(name.text()), new byte[10]);
     assertThrows(IOException.class, () -> other.remote.read(name, 1 << 20));
   }
 
   @Test
-  void aFullVaultSaysSoAndKeepsWhatItHas() throws IOException {
-    var point = SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW - 1);
-    giveAll();
+  void aFullVaultRejectsUploadsAndKeepsItsObjects() throws IOException {
+    var point = TestBackups.save(local, TestBackups.SIGNER, 0, NOW - 1);
+    uploadAll();
     long size = 0;
-    for (ObjectName name : own.list("")) {
-      size += own.size(name);
+    for (ObjectName name : local.list("")) {
+      size += local.size(name);
     }
     try (var full = serve("other", new Room(0, size + 1000))) {
-      var next = SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW);
+      var next = TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
       var failure =
-          assertThrows(IOException.class, () -> full.remote.put(next, own.read(next, 1 << 20)));
+          assertThrows(IOException.class, () -> full.remote.put(next, local.read(next, 1 << 20)));
       assertTrue(failure.toString().contains("RESOURCE_EXHAUSTED"), failure.toString());
       assertEquals(List.of(point), full.remote.list("points/"));
-      assertTrue(SavedPoint.canBeRestored(full.vault, 0));
+      assertTrue(TestBackups.canBeRestored(full.vault, 0));
     }
   }
 
   @Test
-  void aNodeThatIsNoPrimaryBringsItsOwnFiles() throws IOException {
-    var point = SavedPoint.save(own, SavedPoint.SIGNER, 0, NOW);
-    other.bound = true;
-    var pack = own.list("objects/").getFirst();
-    assertTrue(other.remote.put(pack, own.read(pack, 1 << 20)));
-    assertRefused("n1 is no primary", point, own.read(point, 1 << 20));
+  void aNonPrimaryNodeMayUploadOnlyItsOwnFiles() throws IOException {
+    var point = TestBackups.save(local, TestBackups.SIGNER, 0, NOW);
+    other.restricted = true;
+    var pack = local.list("objects/").getFirst();
+    assertTrue(other.remote.put(pack, local.read(pack, 1 << 20)));
+    assertRefused("n1 is no primary", point, local.read(point, 1 << 20));
     assertRefused("n1 is no primary", ObjectName.ofJournal(0, 1, 2, 3), new byte[1]);
     assertRefused("n1 is no primary", ObjectName.ofFiles("n2", NOW), new byte[1]);
     assertRefused("is not kept", ObjectName.ofFiles("n1", NOW), new byte[1]); // not signed
@@ -205,7 +205,7 @@ class VaultServiceTest {
   }
 
   @Test
-  void namesThatLeadElsewhereAreRefused() {
+  void pathTraversalIsRejected() {
     assertThrows(IOException.class, () -> other.remote.list("../"));
     assertThrows(IOException.class, () -> other.remote.list("/etc/"));
     assertThrows(IOException.class, () -> other.remote.list("objects/../../"));

@@ -3,8 +3,8 @@ package io.swarmdns.server.cli;
 import io.swarmdns.server.daemon.Version;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrillStep;
-import io.swarmdns.cluster.backup.AskedVault;
-import io.swarmdns.cluster.backup.DrilledRestore;
+import io.swarmdns.cluster.backup.DrillPipeVault;
+import io.swarmdns.cluster.backup.DrillRestore;
 import io.swarmdns.server.config.LogSection;
 import io.swarmdns.server.log.Logging;
 import java.io.IOException;
@@ -25,9 +25,9 @@ public final class DrillCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Logging.configure(LogSection.Level.WARN, LogSection.Format.TEXT); // not to where answers go
     var order = DrillOrder.parseDelimitedFrom(System.in);
-    var vault = new AskedVault(System.in, System.out);
+    var vault = new DrillPipeVault(System.in, System.out);
     for (var group : order.getGroupsList()) {
-      var restored = DrilledRestore.run(vault, order, group);
+      var restored = DrillRestore.run(vault, order, group);
       DrillStep.newBuilder().setRestored(restored).build().writeDelimitedTo(System.out);
       System.out.flush();
     }

@@ -16,9 +16,9 @@ import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.cluster.backup.BackupSigners;
-import io.swarmdns.cluster.backup.MissingPart;
-import io.swarmdns.cluster.backup.Restoration;
-import io.swarmdns.cluster.backup.ZoneKeyHeirs;
+import io.swarmdns.cluster.backup.MissingBackupData;
+import io.swarmdns.cluster.backup.ClusterRestore;
+import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.node.SwarmFiles;
 import io.swarmdns.cluster.node.SwarmFounding;
@@ -144,7 +144,7 @@ public final class RestoreCommand implements Callable<Integer> {
     try (var service = NodeService.pause(config, configuration, out);
         var directory = DataDirectory.lockPrivate(configuration.node().dataDirectory());
         var backup =
-            Restoration.open(saved.vault(), saved.identity(), untilMillis(), now, refused)) {
+            ClusterRestore.open(saved.vault(), saved.identity(), untilMillis(), now, refused)) {
       refused.forEach(sentence -> out.println("left out: " + sentence));
       out.printf("restoring %d zones (%d bytes) ...%n", backup.zones(), backup.bytes());
       backup
@@ -164,12 +164,12 @@ public final class RestoreCommand implements Callable<Integer> {
           new SwarmFounding.Planted(
               new Options(configuration).swarm(files),
               authority -> {
-                backup.succeededBy(BackupSigners.of(authority).keys());
+                backup.addSuccessor(BackupSigners.of(authority).keys());
                 var vault =
                     new ZoneKeySealer(
                         () -> Optional.of(authority.issuing().secret(ZoneKeySealer.PURPOSE)),
                         new SecureRandom());
-                backup.change(setting -> ZoneKeyHeirs.inherited(setting, saved.identity(), vault));
+                backup.transformSettings(setting -> DnssecKeyEscrow.reseal(setting, saved.identity(), vault));
                 return shown(backup, out);
               });
       String founded = SwarmFounding.found(files, node, rootKey, admin, Optional.of(planted));
@@ -183,7 +183,7 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println("swarm " + founded + " founded; this machine is its node " + node);
       out.println("  root key:       " + rootKey + "  (put it away, off this machine)");
       out.println("  administrator:  " + admin + "  (for swarmctl --identity)");
-      tellSigned(backup.signed(), out);
+      tellSigned(backup.signedZones(), out);
       out.println(service.nextStep());
       out.println("whoever could open the backups opens those of the new swarm, with the same key");
     }
@@ -217,7 +217,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   /// A swarm that is founded with less answers for that, under the highest serials.
-  private void requireWhole(List<MissingPart> missing, PrintWriter out) throws IOException {
+  private void requireWhole(List<MissingBackupData> missing, PrintWriter out) throws IOException {
     if (missing.isEmpty()) {
       return;
     }
@@ -248,7 +248,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   /// On a terminal, with its progress.
-  private static LogSnapshot shown(Restoration backup, PrintWriter out) {
+  private static LogSnapshot shown(ClusterRestore backup, PrintWriter out) {
     return terminal().isPresent() ? new RestoreProgress(backup, backup.bytes(), out) : backup;
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
-import io.swarmdns.cluster.backup.Backups;
+import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.cluster.status.Outlook;
 import io.swarmdns.cluster.node.SwarmNode;
 import io.swarmdns.cluster.node.SwarmView;
@@ -101,7 +101,7 @@ final class HealthWatch implements AutoCloseable {
         .ifPresent(all::add);
     tasks
         .flatMap(SwarmTasks::backups)
-        .map(Backups::journals)
+        .map(BackupScheduler::journals)
         .flatMap(Troubles::ofJournal)
         .ifPresent(all::add);
     tasks.flatMap(SwarmTasks::backupSummary).flatMap(Troubles::ofBackups).ifPresent(all::add);

@@ -3,7 +3,7 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.admin.http.ApiMetrics;
-import io.swarmdns.cluster.backup.Backups;
+import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.core.AddressText;
 import io.swarmdns.server.log.Logging;
@@ -122,7 +122,7 @@ public final class Node implements AutoCloseable {
     sources.add(new NodeMetrics(Version.ours(), new Options(started).nodeName(), () -> state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(Relaying::ends)));
     sources.add(
-        new JournalMetrics(() -> mode.tasks().flatMap(SwarmTasks::backups).map(Backups::journals)));
+        new JournalMetrics(() -> mode.tasks().flatMap(SwarmTasks::backups).map(BackupScheduler::journals)));
     sources.add(
         new SwarmMetrics(
             () -> mode.swarm().flatMap(SwarmNode::summary),

@@ -4,8 +4,8 @@ import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.Room;
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.cluster.backup.FileBackups;
-import io.swarmdns.cluster.backup.VaultCare;
+import io.swarmdns.cluster.backup.FileBackupScheduler;
+import io.swarmdns.cluster.backup.VaultMaintenance;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.HttpPort;
 import io.swarmdns.server.config.ListenSection;
@@ -169,21 +169,21 @@ public record Options(Configuration configuration) {
   /// What this node saves of its own files.
   ///
   /// @param file that the configuration is in
-  FileBackups.Options fileBackups(Optional<Path> file) {
+  FileBackupScheduler.Options fileBackups(Optional<Path> file) {
     var included = new ArrayList<Included>();
     file.ifPresent(path -> included.add(new Included.Files(path.toAbsolutePath().normalize())));
     included.addAll(configuration.backup().include());
-    return new FileBackups.Options(
+    return new FileBackupScheduler.Options(
         included, configuration.backup().every(), configuration.backup().copies());
   }
 
   /// How this node looks after the backups that it keeps.
-  VaultCare.Options vaultCare() {
+  VaultMaintenance.Options vaultCare() {
     var backup = configuration.backup();
     var keeping =
         new Keeping(
             backup.keepAll(), backup.keepDaily(), backup.keepWeekly(), backup.keepMonthly());
-    return new VaultCare.Options(keeping, backup.scrubEvery());
+    return new VaultMaintenance.Options(keeping, backup.scrubEvery());
   }
 
   /// What backups may take of this node's disk.

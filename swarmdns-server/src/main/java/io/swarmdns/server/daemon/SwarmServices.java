@@ -10,7 +10,7 @@ import io.swarmdns.admin.access.BootstrapEnrolment;
 import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.rpc.GossipNodeState;
-import io.swarmdns.cluster.backup.VaultsTogether;
+import io.swarmdns.cluster.backup.ClusterVaults;
 import io.swarmdns.cluster.node.PeerClocks;
 import io.swarmdns.cluster.node.SwarmNode;
 import io.swarmdns.cluster.node.SwarmParts;
@@ -26,7 +26,7 @@ import java.util.List;
 /// @param secondaries who are told when zones change
 /// @param nameServers tell which keys they have
 record SwarmServices(
-    VaultsTogether backups,
+    ClusterVaults backups,
     NotifyService secondaries,
     DnskeyCheck nameServers,
     PeerClocks clocks,
@@ -71,7 +71,7 @@ record SwarmServices(
             facts,
             new ZoneTextLoader(parts.store().hasher(), parts.clock()),
             parts.files().dataDirectory(),
-            backups::answering,
+            backups::reachable,
             secondaries,
             parts.workers(),
             parts.timer(),

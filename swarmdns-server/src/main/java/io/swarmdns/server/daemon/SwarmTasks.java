@@ -9,17 +9,17 @@ import io.swarmdns.backup.files.Included;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.http.ApiMetrics;
-import io.swarmdns.cluster.backup.BackupHolders;
-import io.swarmdns.cluster.backup.BackupReport;
+import io.swarmdns.cluster.backup.VaultRegistry;
+import io.swarmdns.cluster.backup.BackupSummaryCollector;
 import io.swarmdns.cluster.backup.BackupSigners;
-import io.swarmdns.cluster.backup.Backups;
-import io.swarmdns.cluster.backup.CopyCare;
-import io.swarmdns.cluster.backup.FileBackups;
-import io.swarmdns.cluster.backup.FileSigning;
-import io.swarmdns.cluster.backup.VaultCare;
+import io.swarmdns.cluster.backup.BackupScheduler;
+import io.swarmdns.cluster.backup.BackupCopyReconciler;
+import io.swarmdns.cluster.backup.FileBackupScheduler;
+import io.swarmdns.cluster.backup.FileBackupSigningService;
+import io.swarmdns.cluster.backup.VaultMaintenance;
 import io.swarmdns.cluster.backup.VaultService;
-import io.swarmdns.cluster.backup.VaultsTogether;
-import io.swarmdns.cluster.backup.ZoneKeyHeirs;
+import io.swarmdns.cluster.backup.ClusterVaults;
+import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.relay.Relaying;
@@ -59,8 +59,8 @@ final class SwarmTasks {
   private final Consumer<LoadReport> loaded;
   private final OtherServers servers;
   private final LocalNodeInfo facts;
-  private volatile Optional<Backups> backups = Optional.empty();
-  private volatile Optional<VaultCare> vaultCare = Optional.empty();
+  private volatile Optional<BackupScheduler> backups = Optional.empty();
+  private volatile Optional<VaultMaintenance> vaultCare = Optional.empty();
   private volatile Optional<SwarmView> view = Optional.empty();
   private volatile @Nullable ZoneFollower follower;
   private volatile List<BindableService> forPeople = List.of();
@@ -103,29 +103,29 @@ final class SwarmTasks {
                 () -> member.state().settings().backupSigner(),
                 other -> NodePermissions.isRestricted(member.state().settings(), other),
                 InstantSource.system()),
-            new FileSigning(member::authority)),
+            new FileBackupSigningService(member::authority)),
         parts -> {
-          var holders = new BackupHolders(parts, vault, configuration.backup().vaults());
+          var holders = new VaultRegistry(parts, vault, configuration.backup().vaults());
           var section = configuration.backup();
           var schedule =
-              new Backups.Schedule(section.every(), section.journalDelay(), section.copies());
-          var saving = new Backups(parts, vault, holders, schedule);
+              new BackupScheduler.Schedule(section.every(), section.journalDelay(), section.copies());
+          var saving = new BackupScheduler(parts, vault, holders, schedule);
           saving.start();
           backups = Optional.of(saving);
-          new CopyCare(parts, vault, holders, configuration.backup().copies()).start();
-          new FileBackups(parts, vault, holders, files).start();
-          var care = new VaultCare(parts, vault, holders, options.vaultCare());
+          new BackupCopyReconciler(parts, vault, holders, configuration.backup().copies()).start();
+          new FileBackupScheduler(parts, vault, holders, files).start();
+          var care = new VaultMaintenance(parts, vault, holders, options.vaultCare());
           care.start();
           vaultCare = Optional.of(care);
           follower = follower(parts);
           var told = servers.start(parts);
-          new ZoneKeyHeirs(parts, parts.settings()).start();
+          new DnssecKeyEscrow(parts, parts.settings()).start();
           var clocks = PeerClocks.of(parts);
           clocks.watch(parts.timer());
           view = Optional.of(new SwarmView(parts, clocks));
           var people =
               new SwarmServices(
-                      new VaultsTogether(parts, vault, holders),
+                      new ClusterVaults(parts, vault, holders),
                       told,
                       servers.keysAtServers(parts),
                       clocks,
@@ -137,7 +137,7 @@ final class SwarmTasks {
   }
 
   /// The zone files of a single node are not in its log, so they are saved as files.
-  private FileBackups.Options fileBackups() throws IOException {
+  private FileBackupScheduler.Options fileBackups() throws IOException {
     var configured = options.fileBackups(file);
     if (new SwarmFiles(dataDirectory).isMember()) {
       return configured;
@@ -149,7 +149,7 @@ final class SwarmTasks {
     }
     var included =
         Stream.concat(configured.included().stream(), Stream.of(new Included.Files(zones)));
-    return new FileBackups.Options(
+    return new FileBackupScheduler.Options(
         included.distinct().toList(), configured.every(), configured.copies());
   }
 
@@ -241,7 +241,7 @@ final class SwarmTasks {
   }
 
   /// What the journals of backups are like; empty until there are any.
-  Optional<Backups> backups() {
+  Optional<BackupScheduler> backups() {
     return backups;
   }
 
@@ -253,7 +253,7 @@ final class SwarmTasks {
   /// How backups stand; empty until it is known.
   Optional<BackupSummary> backupSummary() {
     return vaultCare.map(
-        care -> BackupReport.of(member.state().settings(), care.health(), Instant.now()));
+        care -> BackupSummaryCollector.of(member.state().settings(), care.health(), Instant.now()));
   }
 
   /// What the node has to do with other DNS servers.

@@ -1,0 +1,215 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.placement.NodePlacement;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.archive.ObjectChecks;
+import io.swarmdns.backup.archive.StoredContents;
+import io.swarmdns.backup.vault.CoveredJournals;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.JoinedVault;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.Retention;
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the newest backup of each placement group that this node leads on as many nodes as there
+/// should be: where one is gone for good, or has lost something, others have it. Takes no key.
+public final class BackupCopyReconciler {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupCopyReconciler.class);
+  private static final long POLL_SECONDS = 15;
+
+  /// When nothing seems to have changed, the nodes are asked all the same.
+  private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
+
+  private static final int POINT_BYTES_MAX = 16 << 20;
+  private static final int JOURNAL_BYTES_MAX = 1 << 30;
+
+  private final SwarmParts context;
+  private final DirectoryVault vault;
+  private final VaultRegistry holders;
+  private final int copies;
+  private final SettingsWriter settings;
+  private final AtomicBoolean running = new AtomicBoolean();
+  private final Map<Integer, LastCheck> lastChecks = new HashMap<>(); // for one thread at a time
+
+  /// What was in order.
+  private record LastCheck(SavedGroup saved, Set<NodePlacement> places, Instant when) {
+    boolean isCurrent(SavedGroup savedNow, Set<NodePlacement> placesNow, Instant now) {
+      return saved.equals(savedNow)
+          && places.equals(placesNow)
+          && Duration.between(when, now).compareTo(RECHECK_INTERVAL) < 0;
+    }
+  }
+
+  /// @param vault this node's own
+  /// @param holders of copies
+  /// @param copies how many nodes keep a backup
+  public BackupCopyReconciler(SwarmParts context, DirectoryVault vault, VaultRegistry holders, int copies) {
+    this.context = context;
+    this.vault = vault;
+    this.holders = holders;
+    this.copies = copies;
+    settings = context.settings();
+  }
+
+  /// Begins to look after them, until the node ends.
+  public void start() {
+    var _ =
+        context
+            .timer()
+            .scheduleWithFixedDelay(
+                () -> context.workers().execute(this::reconcile),
+                POLL_SECONDS,
+                POLL_SECONDS,
+                TimeUnit.SECONDS);
+  }
+
+  private void reconcile() {
+    var signer = BackupSigners.verificationKeys(context);
+    if (signer.isEmpty() || !running.compareAndSet(false, true)) {
+      return;
+    }
+    try {
+      if (isLeader(0) && context.trust().identity().issuing().isPresent()) {
+        publishSigner(signer.get());
+      }
+      for (var saved : context.state().settings().savedGroups().entrySet()) {
+        if (isLeader(saved.getKey())) {
+          reconcile(saved.getKey(), saved.getValue(), signer.get());
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("copies of backups cannot be looked after: {}", e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      running.set(false);
+    }
+  }
+
+  private boolean isLeader(int group) {
+    return context.groups().apply(group).filter(held -> held.log().status().leads()).isPresent();
+  }
+
+  /// Lets all nodes know whose backups to keep: not all can derive it.
+  private void publishSigner(SignerKeys signer) throws InterruptedException {
+    var key = Settings.key(Kind.BACKUP_SIGNER, Settings.SINGLETON);
+    var _ =
+        settings.tryChange(
+            author(),
+            now ->
+                now.savedGroups().isEmpty() || now.backupSigner().equals(Optional.of(signer))
+                    ? Optional.empty()
+                    : Optional.of(
+                        SettingsChange.newBuilder()
+                            .addSet(Setting.newBuilder().setKey(key).setBackupSigner(signer))));
+  }
+
+  private String author() {
+    return "node " + context.name();
+  }
+
+  private void reconcile(int group, SavedGroup saved, SignerKeys signer)
+      throws IOException, InterruptedException {
+    Collection<NodePlacement> places = context.peers().places();
+    var now = context.clock().instant();
+    var before = lastChecks.get(group);
+    if (before != null && before.isCurrent(saved, Set.copyOf(places), now)) {
+      return;
+    }
+    var all = new JoinedVault(vaults(saved.getNodesList()), new ObjectChecks(signer));
+    var task = holders.replicator(group, copies);
+    var have = task.replicate(all, objects(all, group, saved), saved.getNodesList());
+    var next = saved.toBuilder();
+    task.recordHolders(have, next);
+    if (!have.isEmpty() && differs(saved, next)) {
+      recordHolders(group, saved, next.build());
+      LOG.info(
+          "the backup of placement group {} is on {} now: {}",
+          group,
+          next.getNodesList(),
+          next.getSpread());
+    }
+    lastChecks.put(group, new LastCheck(saved, Set.copyOf(places), now));
+  }
+
+  private static boolean differs(SavedGroup saved, SavedGroup.Builder next) {
+    return saved.getSpread() != next.getSpread()
+        || !new HashSet<>(saved.getNodesList()).equals(new HashSet<>(next.getNodesList()));
+  }
+
+  /// This node's vault and those of others, as far as they can be reached.
+  private List<Vault> vaults(Collection<String> names) {
+    var vaults = new ArrayList<Vault>();
+    vaults.add(vault);
+    for (String holder : names) {
+      if (!holder.equals(context.name())) {
+        holders.reachableVault(holder).ifPresent(vaults::add);
+      }
+    }
+    return vaults;
+  }
+
+  /// What a backup takes, the point itself at its end, and then the journal behind it.
+  private List<ObjectName> objects(Vault from, int group, SavedGroup saved) throws IOException {
+    var contents = new StoredContents();
+    var name = ObjectName.ofPoint(group, saved.getSequence());
+    var point = contents.point(from.read(name, POINT_BYTES_MAX));
+    var objects = new LinkedHashSet<>(point.objects());
+    objects.add(name);
+    var journals = new ArrayList<>(from.list(ObjectName.journal(group)));
+    journals.removeAll(CoveredJournals.among(journals));
+    for (ObjectName journal : journals) {
+      if (journal.span().orElseThrow().last() > point.index()) {
+        objects.add(contents.keyOfJournal(readHeader(from, journal)));
+        objects.add(journal);
+      }
+    }
+    return List.copyOf(objects);
+  }
+
+  private byte[] readHeader(Vault from, ObjectName journal) throws IOException {
+    if (!vault.has(journal)) {
+      return from.read(journal, JOURNAL_BYTES_MAX);
+    }
+    try (var in = vault.open(journal)) {
+      return in.readNBytes(Retention.BEGINNING_BYTES);
+    }
+  }
+
+  private void recordHolders(int group, SavedGroup before, SavedGroup next) throws InterruptedException {
+    var key = Settings.key(Kind.SAVED_GROUP, Integer.toString(group));
+    var _ =
+        settings.tryChange(
+            author(),
+            now ->
+                now.savedGroup(group).equals(Optional.of(before))
+                    ? Optional.of(
+                        SettingsChange.newBuilder()
+                            .addExpected(Setting.newBuilder().setKey(key).setSavedGroup(before))
+                            .addSet(Setting.newBuilder().setKey(key).setSavedGroup(next)))
+                    : Optional.empty()); // there is a newer backup
+  }
+}

@@ -1,0 +1,304 @@
+package io.swarmdns.cluster.backup;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.authority.state.SnapshotStreams;
+import io.swarmdns.backup.archive.ArchiveWriter;
+import io.swarmdns.backup.archive.Epoch;
+import io.swarmdns.backup.archive.Points;
+import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.gossip.log.SavedSnapshot;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.cluster.audit.AuditReader;
+import io.swarmdns.cluster.status.JournalSummary;
+import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.system.PatientThread;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Saves the placement groups that this node leads, and sees to it that other nodes keep copies.
+/// What was saved last, the swarm's settings say: another leader goes on from there. Queries and
+/// edits go on meanwhile: what is saved is a snapshot of the log.
+public final class BackupScheduler {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
+  private static final long POLL_SECONDS = 2;
+  private static final long SPACE_CHECK_SECONDS = 30;
+  private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
+  private static final long SNAPSHOT_POLL_MILLIS = 50;
+
+  private final SwarmParts context;
+  private final DirectoryVault vault;
+  private final Schedule options;
+  private final SettingsWriter settings;
+  private final VaultRegistry holders;
+  private final EpochKeyRotation epochs;
+  private final GroupJournals journals;
+  private final BackupFailureTracker failures;
+  private final VaultSpaceMonitor spaceMonitor;
+  private final AtomicBoolean saving = new AtomicBoolean();
+
+  /// @param every the age at which the newest backup is replaced
+  /// @param journalDelay the time after which an edit is saved
+  /// @param copies the number of nodes that keep each backup
+  public record Schedule(Duration every, Duration journalDelay, int copies) {}
+
+  /// @param vault this node's own
+  /// @param holders of copies
+  public BackupScheduler(SwarmParts context, DirectoryVault vault, VaultRegistry holders, Schedule options) {
+    this.context = context;
+    this.vault = vault;
+    this.holders = holders;
+    this.options = options;
+    settings = context.settings();
+    spaceMonitor = new VaultSpaceMonitor(vault, context.peers(), context.clock());
+    failures = new BackupFailureTracker(context, settings, spaceMonitor);
+    epochs = new EpochKeyRotation(vault, context.clock(), context.random());
+    journals =
+        new GroupJournals(
+            context,
+            settings,
+            new GroupJournal.Context(
+                vault, epochs, holders, options.journalDelay(), new LongAdder(), new LongAdder()));
+  }
+
+  /// How far the journals of the groups are that this node leads.
+  public JournalSummary journals() {
+    return journals.summary();
+  }
+
+  /// Begins to look after it, until the node ends.
+  public void start() {
+    var _ = context.timer().scheduleWithFixedDelay(this::poll, 0, POLL_SECONDS, TimeUnit.SECONDS);
+    var _ =
+        context
+            .timer()
+            .scheduleWithFixedDelay(
+                () -> context.workers().execute(spaceMonitor::check), 0, SPACE_CHECK_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private void poll() {
+    journals.poll();
+    if (!dueGroups().isEmpty() && saving.compareAndSet(false, true)) {
+      PatientThread.start("backup", this::saveDue);
+    }
+  }
+
+  /// The groups that this node leads whose newest backup is too old.
+  private List<GroupContext> dueGroups() {
+    var now = context.state().settings();
+    var due = new ArrayList<GroupContext>();
+    if (!now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+      var numbers = new TreeSet<>(now.groups().keySet());
+      numbers.add(0);
+      for (int number : numbers) {
+        context
+            .groups()
+            .apply(number)
+            .filter(group -> group.log().status().leads())
+            .filter(group -> group.state().position().index() >= 0) // else there is nothing in it
+            .filter(_ -> !failures.isBackingOff(number))
+            .filter(group -> isDue(now, number))
+            .ifPresent(due::add);
+      }
+    }
+    return due;
+  }
+
+  private boolean isDue(Settings now, int group) {
+    var saved = now.savedGroup(group);
+    return saved.isEmpty()
+        || now.unsavedGroup(group).isPresent()
+        || saved.get().getAsked() < now.backupsRequested()
+        || saved.get().getTimeMillis() < lastRecipientMillis(now) // who cannot open it
+        || journals.of(group).filter(GroupJournal::needsBackup).isPresent()
+        || (now.savedJournal(group).isPresent() // else it is as good as new
+            // One that lies far ahead is of a leader whose clock was wrong.
+            && Math.abs(context.clock().millis() - saved.get().getTimeMillis())
+                >= options.every().toMillis());
+  }
+
+  /// When the last recipient was added, by the clock of the node that was asked to.
+  static long lastRecipientMillis(Settings now) {
+    return now.all(Kind.BACKUP_RECIPIENT).stream()
+        .mapToLong(setting -> setting.getBackupRecipient().getAddedMillis())
+        .max()
+        .orElse(0);
+  }
+
+  private void saveDue() {
+    try {
+      var signer = BackupSigners.of(context.trust().identity());
+      if (signer.isPresent()) { // else this node leads for a moment only
+        for (var group : dueGroups()) {
+          saveDue(group, signer.get());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      saving.set(false);
+    }
+  }
+
+  /// What keeps one group from being saved may be nothing to the next.
+  private void saveDue(GroupContext group, PointSigner signer) throws InterruptedException {
+    try {
+      save(group, epoch(signer), signer);
+      failures.onSuccess(group.number());
+      journals
+          .of(group.number())
+          .ifPresent(journal -> context.workers().execute(journal::save)); // sooner than this
+    } catch (IOException | RuntimeException e) {
+      failures.onFailure(group, e);
+    }
+  }
+
+  /// Begun by another thread: the first epoch of a leader takes much work, and the journals wait
+  /// for it, too, which they must not do for one of the lowest priority.
+  private Epoch epoch(PointSigner signer) throws IOException, InterruptedException {
+    var begun = context.workers().submit(() -> epochs.currentEpoch(context.state().settings(), signer));
+    try {
+      return begun.get();
+    } catch (ExecutionException e) {
+      var cause = e.getCause() == null ? e : e.getCause();
+      throw new IOException("its key cannot be kept: " + cause.getMessage(), e);
+    }
+  }
+
+  private void save(GroupContext group, Epoch epoch, PointSigner signer)
+      throws IOException, InterruptedException {
+    var cluster = context.state().settings();
+    long startMillis = Math.max(context.clock().millis(), lastRecipientMillis(cluster));
+    var last = cluster.savedGroup(group.number());
+    var state = SavedGroup.newBuilder().setTimeMillis(startMillis).setAsked(cluster.backupsRequested());
+    state.setNextMillis(startMillis + options.every().toMillis());
+    // One that the swarm was not told of must not be in the way of the next.
+    state.setSequence(
+        Math.max(last.map(SavedGroup::getSequence).orElse(0L) + 1, startMillis / 1000));
+    state.setDurableMillis(last.map(SavedGroup::getDurableMillis).orElse(0L));
+    var before = last.map(SavedGroup::getPoint).orElse(ByteString.EMPTY);
+    ArrayList<ObjectName> objects;
+    try (var snapshot = awaitSnapshot(group);
+        var archive = new ArchiveWriter(vault, epoch, context.random())) {
+      long timeMillis = SnapshotStreams.split(snapshot.content(), archiveSink(archive));
+      AuditLogBackup.save(
+          AuditReader.of(context.files().dataDirectory()),
+          group.number(),
+          cluster.groups().keySet(),
+          entry -> entry.getIndex() <= snapshot.index() || entry.getTimeMillis() <= timeMillis,
+          archive);
+      var written = archive.finish();
+      var point =
+          new Points.State(
+              group.number(),
+              state.getSequence(),
+              before,
+              snapshot.index(),
+              snapshot.term(),
+              timeMillis,
+              List.copyOf(savedGroups(cluster, group.number())));
+      state.setIndex(snapshot.index());
+      state.setBytes(written.bytes());
+      state.setPoint(Points.add(vault, epoch, point, written, signer));
+      objects = new ArrayList<>(written.objects());
+    }
+    objects.addFirst(ObjectName.ofKey(epoch.id()));
+    // Last: where a point is, everything that it takes is.
+    objects.add(ObjectName.ofPoint(group.number(), state.getSequence()));
+    replicate(group.number(), objects, state);
+    recordBackup(group.number(), state.build());
+    LOG.info(
+        "placement group {} is saved: {} bytes, on {}",
+        group.number(),
+        state.getBytes(),
+        state.getNodesList());
+  }
+
+  private static Set<Integer> savedGroups(Settings cluster, int saving) {
+    var groups = new TreeSet<>(cluster.savedGroups().keySet());
+    groups.add(saving);
+    return groups;
+  }
+
+  private static SnapshotStreams.Sink archiveSink(ArchiveWriter archive) {
+    return new SnapshotStreams.Sink() {
+      @Override
+      public void begin(String name) {
+        archive.begin(name);
+      }
+
+      @Override
+      public OutputStream out() {
+        return archive;
+      }
+    };
+  }
+
+  /// A snapshot with everything that is applied now.
+  private static SavedSnapshot awaitSnapshot(GroupContext group)
+      throws IOException, InterruptedException {
+    long wanted = group.state().position().index();
+    long deadline = System.nanoTime() + SNAPSHOT_TIMEOUT.toNanos();
+    while (true) {
+      var newest = group.log().openSnapshot();
+      if (newest.isPresent()) {
+        if (newest.get().index() >= wanted) {
+          return newest.get();
+        }
+        newest.get().close();
+      }
+      if (System.nanoTime() > deadline) {
+        throw new IOException("placement group " + group.number() + " gave no snapshot");
+      }
+      group.log().takeSnapshotSoon();
+      for (int i = 0; i < 20 && group.log().status().snapshotIndex() < wanted; i++) {
+        Thread.sleep(SNAPSHOT_POLL_MILLIS);
+      }
+    }
+  }
+
+  /// Gives copies to other nodes: in other regions first. Who cannot take one now is passed by.
+  private void replicate(int group, List<ObjectName> objects, SavedGroup.Builder state) {
+    var copies = holders.replicator(group, options.copies());
+    copies.recordHolders(copies.replicate(vault, objects, List.of(context.name())), state);
+  }
+
+  private void recordBackup(int group, SavedGroup state) throws InterruptedException {
+    var key = Settings.key(Kind.SAVED_GROUP, Integer.toString(group));
+    var outcome =
+        settings.tryChange(
+            "node " + context.name(),
+            now -> {
+              var change =
+                  SettingsChange.newBuilder()
+                      .addSet(Setting.newBuilder().setKey(key).setSavedGroup(state));
+              now.get(Kind.SAVED_GROUP, key.getName())
+                  .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
+              now.get(Kind.UNSAVED_GROUP, key.getName())
+                  .ifPresent(failure -> change.addRemove(failure.getKey()));
+              return Optional.of(change);
+            });
+    if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
+      LOG.warn("the backup of group {} is made, but the swarm was not told: {}", group, why);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.Spread;
+import io.swarmdns.cluster.status.BackupSummary;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Sums up how backups are, for metrics.
+public final class BackupSummaryCollector {
+  /// Groups that should have a backup, and have none.
+  private static final String NONE = "none";
+
+  private BackupSummaryCollector() {}
+
+  /// @param health of this node's vault
+  public static BackupSummary of(Settings settings, VaultHealth health, Instant now) {
+    var spreads = new TreeMap<String, Integer>(Map.of(NONE, 0));
+    for (Spread spread : Spread.values()) {
+      if (spread != Spread.UNRECOGNIZED && spread != Spread.SPREAD_UNSPECIFIED) {
+        spreads.put(label(spread), 0);
+      }
+    }
+    var saved = settings.savedGroups().values();
+    saved.forEach(group -> spreads.merge(label(group.getSpread()), 1, Integer::sum));
+    if (!settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+      long never =
+          Stream.concat(Stream.of(0), settings.groups().keySet().stream())
+              .filter(group -> settings.savedGroup(group).isEmpty())
+              .filter(group -> group == 0 || settings.unsavedGroup(group).isPresent())
+              .count();
+      spreads.put(NONE, (int) never);
+    }
+    var durable =
+        saved.stream().mapToLong(SavedGroup::getDurableMillis).filter(millis -> millis > 0).min();
+    return new BackupSummary(
+        spreads,
+        durable.isEmpty() ? durable : age(Instant.ofEpochMilli(durable.getAsLong()), now),
+        health.missing(),
+        health.scrubbed().equals(Instant.EPOCH)
+            ? OptionalLong.empty()
+            : age(health.scrubbed(), now),
+        settings
+            .get(Kind.BACKUP_DRILL, Settings.SINGLETON)
+            .map(last -> last.getBackupDrill().getGoodMillis())
+            .filter(millis -> millis > 0)
+            .map(millis -> age(Instant.ofEpochMilli(millis), now))
+            .orElse(OptionalLong.empty()),
+        settings.all(Kind.BACKUP_RECIPIENT).size(),
+        settings.unsaved().size());
+  }
+
+  private static String label(Spread spread) {
+    return spread.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static OptionalLong age(Instant since, Instant now) {
+    return OptionalLong.of(Math.max(0, Duration.between(since, now).toSeconds()));
+  }
+}

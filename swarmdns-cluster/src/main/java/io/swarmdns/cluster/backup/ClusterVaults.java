@@ -1,0 +1,27 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.backup.archive.ObjectChecks;
+import io.swarmdns.backup.vault.JoinedVault;
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// All vaults that a node knows. Thread-safe.
+///
+/// @param local this node's
+/// @param holders of the others
+public record ClusterVaults(SwarmParts context, Vault local, VaultRegistry holders) {
+  /// Those that answer, for one run.
+  public ReachableVaults reachable() {
+    JoinedVault.Check check =
+        BackupSigners.verificationKeys(context).<JoinedVault.Check>map(ObjectChecks::new).orElse((_, _) -> true);
+    return new ReachableVaults(local, this::byHolder, check);
+  }
+
+  private Map<String, Vault> byHolder() {
+    var all = new TreeMap<String, Vault>(holders.othersByName());
+    all.put(context.name(), local);
+    return all;
+  }
+}

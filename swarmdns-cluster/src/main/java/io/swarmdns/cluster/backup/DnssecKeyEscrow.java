@@ -1,0 +1,165 @@
+package io.swarmdns.cluster.backup;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.dnssec.ZoneKeySealer;
+import io.swarmdns.authority.state.FeatureLevel;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.keys.BackupIdentity;
+import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.gossip.log.LogListener;
+import io.swarmdns.proto.Role;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.WrappedKey;
+import io.swarmdns.cluster.node.Peers;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lets those who can open backups open the private keys of zones, too, so that a restored swarm
+/// signs on. Once the issuing key was replaced and all living primaries have the next one, it also
+/// replaces what these keys are sealed with. The leader of group 0 does.
+public record DnssecKeyEscrow(SwarmParts context, SettingsWriter settings) {
+  private static final Logger LOG = LoggerFactory.getLogger(DnssecKeyEscrow.class);
+  private static final byte[] CONTEXT = "zone keys".getBytes(StandardCharsets.US_ASCII);
+  private static final Set<Kind> RELEVANT_SETTINGS =
+      Set.of(Kind.KEY_SEAL, Kind.BACKUP_RECIPIENT, Kind.ISSUER, Kind.FEATURE_LEVEL);
+
+  /// Nodes get the next issuing key within a minute.
+  private static final int RETRY_SECONDS = 5;
+
+  /// Begins.
+  public void start() {
+    context
+        .state()
+        .subscribeSettings((_, keys) -> {
+          if (keys.stream().anyMatch(key -> RELEVANT_SETTINGS.contains(key.getKind()))) {
+            trigger();
+          }
+        });
+    context
+        .log()
+        .subscribe(
+            new LogListener() {
+              @Override
+              public void leadershipGained(long term) {
+                trigger();
+              }
+            });
+  }
+
+  private void trigger() {
+    try {
+      context.workers().execute(this::reconcile);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("the node is closing");
+    }
+  }
+
+  private void scheduleRetry() {
+    try {
+      var _ = context.timer().schedule(this::trigger, RETRY_SECONDS, TimeUnit.SECONDS);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("the node is closing");
+    }
+  }
+
+  private void reconcile() {
+    if (!context.log().status().leads()) {
+      return;
+    }
+    try {
+      var _ = settings.tryChange("node " + context.name(), this::change);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the node is closing
+    }
+  }
+
+  private Optional<SettingsChange.Builder> change(Settings now) {
+    var seal = now.get(Kind.KEY_SEAL, Settings.SINGLETON);
+    var wanted = EpochKeyRotation.recipients(now);
+    if (seal.isEmpty()) {
+      return Optional.empty();
+    }
+    var newest = currentSeal(now, seal.get());
+    if (newest.equals(seal)
+        && ids(seal.get().getKeySeal().getRecipientsList()).equals(recipientIds(wanted))) {
+      return Optional.empty();
+    }
+    return context
+        .zoneKeys()
+        .sealer()
+        .newestSecret(newest)
+        .map(secret -> {
+          var next = newest.orElseThrow().toBuilder();
+          next.getKeySealBuilder().clearRecipients();
+          wanted.forEach(
+              each -> next.getKeySealBuilder().addRecipients(each.wrap(secret, CONTEXT)));
+          return SettingsChange.newBuilder().addExpected(seal.get()).addSet(next);
+        });
+  }
+
+  /// The seal, or one that whoever had the former issuing key cannot read.
+  private Optional<Setting> currentSeal(Settings now, Setting seal) {
+    var vault = context.zoneKeys().sealer();
+    if (now.issuer().isEmpty() || now.featureLevel() < FeatureLevel.EXTERNAL_KEYS) {
+      return Optional.of(seal);
+    }
+    if (!allHaveIssuer(now, now.issuer().get().getName())) {
+      scheduleRetry();
+      return Optional.of(seal);
+    }
+    if (!vault.isOutdated(seal)) {
+      return Optional.of(seal);
+    }
+    LOG.info("private keys of zones are sealed by another secret, as the issuing key is another");
+    return vault.rotate(seal);
+  }
+
+  /// Whether all living primaries have the issuing key of now.
+  private boolean allHaveIssuer(Settings now, String issuer) {
+    return now.nodes().entrySet().stream()
+        .filter(node -> node.getValue().getRole() == Role.PRIMARY)
+        .flatMap(node -> context.peers().heard(node.getKey()).stream())
+        .filter(Peers.Heard::alive)
+        .allMatch(heard -> heard.metadata().getIssuer().equals(issuer));
+  }
+
+  private static Set<ByteString> ids(List<WrappedKey> wrapped) {
+    return wrapped.stream().map(WrappedKey::getRecipient).collect(Collectors.toSet());
+  }
+
+  private static Set<ByteString> recipientIds(List<Recipient> recipients) {
+    return recipients.stream().map(Recipient::id).collect(Collectors.toSet());
+  }
+
+  /// A former swarm's setting as its successor can use it.
+  ///
+  /// @param identity who restores the swarm
+  /// @param vault the next swarm's
+  public static Setting reseal(Setting setting, BackupIdentity identity, ZoneKeySealer vault) {
+    if (!setting.hasKeySeal()) {
+      return setting;
+    }
+    return identity
+        .unwrap(setting.getKeySeal().getRecipientsList(), CONTEXT)
+        .flatMap(vault::sealSecret)
+        .map(next -> {
+          var both = next.toBuilder();
+          both.getKeySealBuilder()
+              .addAllRecipients(setting.getKeySeal().getRecipientsList())
+              .addAllFormer(setting.getKeySeal().getFormerList());
+          return both.build();
+        })
+        .orElse(setting);
+  }
+}

@@ -1,0 +1,63 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.archive.Epoch;
+import io.swarmdns.backup.keys.PointSigner;
+import io.swarmdns.backup.keys.Recipient;
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The key that this node seals backups with: another one each hour, and when others are to open
+/// them. It is nowhere but in memory. Thread-safe.
+final class EpochKeyRotation {
+  private static final Duration AGE_MAX = Duration.ofHours(1);
+
+  private final Vault vault;
+  private final InstantSource clock;
+  private final SecureRandom random;
+  private @Nullable Current current;
+
+  private record Current(Epoch epoch, List<Setting> recipients, Instant created) {}
+
+  /// @param vault gets the keys, wrapped for each recipient
+  EpochKeyRotation(Vault vault, InstantSource clock, SecureRandom random) {
+    this.vault = vault;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  /// Who can open what is saved from now on.
+  static List<Recipient> recipients(Settings settings) {
+    return settings.all(Kind.BACKUP_RECIPIENT).stream()
+        .map(setting ->
+            Recipient.parse(setting.getBackupRecipient().getRecipient())
+                .named(setting.getKey().getName()))
+        .toList();
+  }
+
+  /// @param settings with at least one recipient
+  synchronized Epoch currentEpoch(Settings settings, PointSigner signer) throws IOException {
+    var recipients = settings.all(Kind.BACKUP_RECIPIENT);
+    var cluster = signer.keys().getSwarm();
+    var now = clock.instant();
+    var last = current;
+    if (last != null
+        && last.epoch.swarm().equals(cluster)
+        && last.recipients.equals(recipients)
+        && Duration.between(last.created, now).abs().compareTo(AGE_MAX) < 0) {
+      return last.epoch;
+    }
+    var epoch =
+        Epoch.begin(vault, signer, recipients(settings), settings.backupSuccessions(), random);
+    current = new Current(epoch, recipients, now);
+    return epoch;
+  }
+}

@@ -1,0 +1,205 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.backup.archive.ArchiveWriter;
+import io.swarmdns.backup.archive.FilePoints;
+import io.swarmdns.backup.files.FileSaver;
+import io.swarmdns.backup.files.Included;
+import io.swarmdns.backup.files.Omission;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.BackupSigningGrpc;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.SignedPoint;
+import io.swarmdns.proto.SignerKeys;
+import io.swarmdns.proto.Unsaved;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Saves this node's own files, beside what the swarm agrees on: sealed here, signed by a primary,
+/// and copied as other backups are.
+public final class FileBackupScheduler {
+  private static final Logger LOG = LoggerFactory.getLogger(FileBackupScheduler.class);
+  private static final long POLL_SECONDS = 5;
+  private static final long SIGN_SECONDS_MAX = 20;
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
+
+  private final SwarmParts context;
+  private final DirectoryVault vault;
+  private final VaultRegistry holders;
+  private final Options options;
+  private final SettingsWriter settings;
+  private final AtomicBoolean saving = new AtomicBoolean();
+  private volatile long notBeforeMillis;
+  private volatile int failedRequest;
+
+  /// Kept here, too: the swarm may not have heard it.
+  private volatile @Nullable List<Unsaved> reported;
+
+  /// @param included what is saved
+  /// @param every how old the newest becomes before there is another one
+  /// @param copies how many nodes keep it
+  public record Options(List<Included> included, Duration every, int copies) {}
+
+  /// @param vault this node's own
+  /// @param holders of copies
+  public FileBackupScheduler(
+      SwarmParts context, DirectoryVault vault, VaultRegistry holders, Options options) {
+    this.context = context;
+    this.vault = vault;
+    this.holders = holders;
+    this.options = options;
+    settings = context.settings();
+  }
+
+  /// Begins to look after it, until the node ends.
+  public void start() {
+    if (!options.included().isEmpty()) {
+      var _ =
+          context
+              .timer()
+              .scheduleWithFixedDelay(this::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  private void poll() {
+    if (isDue(context.state().settings()) && saving.compareAndSet(false, true)) {
+      context.workers().execute(this::save);
+    }
+  }
+
+  private boolean isDue(Settings now) {
+    long millis = context.clock().millis();
+    var saved = now.savedFiles(context.name());
+    return !now.all(Kind.BACKUP_RECIPIENT).isEmpty()
+        && (millis >= notBeforeMillis || now.backupsRequested() > failedRequest)
+        && (saved.isEmpty()
+            || saved.get().getAsked() < now.backupsRequested()
+            || saved.get().getTimeMillis() < BackupScheduler.lastRecipientMillis(now)
+            || millis - saved.get().getTimeMillis() >= options.every().toMillis());
+  }
+
+  private void save() {
+    try {
+      var signer = BackupSigners.verificationKeys(context);
+      if (signer.isPresent()) { // else the swarm's first backup is to come
+        save(context.state().settings(), signer.get());
+      }
+    } catch (IOException | RuntimeException e) {
+      onFailure(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      saving.set(false);
+    }
+  }
+
+  /// The last backup stays what it is.
+  private void onFailure(Exception failure) {
+    var now = context.state().settings();
+    failedRequest = now.backupsRequested();
+    notBeforeMillis = context.clock().millis() + RETRY_INTERVAL.toMillis();
+    var why = String.valueOf(failure.getMessage());
+    var last = now.savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());
+    var unsaved = updateFailures(last, List.of(new Omission("all files", why)));
+    if (!unsaved.equals(last.getUnsavedList())) {
+      try {
+        recordBackup(last.toBuilder().clearUnsaved().addAllUnsaved(unsaved).build());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /// What the swarm is to know of what is not saved. The log has it whenever that changes.
+  private List<Unsaved> updateFailures(SavedGroup last, List<Omission> omissions) {
+    var before = reported;
+    if (before == null) {
+      before = last.getUnsavedList();
+    }
+    var now = BackupFailureReports.files(context.name(), omissions, before, context.clock().millis());
+    if (!now.equals(before)) {
+      if (now.isEmpty()) {
+        LOG.info("all files of this node are saved again");
+      } else {
+        LOG.warn("of this node's files these are not saved: {}", BackupFailureReports.text(now));
+      }
+    }
+    reported = now;
+    return now;
+  }
+
+  private void save(Settings now, SignerKeys signer) throws IOException, InterruptedException {
+    long startMillis = Math.max(context.clock().millis(), BackupScheduler.lastRecipientMillis(now));
+    long sequence =
+        Math.max(
+            now.savedFiles(context.name()).map(SavedGroup::getSequence).orElse(0L) + 1,
+            startMillis / 1000);
+    var recipients = EpochKeyRotation.recipients(now);
+    var epoch = FilePoints.begin(signer.getSwarm(), context.random());
+    ArchiveWriter.Archive written;
+    List<Omission> omissions;
+    try (var archive = new ArchiveWriter(vault, epoch, context.random())) {
+      omissions = new FileSaver(archive).save(options.included());
+      written = archive.finish();
+    }
+    var point = FilePoints.describe(context.name(), sequence, epoch, recipients, written);
+    var name = ObjectName.ofFiles(context.name(), sequence);
+    vault.put(name, sign(point).toByteArray());
+    var objects = new ArrayList<>(written.objects());
+    objects.add(name);
+    var state =
+        SavedGroup.newBuilder()
+            .setSequence(sequence)
+            .setTimeMillis(startMillis)
+            .setBytes(written.bytes())
+            .setAsked(now.backupsRequested());
+    var copies = holders.fileReplicator(options.copies());
+    copies.recordHolders(copies.replicate(vault, objects, List.of(context.name())), state);
+    var last = now.savedFiles(context.name()).orElse(SavedGroup.getDefaultInstance());
+    recordBackup(state.addAllUnsaved(updateFailures(last, omissions)).build());
+  }
+
+  private SignedPoint sign(BackupPoint point) throws IOException, InterruptedException {
+    var own = BackupSigners.of(context.trust().identity());
+    if (own.isPresent()) {
+      return FilePoints.sign(own.get(), context.name(), point);
+    }
+    return context
+        .peers()
+        .askPrimaries(
+            "a signature of them",
+            primary ->
+                BackupSigningGrpc.newBlockingV2Stub(primary)
+                    .withDeadlineAfter(SIGN_SECONDS_MAX, TimeUnit.SECONDS)
+                    .signFiles(point));
+  }
+
+  private void recordBackup(SavedGroup state) throws InterruptedException {
+    var key = Settings.key(Kind.SAVED_FILES, context.name());
+    var outcome =
+        settings.tryChange(
+            "node " + context.name(),
+            _ ->
+                Optional.of(
+                    SettingsChange.newBuilder()
+                        .addSet(Setting.newBuilder().setKey(key).setSavedGroup(state))));
+    if (outcome instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
+      LOG.warn("the swarm was not told how the files of this node are saved: {}", why);
+    }
+  }
+}

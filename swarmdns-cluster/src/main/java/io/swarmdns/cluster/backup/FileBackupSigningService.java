@@ -1,0 +1,42 @@
+package io.swarmdns.cluster.backup;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.backup.archive.FilePoints;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.proto.BackupPoint;
+import io.swarmdns.proto.BackupSigningGrpc;
+import io.swarmdns.proto.SignedPoint;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Signs what other nodes have saved of their own files, on the peer port: for each node its own,
+/// and nothing that could pass for zones.
+public final class FileBackupSigningService extends BackupSigningGrpc.BackupSigningImplBase {
+  private final Supplier<Optional<SwarmAuthority>> authority;
+
+  /// @param authority empty where this node has no issuing key
+  public FileBackupSigningService(Supplier<Optional<SwarmAuthority>> authority) {
+    this.authority = authority;
+  }
+
+  @Override
+  public void signFiles(BackupPoint request, StreamObserver<SignedPoint> observer) {
+    var caller = Caller.currentNode();
+    var signer = BackupSigners.of(authority.get());
+    if (caller.isEmpty()) {
+      observer.onError(CallFailure.of(Status.PERMISSION_DENIED, "this is for nodes"));
+    } else if (signer.isEmpty()) {
+      observer.onError(CallFailure.of(Status.FAILED_PRECONDITION, "this node signs nothing"));
+    } else {
+      try {
+        observer.onNext(FilePoints.sign(signer.get(), caller.get().name(), request));
+        observer.onCompleted();
+      } catch (IllegalArgumentException e) {
+        observer.onError(CallFailure.of(Status.PERMISSION_DENIED, String.valueOf(e.getMessage())));
+      }
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.submit.SettingsWriter;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SavedJournal;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tells the swarm how far a group's journal is durable: people see it, and another leader goes on
+/// from there. Not with each edit, since each time is an entry in the log. Thread-safe.
+final class JournalReporter {
+  private static final Logger LOG = LoggerFactory.getLogger(JournalReporter.class);
+  private static final long DELAY_MIN_MILLIS = 1_000;
+  private static final long INTERVAL_MILLIS = 5_000;
+
+  private final SwarmParts context;
+  private final SettingsWriter settings;
+  private final int group;
+  private final Supplier<Optional<SavedJournal>> journal;
+  private final AtomicBoolean due = new AtomicBoolean();
+  private volatile long reportedMillis;
+
+  /// @param journal what is durable now; empty when there is nothing to say
+  JournalReporter(
+      SwarmParts context,
+      SettingsWriter settings,
+      int group,
+      Supplier<Optional<SavedJournal>> journal) {
+    this.context = context;
+    this.settings = settings;
+    this.group = group;
+    this.journal = journal;
+  }
+
+  /// There is news.
+  void schedule() {
+    if (due.compareAndSet(false, true)) {
+      long wait = reportedMillis + INTERVAL_MILLIS - context.clock().millis();
+      var _ =
+          context
+              .timer()
+              .schedule(
+                  () -> context.workers().execute(this::report),
+                  Math.clamp(wait, DELAY_MIN_MILLIS, INTERVAL_MILLIS),
+                  TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void report() {
+    due.set(false);
+    reportedMillis = context.clock().millis();
+    try {
+      if (settings.tryChange("node " + context.name(), this::change)
+          instanceof SettingsWriter.Outcome.Failed(var _, var why)) {
+        LOG.debug("the swarm does not know yet how far group {} is saved: {}", group, why);
+        schedule();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Optional<SettingsChange.Builder> change(Settings now) {
+    var key = Settings.key(Kind.SAVED_JOURNAL, Integer.toString(group));
+    var known = now.savedJournal(group).map(SavedJournal::getIndex).orElse(-1L);
+    return journal
+        .get()
+        .filter(next -> next.getIndex() > known)
+        .filter(next -> now.savedGroup(group).orElseThrow().getSequence() == next.getSequence())
+        .map(next -> {
+          var change =
+              SettingsChange.newBuilder()
+                  .addSet(Setting.newBuilder().setKey(key).setSavedJournal(next));
+          now.get(Kind.SAVED_JOURNAL, key.getName())
+              .ifPresentOrElse(change::addExpected, () -> change.addAbsent(key));
+          return change;
+        });
+  }
+}

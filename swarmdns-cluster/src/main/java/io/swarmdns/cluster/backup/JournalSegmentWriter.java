@@ -1,0 +1,47 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.backup.archive.Journal;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.cluster.node.SwarmParts;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Makes segments of a group's journal, in this node's vault. Not thread-safe.
+final class JournalSegmentWriter {
+  private final SwarmParts context;
+  private final int group;
+  private final GroupJournal.Context tools;
+
+  /// What was not finished.
+  private @Nullable ObjectName unfinished;
+
+  JournalSegmentWriter(SwarmParts context, int group, GroupJournal.Context tools) {
+    this.context = context;
+    this.group = group;
+    this.tools = tools;
+  }
+
+  /// Makes one.
+  ///
+  /// @param term of this node's leadership
+  /// @return empty when this node has no key to sign with: then it leads for a moment only
+  Optional<JournalSegment> write(long term, CommittedEdits edits) throws IOException {
+    var signer = BackupSigners.of(context.trust().identity());
+    if (signer.isEmpty()) {
+      return Optional.empty();
+    }
+    var epoch = tools.epochs().currentEpoch(context.state().settings(), signer.get());
+    var range = new Journal.Range(group, term, edits.after(), edits.last());
+    var name = ObjectName.ofJournal(group, term, range.after(), range.last());
+    if (name.equals(unfinished)) {
+      tools.vault().delete(name); // that failed at its very end, and was given to nobody
+    }
+    unfinished = name;
+    Journal.add(tools.vault(), epoch, range, edits.entries(), signer.get(), context.random());
+    unfinished = null;
+    long bytes = tools.vault().size(name);
+    tools.bytes().add(bytes);
+    return Optional.of(new JournalSegment(name, ObjectName.ofKey(epoch.id()), edits, bytes));
+  }
+}

@@ -1,0 +1,119 @@
+package io.swarmdns.cluster.backup;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.SavedJournal;
+import io.swarmdns.zone.name.DomainName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// What a swarm had in a placement group, as its settings tell, and what was read of its backups
+/// has not.
+///
+/// @param zones that are missing altogether
+/// @param since edits that were made later are missing; empty: everything is
+/// @param holders that have it, as far as is known
+public record MissingBackupData(
+    int group, List<DomainName> zones, Optional<Instant> since, Set<String> holders) {
+  private static final int NAMES_SHOWN = 20;
+
+  /// Compares what was read with what there was.
+  ///
+  /// @param opened the groups that were read, group 0 first
+  /// @param damaged those that cannot be
+  /// @param restored all zones that were read
+  static List<MissingBackupData> find(
+      List<GroupBackupReader> opened, Set<Integer> damaged, Set<DomainName> restored) {
+    var cluster = opened.getFirst().state().settings();
+    var known = new TreeMap<Integer, GroupBackupReader>();
+    opened.forEach(group -> known.put(group.number(), group));
+    var missing = new ArrayList<MissingBackupData>();
+    for (int number : numbers(cluster, known, damaged)) {
+      var group = known.get(number);
+      if (group == null) {
+        var zones = missingZones(cluster, number, restored);
+        // Where the settings are missing, too, they tell of no zones.
+        if (!zones.isEmpty() || damaged.contains(number) || !known.containsKey(0)) {
+          missing.add(new MissingBackupData(number, zones, Optional.empty(), holders(cluster, number)));
+        }
+      } else if (!group.isLimited()) {
+        var zones = missingZones(cluster, number, restored);
+        if (!zones.isEmpty() || group.isIncomplete(savedIndex(cluster, number))) {
+          var since = Instant.ofEpochMilli(group.untilMillis());
+          missing.add(new MissingBackupData(number, zones, Optional.of(since), holders(cluster, number)));
+        }
+      }
+    }
+    return missing;
+  }
+
+  /// All groups that there were.
+  private static Set<Integer> numbers(
+      Settings cluster, Map<Integer, GroupBackupReader> known, Set<Integer> damaged) {
+    var numbers = new TreeSet<>(cluster.groups().keySet());
+    numbers.addAll(cluster.savedGroups().keySet());
+    numbers.addAll(damaged);
+    numbers.add(0);
+    if (!known.containsKey(0)) {
+      known.values().forEach(group -> numbers.addAll(group.point().getGroupsList()));
+    }
+    return numbers;
+  }
+
+  private static long savedIndex(Settings cluster, int group) {
+    return Math.max(
+        cluster.savedGroup(group).map(SavedGroup::getIndex).orElse(0L),
+        cluster.savedJournal(group).map(SavedJournal::getIndex).orElse(0L));
+  }
+
+  /// Without those that were still being made.
+  private static List<DomainName> missingZones(Settings cluster, int group, Set<DomainName> restored) {
+    return cluster.placedZones().entrySet().stream()
+        .filter(placed -> placed.getValue().getGroup() == group)
+        .filter(placed -> placed.getValue().getMaker().isEmpty())
+        .map(Map.Entry::getKey)
+        .filter(zone -> !restored.contains(zone))
+        .sorted()
+        .toList();
+  }
+
+  private static Set<String> holders(Settings cluster, int group) {
+    var holders = new TreeSet<String>();
+    cluster.savedGroup(group).ifPresent(saved -> holders.addAll(saved.getNodesList()));
+    cluster.savedJournal(group).ifPresent(saved -> holders.addAll(saved.getNodesList()));
+    return holders;
+  }
+
+  /// For people.
+  @Override
+  public String toString() {
+    var text = new StringBuilder("group " + group + ": ");
+    text.append(
+        since
+            .map(time -> "what was changed after " + time + ", if anything")
+            .orElse(
+                group == 0
+                    ? "its zones, and the settings, which tell what else there was"
+                    : "all"));
+    if (!zones.isEmpty()) {
+      text.append(since.isPresent() ? ", and " : " ").append(zones.size()).append(" zones: ");
+      text.append(
+          zones.stream()
+              .limit(NAMES_SHOWN)
+              .map(DomainName::toString)
+              .collect(Collectors.joining(", ")));
+      text.append(zones.size() > NAMES_SHOWN ? ", …" : "");
+    }
+    if (!holders.isEmpty()) {
+      text.append("; each of these has it: ").append(String.join(", ", holders));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,67 @@
+package io.swarmdns.cluster.backup;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.proto.ObjectPiece;
+import java.io.IOException;
+import java.io.InputStream;
+
+/// An object on its way to another node: never more of it in memory than the connection takes.
+final class VaultObjectSender implements Runnable {
+  static final int CHUNK_BYTES = 256 << 10;
+
+  private final ServerCallStreamObserver<ObjectPiece> observer;
+  private final ObjectName name;
+  private final InputStream in;
+  private boolean started;
+  private boolean ended;
+
+  private VaultObjectSender(
+      ServerCallStreamObserver<ObjectPiece> observer, ObjectName name, InputStream in) {
+    this.observer = observer;
+    this.name = name;
+    this.in = in;
+  }
+
+  /// @param in closed at the end
+  static void send(
+      ServerCallStreamObserver<ObjectPiece> observer, ObjectName name, InputStream in) {
+    var outgoing = new VaultObjectSender(observer, name, in);
+    observer.setOnCancelHandler(outgoing::close);
+    observer.setOnReadyHandler(outgoing);
+  }
+
+  /// gRPC calls this whenever there is room for more, and one call after the other.
+  @Override
+  public void run() {
+    try {
+      while (!ended && observer.isReady()) {
+        byte[] bytes = in.readNBytes(CHUNK_BYTES);
+        if (bytes.length > 0 || !started) {
+          var piece = ObjectPiece.newBuilder().setBytes(UnsafeByteOperations.unsafeWrap(bytes));
+          observer.onNext((started ? piece : piece.setName(name.text())).build());
+          started = true;
+        }
+        if (bytes.length < CHUNK_BYTES) {
+          close();
+          observer.onCompleted();
+        }
+      }
+    } catch (IOException e) {
+      close();
+      observer.onError(CallFailure.of(Status.DATA_LOSS, name + " cannot be read"));
+    }
+  }
+
+  private void close() {
+    ended = true;
+    try {
+      in.close();
+    } catch (IOException e) {
+      // It was read only.
+    }
+  }
+}

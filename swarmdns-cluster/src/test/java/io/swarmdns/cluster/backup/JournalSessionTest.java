@@ -1,0 +1,224 @@
+package io.swarmdns.cluster.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.backup.vault.ObjectName;
+import io.swarmdns.backup.vault.ObjectName.Span;
+import io.swarmdns.backup.vault.Vault;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.SavedJournal;
+import io.swarmdns.testkit.time.Poll;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A leader, `n1` in the east, and others: `n2` in the west, `n3` in the south.
+@Timeout(60)
+class JournalSessionTest {
+  private static final Map<String, String> REGIONS =
+      Map.of("n1", "east", "n2", "west", "n3", "south");
+  private static final ObjectName KEY = ObjectName.ofKey(ByteString.copyFrom(new byte[16]));
+
+  @TempDir
+  @SuppressWarnings("NullAway.Init") // JUnit sets it
+  Path directory;
+
+  private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+  private final LongAdder failures = new LongAdder();
+
+  @SuppressWarnings("NullAway.Init") // setUp makes them
+  private DirectoryVault local;
+
+  @SuppressWarnings("NullAway.Init")
+  private Map<String, PeerVault> others;
+
+  /// Another node's, which can be away.
+  private static final class PeerVault implements Vault {
+    private final DirectoryVault vault;
+    private volatile boolean unreachable;
+
+    PeerVault(Path directory) {
+      vault = new DirectoryVault(directory);
+    }
+
+    @Override
+    public List<ObjectName> list(String start) throws IOException {
+      return vault.list(start);
+    }
+
+    @Override
+    public boolean has(ObjectName name) {
+      return vault.has(name);
+    }
+
+    @Override
+    public byte[] read(ObjectName name, int bytesMax) throws IOException {
+      return vault.read(name, bytesMax);
+    }
+
+    @Override
+    public boolean put(ObjectName name, byte[] bytes) throws IOException {
+      if (unreachable) {
+        throw new IOException("nobody answers");
+      }
+      return vault.put(name, bytes);
+    }
+  }
+
+  @BeforeEach
+  void setUp() throws IOException {
+    local = new DirectoryVault(directory.resolve("n1"));
+    local.put(KEY, new byte[] {1});
+    others =
+        Map.of(
+            "n2", new PeerVault(directory.resolve("n2")),
+            "n3", new PeerVault(directory.resolve("n3")));
+  }
+
+  @AfterEach
+  void close() {
+    workers.shutdownNow();
+  }
+
+  private static SavedGroup backup(long sequence, long index, String... nodes) {
+    return SavedGroup.newBuilder()
+        .setSequence(sequence)
+        .setIndex(index)
+        .addAllNodes(List.of(nodes))
+        .setRegions(nodes.length)
+        .build();
+  }
+
+  private JournalSession newSession(SavedGroup backup, Optional<SavedJournal> journal) {
+    return new JournalSession(
+        7,
+        backup,
+        journal,
+        new JournalSession.Context(
+            "n1",
+            local,
+            name -> Optional.ofNullable(others.get(name)),
+            name -> REGIONS.getOrDefault(name, ""),
+            workers,
+            failures,
+            () -> {}));
+  }
+
+  /// Saves the entries up to an index, made in the second of that number.
+  private void save(JournalSession session, long last) throws IOException {
+    var span = new Span(session.savedIndex(), last);
+    var name = ObjectName.ofJournal(0, 7, span.after(), last);
+    local.put(name, new byte[] {(byte) last});
+    session.add(new JournalSegment(name, KEY, span, last * 1000, last * 1000, 100, 1));
+  }
+
+  private static long durable(JournalSession session) {
+    return session.durable().map(SavedJournal::getIndex).orElse(-1L);
+  }
+
+  private PeerVault other(String node) {
+    return Objects.requireNonNull(others.get(node));
+  }
+
+  private long segments(String node) throws IOException {
+    return other(node).list(ObjectName.journal(0)).size();
+  }
+
+  @Test
+  void segmentsAreReplicatedToAllBackupHolders() throws Exception {
+    var session = newSession(backup(1, 10, "n1", "n2", "n3"), Optional.empty());
+    assertEquals(10, session.savedIndex());
+    assertEquals(Optional.empty(), session.durable());
+    save(session, 12);
+    save(session, 15);
+    Poll.until(() -> durable(session) == 15);
+    var durable = session.durable().orElseThrow();
+    assertEquals(Set.of("n1", "n2", "n3"), Set.copyOf(durable.getNodesList()));
+    assertEquals(3, durable.getRegions());
+    assertEquals(15_000, durable.getTimeMillis());
+    assertEquals(Optional.empty(), session.notDurableSinceMillis());
+    assertTrue(other("n2").has(KEY));
+  }
+
+  @Test
+  void anUnreachableHolderCatchesUpLater() throws Exception {
+    other("n2").unreachable = true;
+    other("n3").unreachable = true;
+    var session = newSession(backup(1, 10, "n1", "n2", "n3"), Optional.empty());
+    save(session, 12);
+    save(session, 15);
+    Poll.until(() -> failures.sum() >= 2);
+    assertEquals(Optional.of(12_000L), session.notDurableSinceMillis());
+    other("n3").unreachable = false;
+    Poll.until(() -> durable(session) == 15);
+    assertEquals(Set.of("n1", "n3"), Set.copyOf(session.durable().orElseThrow().getNodesList()));
+    other("n2").unreachable = false;
+    Poll.until(() -> segments("n2") == 2);
+  }
+
+  @Test
+  void aNewHolderGetsTheJournalAfterItsBackup() throws Exception {
+    var session = newSession(backup(1, 10, "n1", "n2"), Optional.empty());
+    save(session, 12);
+    save(session, 15);
+    save(session, 20);
+    Poll.until(() -> durable(session) == 20);
+    session.updateBackup(backup(2, 13, "n1", "n3"));
+    Poll.until(() -> segments("n3") == 2);
+    save(session, 22);
+    Poll.until(() -> durable(session) == 22);
+    assertEquals(3, segments("n2"));
+    assertEquals(3, session.bytes());
+  }
+
+  @Test
+  void aNewLeaderResumesAtTheDurableIndex() throws Exception {
+    var journal =
+        SavedJournal.newBuilder().setSequence(1).setIndex(15).addNodes("n2").addNodes("n3");
+    var session = newSession(backup(1, 10, "n1", "n2", "n3"), Optional.of(journal.build()));
+    assertEquals(15, session.savedIndex());
+    save(session, 18);
+    Poll.until(() -> durable(session) == 18);
+    // This node has the backup, but perhaps not all that came after.
+    assertEquals(Set.of("n2", "n3"), Set.copyOf(session.durable().orElseThrow().getNodesList()));
+  }
+
+  @Test
+  void anIncompleteHolderGetsNewSegmentsButDoesNotCount() throws Exception {
+    var journal =
+        SavedJournal.newBuilder().setSequence(1).setIndex(15).addNodes("n1").addNodes("n2");
+    var session = newSession(backup(1, 10, "n1", "n2", "n3"), Optional.of(journal.build()));
+    save(session, 18);
+    Poll.until(() -> durable(session) == 18 && segments("n3") == 1);
+    assertEquals(Set.of("n1", "n2"), Set.copyOf(session.durable().orElseThrow().getNodesList()));
+    session.updateBackup(backup(2, 18, "n1", "n2", "n3")); // it has all of that
+    save(session, 20);
+    Poll.until(() -> durable(session) == 20);
+    assertEquals(3, session.durable().orElseThrow().getNodesCount());
+  }
+
+  @Test
+  void aLogGapRequiresANewBackup() throws Exception {
+    var session = newSession(backup(1, 10, "n1", "n2"), Optional.empty());
+    session.markLogGap();
+    session.updateBackup(backup(2, 40, "n1", "n2"));
+    assertEquals(40, session.savedIndex());
+    save(session, 41);
+    Poll.until(() -> durable(session) == 41);
+  }
+}

@@ -1,0 +1,75 @@
+package io.swarmdns.cluster.backup;
+
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.swarmdns.backup.vault.DirectoryVault;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.proto.SignerKeys;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/// A vault behind its service, as another node has it.
+final class TestVaultServer implements AutoCloseable {
+  static final Caller NODE =
+      new Caller.Certified(
+          new CertifiedSubject(
+              SwarmAuthority.newEnrolment(),
+              CertifiedSubject.Kind.NODE,
+              "n1",
+              SwarmAuthority.newEnrolment()));
+
+  final DirectoryVault vault;
+  final RemoteVault remote;
+  volatile Caller caller = NODE;
+
+  /// Whether callers are no primaries of a guarded swarm.
+  volatile boolean restricted;
+
+  private final Server server;
+  private final ManagedChannel channel;
+
+  TestVaultServer(DirectoryVault vault, Optional<SignerKeys> signer, InstantSource clock)
+      throws IOException {
+    this.vault = vault;
+    server =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .intercept(new Callers())
+            .addService(new VaultService(vault, () -> signer, _ -> restricted, clock))
+            .build()
+            .start();
+    channel =
+        NettyChannelBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()))
+            .usePlaintext()
+            .build();
+    remote = new RemoteVault(channel);
+  }
+
+  private final class Callers implements ServerInterceptor {
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+        ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+      return Contexts.interceptCall(
+          Context.current().withValue(Caller.KEY, caller), call, headers, next);
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+    server.shutdownNow();
+  }
+}
