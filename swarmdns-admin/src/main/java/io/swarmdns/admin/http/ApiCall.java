@@ -7,7 +7,7 @@ import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.transport.http.WebExchange;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.name.DomainName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class ApiCall implements AutoCloseable {
   private final Route route;
   private final ApiKey key;
   private final ApiKeyScope scope;
-  private final SwarmParts cluster;
+  private final ClusterContext cluster;
   private final AdminChannel admin;
   private final Semaphore bodyBytes;
   private int reservedBytes;
@@ -43,7 +43,7 @@ public final class ApiCall implements AutoCloseable {
       WebExchange exchange,
       Route route,
       ApiKey key,
-      SwarmParts cluster,
+      ClusterContext cluster,
       AdminChannel admin,
       Semaphore bodyBytes) {
     this.exchange = exchange;
@@ -76,7 +76,7 @@ public final class ApiCall implements AutoCloseable {
     return scope;
   }
 
-  public SwarmParts cluster() {
+  public ClusterContext cluster() {
     return cluster;
   }
 

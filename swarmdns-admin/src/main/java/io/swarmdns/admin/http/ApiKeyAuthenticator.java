@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.admin.rpc.ApiKeys;
 import io.swarmdns.system.RateLimitedLogger;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.text.Prefix;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -28,7 +28,7 @@ public final class ApiKeyAuthenticator {
   private static final long USAGE_INTERVAL_MILLIS = Duration.ofHours(1).toMillis();
   private static final long USAGE_FLUSH_SECONDS = 5;
 
-  private final SwarmParts cluster;
+  private final ClusterContext cluster;
   private final ApiKeys keys;
   private final ApiRateLimiter keyLimiter;
   private final ApiRateLimiter clientLimiter;
@@ -37,9 +37,9 @@ public final class ApiKeyAuthenticator {
   /// Keys whose use is to be written down.
   private final Set<String> usedKeys = new HashSet<>();
 
-  public ApiKeyAuthenticator(SwarmParts cluster, int requestsPerSecond) {
+  public ApiKeyAuthenticator(ClusterContext cluster, int requestsPerSecond) {
     this.cluster = cluster;
-    keys = new ApiKeys(cluster.settings(), cluster.random(), cluster.clock());
+    keys = new ApiKeys(cluster.settingsWriter(), cluster.random(), cluster.clock());
     keyLimiter = new ApiRateLimiter(requestsPerSecond, cluster.clock());
     clientLimiter = new ApiRateLimiter(UNAUTHENTICATED_PER_SECOND, cluster.clock());
     catchUpLimiter = new ApiRateLimiter(CATCH_UPS_PER_SECOND, cluster.clock());
@@ -98,7 +98,7 @@ public final class ApiKeyAuthenticator {
     limitUnauthenticated(client);
     try {
       if (ApiKeys.SECRET.matcher(secret).matches() && catchUpLimiter.tryAcquire(this)) {
-        cluster.everywhere().catchUp();
+        cluster.rootGroup().catchUp();
       }
       return keys.find(secret);
     } catch (StatusRuntimeException e) {

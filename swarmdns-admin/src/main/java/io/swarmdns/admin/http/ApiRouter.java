@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.transport.http.WebExchange;
 import io.swarmdns.transport.http.WebServer;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -26,11 +26,11 @@ public final class ApiRouter implements WebServer.Handler {
 
   private final List<Route> routes;
   private final ApiKeyAuthenticator authenticator;
-  private final SwarmParts cluster;
+  private final ClusterContext cluster;
   private final AdminChannel admin;
   private final Semaphore bodyBytes = new Semaphore(ApiCall.BODY_BYTES_MAX);
 
-  public ApiRouter(List<Route> routes, ApiKeyAuthenticator authenticator, SwarmParts cluster, AdminChannel admin) {
+  public ApiRouter(List<Route> routes, ApiKeyAuthenticator authenticator, ClusterContext cluster, AdminChannel admin) {
     this.routes = List.copyOf(routes);
     this.authenticator = authenticator;
     this.cluster = cluster;

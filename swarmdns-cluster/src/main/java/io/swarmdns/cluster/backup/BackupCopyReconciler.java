@@ -16,7 +16,7 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public final class BackupCopyReconciler {
   private static final int POINT_BYTES_MAX = 16 << 20;
   private static final int JOURNAL_BYTES_MAX = 1 << 30;
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final DirectoryVault vault;
   private final VaultRegistry holders;
   private final int copies;
@@ -66,12 +66,12 @@ public final class BackupCopyReconciler {
   /// @param vault this node's own
   /// @param holders of copies
   /// @param copies how many nodes keep a backup
-  public BackupCopyReconciler(SwarmParts context, DirectoryVault vault, VaultRegistry holders, int copies) {
+  public BackupCopyReconciler(ClusterContext context, DirectoryVault vault, VaultRegistry holders, int copies) {
     this.context = context;
     this.vault = vault;
     this.holders = holders;
     this.copies = copies;
-    settings = context.settings();
+    settings = context.settingsWriter();
   }
 
   /// Begins to look after them, until the node ends.
@@ -133,7 +133,7 @@ public final class BackupCopyReconciler {
 
   private void reconcile(int group, SavedGroup saved, SignerKeys signer)
       throws IOException, InterruptedException {
-    Collection<NodePlacement> places = context.peers().places();
+    Collection<NodePlacement> places = context.peers().placementNodes();
     var now = context.clock().instant();
     var before = lastChecks.get(group);
     if (before != null && before.isCurrent(saved, Set.copyOf(places), now)) {

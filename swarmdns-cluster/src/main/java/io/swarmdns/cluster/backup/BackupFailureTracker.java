@@ -10,8 +10,8 @@ import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.Unsaved;
-import io.swarmdns.cluster.node.HandOver;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.LeadershipTransfer;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class BackupFailureTracker {
   /// Entries that a node may lack and be given the lead.
   private static final long LAG_MAX = 1_000;
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final SettingsWriter settings;
   private final VaultSpaceMonitor spaceMonitor;
   private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
@@ -42,7 +42,7 @@ final class BackupFailureTracker {
   private record Failure(long millis, long sequence, Unsaved reported) {}
 
   /// @param spaceMonitor of this node's vault
-  BackupFailureTracker(SwarmParts context, SettingsWriter settings, VaultSpaceMonitor spaceMonitor) {
+  BackupFailureTracker(ClusterContext context, SettingsWriter settings, VaultSpaceMonitor spaceMonitor) {
     this.context = context;
     this.spaceMonitor = spaceMonitor;
     this.settings = settings;
@@ -86,14 +86,14 @@ final class BackupFailureTracker {
     }
     report(group.number(), next);
     if (spaceMonitor.checkStorageFailure(failure)) {
-      HandOver.of(group.log(), status.leader().orElse(""), this::canTakeOver, LAG_MAX);
+      LeadershipTransfer.attempt(group.log(), status.leader().orElse(""), this::canTakeOver, LAG_MAX);
     }
   }
 
   /// Whether another node has room for backups, and may lead.
   private boolean canTakeOver(String node) {
-    return context.peers().hasBackupRoom(node)
-        && context.peers().places().stream()
+    return context.peers().hasBackupSpace(node)
+        && context.peers().placementNodes().stream()
             .filter(NodePlacement::available)
             .anyMatch(place -> place.node().equals(node) && place.role() == Role.PRIMARY);
   }

@@ -18,7 +18,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.cluster.status.JournalSummary;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.system.PatientThread;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,7 +45,7 @@ public final class BackupScheduler {
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
   private static final long SNAPSHOT_POLL_MILLIS = 50;
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final DirectoryVault vault;
   private final Schedule options;
   private final SettingsWriter settings;
@@ -63,12 +63,12 @@ public final class BackupScheduler {
 
   /// @param vault this node's own
   /// @param holders of copies
-  public BackupScheduler(SwarmParts context, DirectoryVault vault, VaultRegistry holders, Schedule options) {
+  public BackupScheduler(ClusterContext context, DirectoryVault vault, VaultRegistry holders, Schedule options) {
     this.context = context;
     this.vault = vault;
     this.holders = holders;
     this.options = options;
-    settings = context.settings();
+    settings = context.settingsWriter();
     spaceMonitor = new VaultSpaceMonitor(vault, context.peers(), context.clock());
     failures = new BackupFailureTracker(context, settings, spaceMonitor);
     epochs = new EpochKeyRotation(vault, context.clock(), context.random());

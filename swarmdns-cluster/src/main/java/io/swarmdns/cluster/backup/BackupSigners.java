@@ -5,7 +5,7 @@ import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.security.interfaces.ECPrivateKey;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class BackupSigners {
 
   /// What it takes to check the swarm's signatures; empty before its first backup where this node
   /// has no issuing key.
-  static Optional<SignerKeys> verificationKeys(SwarmParts context) {
+  static Optional<SignerKeys> verificationKeys(ClusterContext context) {
     return of(context.trust().identity())
         .map(PointSigner::keys)
         .or(() -> context.state().settings().backupSigner());

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import io.swarmdns.backup.archive.ObjectChecks;
 import io.swarmdns.backup.vault.JoinedVault;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 ///
 /// @param local this node's
 /// @param holders of the others
-public record ClusterVaults(SwarmParts context, Vault local, VaultRegistry holders) {
+public record ClusterVaults(ClusterContext context, Vault local, VaultRegistry holders) {
   /// Those that answer, for one run.
   public ReachableVaults reachable() {
     JoinedVault.Check check =

@@ -14,7 +14,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.WrappedKey;
 import io.swarmdns.cluster.node.Peers;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// Lets those who can open backups open the private keys of zones, too, so that a restored swarm
 /// signs on. Once the issuing key was replaced and all living primaries have the next one, it also
 /// replaces what these keys are sealed with. The leader of group 0 does.
-public record DnssecKeyEscrow(SwarmParts context, SettingsWriter settings) {
+public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
   private static final Logger LOG = LoggerFactory.getLogger(DnssecKeyEscrow.class);
   private static final byte[] CONTEXT = "zone keys".getBytes(StandardCharsets.US_ASCII);
   private static final Set<Kind> RELEVANT_SETTINGS =
@@ -129,8 +129,8 @@ public record DnssecKeyEscrow(SwarmParts context, SettingsWriter settings) {
   private boolean allHaveIssuer(Settings now, String issuer) {
     return now.nodes().entrySet().stream()
         .filter(node -> node.getValue().getRole() == Role.PRIMARY)
-        .flatMap(node -> context.peers().heard(node.getKey()).stream())
-        .filter(Peers.Heard::alive)
+        .flatMap(node -> context.peers().status(node.getKey()).stream())
+        .filter(Peers.PeerStatus::alive)
         .allMatch(heard -> heard.metadata().getIssuer().equals(issuer));
   }
 

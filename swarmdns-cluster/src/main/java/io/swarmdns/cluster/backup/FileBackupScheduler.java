@@ -18,7 +18,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.SignedPoint;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.proto.Unsaved;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class FileBackupScheduler {
   private static final long SIGN_SECONDS_MAX = 20;
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final DirectoryVault vault;
   private final VaultRegistry holders;
   private final Options options;
@@ -58,12 +58,12 @@ public final class FileBackupScheduler {
   /// @param vault this node's own
   /// @param holders of copies
   public FileBackupScheduler(
-      SwarmParts context, DirectoryVault vault, VaultRegistry holders, Options options) {
+      ClusterContext context, DirectoryVault vault, VaultRegistry holders, Options options) {
     this.context = context;
     this.vault = vault;
     this.holders = holders;
     this.options = options;
-    settings = context.settings();
+    settings = context.settingsWriter();
   }
 
   /// Begins to look after it, until the node ends.
@@ -181,7 +181,7 @@ public final class FileBackupScheduler {
     }
     return context
         .peers()
-        .askPrimaries(
+        .callAnyPrimary(
             "a signature of them",
             primary ->
                 BackupSigningGrpc.newBlockingV2Stub(primary)

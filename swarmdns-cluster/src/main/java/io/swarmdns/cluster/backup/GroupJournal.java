@@ -9,7 +9,7 @@ import io.swarmdns.backup.vault.VaultFullException;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.proto.SavedGroup;
 import io.swarmdns.proto.SettingKey.Kind;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class GroupJournal {
   /// Else a restore would take long to read it.
   private static final int BACKUP_SHARE = 5;
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final GroupContext group;
   private final Context tools;
   private final JournalSegmentWriter writer;
@@ -65,7 +65,7 @@ final class GroupJournal {
       LongAdder failures) {}
 
   /// @param settings the swarm's
-  GroupJournal(SwarmParts context, GroupContext group, Context tools, SettingsWriter settings) {
+  GroupJournal(ClusterContext context, GroupContext group, Context tools, SettingsWriter settings) {
     this.context = context;
     this.group = group;
     this.tools = tools;

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.cluster.status.JournalSummary;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The journals of the placement groups that this node holds. Thread-safe.
 final class GroupJournals {
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final SettingsWriter settings;
   private final GroupJournal.Context tools;
   private final Map<Integer, GroupJournal> journals = new ConcurrentHashMap<>();
 
-  GroupJournals(SwarmParts context, SettingsWriter settings, GroupJournal.Context tools) {
+  GroupJournals(ClusterContext context, SettingsWriter settings, GroupJournal.Context tools) {
     this.context = context;
     this.settings = settings;
     this.tools = tools;

@@ -6,7 +6,7 @@ import io.swarmdns.proto.SavedJournal;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.SettingsChange;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +21,7 @@ final class JournalReporter {
   private static final long DELAY_MIN_MILLIS = 1_000;
   private static final long INTERVAL_MILLIS = 5_000;
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final SettingsWriter settings;
   private final int group;
   private final Supplier<Optional<SavedJournal>> journal;
@@ -30,7 +30,7 @@ final class JournalReporter {
 
   /// @param journal what is durable now; empty when there is nothing to say
   JournalReporter(
-      SwarmParts context,
+      ClusterContext context,
       SettingsWriter settings,
       int group,
       Supplier<Optional<SavedJournal>> journal) {

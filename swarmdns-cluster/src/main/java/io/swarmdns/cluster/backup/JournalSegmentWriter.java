@@ -2,21 +2,21 @@ package io.swarmdns.cluster.backup;
 
 import io.swarmdns.backup.archive.Journal;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Makes segments of a group's journal, in this node's vault. Not thread-safe.
 final class JournalSegmentWriter {
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final int group;
   private final GroupJournal.Context tools;
 
   /// What was not finished.
   private @Nullable ObjectName unfinished;
 
-  JournalSegmentWriter(SwarmParts context, int group, GroupJournal.Context tools) {
+  JournalSegmentWriter(ClusterContext context, int group, GroupJournal.Context tools) {
     this.context = context;
     this.group = group;
     this.tools = tools;

@@ -8,7 +8,7 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.Keeping;
 import io.swarmdns.backup.vault.Retention;
 import io.swarmdns.proto.SignerKeys;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public final class VaultMaintenance {
   /// Stores charge for being asked.
   private static final Duration EXTERNAL_PRUNE_INTERVAL = Duration.ofDays(1);
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final DirectoryVault vault;
   private final VaultRegistry holders;
   private final Options options;
@@ -44,7 +44,7 @@ public final class VaultMaintenance {
 
   /// @param vault this node's own
   /// @param holders that may have what it lacks
-  public VaultMaintenance(SwarmParts context, DirectoryVault vault, VaultRegistry holders, Options options) {
+  public VaultMaintenance(ClusterContext context, DirectoryVault vault, VaultRegistry holders, Options options) {
     this.context = context;
     this.vault = vault;
     this.holders = holders;

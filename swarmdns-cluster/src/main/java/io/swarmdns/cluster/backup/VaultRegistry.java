@@ -8,7 +8,7 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.proto.Role;
 import io.swarmdns.system.RateLimitedLogger;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -27,14 +27,14 @@ public final class VaultRegistry {
   private static final RateLimitedLogger LOG =
       new RateLimitedLogger(LoggerFactory.getLogger(VaultRegistry.class));
 
-  private final SwarmParts context;
+  private final ClusterContext context;
   private final DirectoryVault vault;
   private final Map<String, VaultPlace> external;
   private final Map<String, OwnVault> opened = new ConcurrentHashMap<>();
 
   /// @param vault this node's own
   /// @param external vaults that are no nodes': every backup goes there
-  public VaultRegistry(SwarmParts context, DirectoryVault vault, Collection<VaultPlace> external) {
+  public VaultRegistry(ClusterContext context, DirectoryVault vault, Collection<VaultPlace> external) {
     this.context = context;
     this.vault = vault;
     this.external =
@@ -92,7 +92,7 @@ public final class VaultRegistry {
   Map<String, Vault> othersByName() {
     var others = new TreeMap<String, Vault>();
     Stream.concat(
-            context.peers().places().stream()
+            context.peers().placementNodes().stream()
                 .filter(place -> place.role() != Role.WITNESS && !place.node().equals(context.name()))
                 .map(NodePlacement::node),
             external.keySet().stream())
@@ -109,7 +109,7 @@ public final class VaultRegistry {
 
   /// Where a holder is; empty when it has not been heard of yet.
   String region(String holder) {
-    return Stream.concat(context.peers().places().stream(), external().stream())
+    return Stream.concat(context.peers().placementNodes().stream(), external().stream())
         .filter(place -> place.node().equals(holder))
         .findFirst()
         .map(NodePlacement::region)
@@ -132,6 +132,6 @@ public final class VaultRegistry {
   }
 
   private BackupReplicator replicator(int group, int wanted, BackupReplicator.Scope reach) {
-    return new BackupReplicator(group, wanted, reach, context.peers().places(), external(), this::vault);
+    return new BackupReplicator(group, wanted, reach, context.peers().placementNodes(), external(), this::vault);
   }
 }

@@ -28,7 +28,7 @@ final class VaultSpaceMonitor {
 
   /// Looks how it is, and tells.
   void check() {
-    peers.tellBackupRoom(!clock.instant().isBefore(fullUntil) && isWritable());
+    peers.publishBackupSpace(!clock.instant().isBefore(fullUntil) && isWritable());
   }
 
   /// Found out by writing: disks and quotas are full, broken or read-only in different ways.

@@ -31,9 +31,9 @@ final class EnrolledKeys implements Enrolments {
   private final Supplier<Settings> settings;
 
   /// Keys that the settings lack, by who has them: no more than there are administrators.
-  private final Map<CertifiedSubject, ByteString> unnoted = new ConcurrentHashMap<>();
+  private final Map<CertifiedSubject, ByteString> pendingKeys = new ConcurrentHashMap<>();
 
-  private final AtomicBoolean noting = new AtomicBoolean();
+  private final AtomicBoolean registering = new AtomicBoolean();
 
   EnrolledKeys(Supplier<Settings> settings) {
     this.settings = settings;
@@ -59,56 +59,56 @@ final class EnrolledKeys implements Enrolments {
   @Override
   public void accepted(CertifiedKey certificate) {
     if (certificate.subject().kind() == CertifiedSubject.Kind.ADMIN) {
-      note(certificate);
+      enqueue(certificate);
     }
   }
 
   /// Has the node's own key noted down soon, if the settings lack it.
-  void note(Identity own) {
+  void enqueue(Identity own) {
     if (lacksKey(own.subject())) {
       try {
-        note(CertifiedKey.of(own.certificate()));
+        enqueue(CertifiedKey.of(own.certificate()));
       } catch (CertificateParsingException e) {
         throw new IllegalStateException("this node's own certificate", e);
       }
     }
   }
 
-  private void note(CertifiedKey certificate) {
+  private void enqueue(CertifiedKey certificate) {
     var subject = certificate.subject();
     if (!isReplaced(certificate.issuer()) && lacksKey(subject)) {
-      unnoted.put(subject, certificate.key());
+      pendingKeys.put(subject, certificate.key());
     }
   }
 
   /// Notes down what is there; what cannot be noted now comes again with its owner.
   ///
   /// @param workers run what blocks
-  void noteAll(String node, SettingsWriter door, Executor workers) {
-    if (!unnoted.isEmpty() && noting.compareAndSet(false, true)) {
+  void registerPending(String node, SettingsWriter settingsWriter, Executor workers) {
+    if (!pendingKeys.isEmpty() && registering.compareAndSet(false, true)) {
       workers.execute(() -> {
         try {
-          noteAll(node, door);
+          registerPending(node, settingsWriter);
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
         } finally {
-          noting.set(false);
+          registering.set(false);
         }
       });
     }
   }
 
-  private void noteAll(String node, SettingsWriter door) throws InterruptedException {
-    for (var subject : Set.copyOf(unnoted.keySet())) {
-      var key = unnoted.remove(subject);
+  private void registerPending(String node, SettingsWriter settingsWriter) throws InterruptedException {
+    for (var subject : Set.copyOf(pendingKeys.keySet())) {
+      var key = pendingKeys.remove(subject);
       if (key != null) {
-        var outcome = door.tryChange("node " + node, now -> noted(now, subject, key));
+        var outcome = settingsWriter.tryChange("node " + node, now -> registration(now, subject, key));
         LOG.debug("the key of {}: {}", subject.name(), outcome);
       }
     }
   }
 
-  private static Optional<SettingsChange.Builder> noted(
+  private static Optional<SettingsChange.Builder> registration(
       Settings now, CertifiedSubject subject, ByteString key) {
     return enrolled(now, subject)
         .filter(setting -> key(setting).isEmpty())

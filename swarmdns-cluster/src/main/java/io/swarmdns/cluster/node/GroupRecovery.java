@@ -49,12 +49,12 @@ final class GroupRecovery {
     }
 
     UUID logId(String cluster) {
-      return LogPlace.id(cluster, group, founding);
+      return LogLocation.id(cluster, group, founding);
     }
   }
 
   /// The groups that this node has on disk, other than group 0.
-  static List<Copy> copies(SwarmFiles files) throws IOException {
+  static List<Copy> copies(ClusterFiles files) throws IOException {
     if (!Files.isDirectory(files.groups())) {
       return List.of();
     }
@@ -75,7 +75,7 @@ final class GroupRecovery {
   }
 
   /// Moves away the copies of logs that have been replaced. They must be closed.
-  static void fence(SwarmFiles files, Settings settings) throws IOException {
+  static void fence(ClusterFiles files, Settings settings) throws IOException {
     for (var copy : copies(files)) {
       if (copy.founding < settings.group(copy.group).getFounding()) {
         PrivateFiles.makeDirectory(files.fencedGroups());
@@ -90,9 +90,9 @@ final class GroupRecovery {
   }
 
   /// Creates the group's new log if this node was chosen to, and has not done so yet.
-  static void startLog(HeldGroup.Surroundings around, LogPlace place, PlacedGroup placed)
+  static void startLog(LocalGroup.Context context, LogLocation place, PlacedGroup placed)
       throws IOException {
-    var node = around.shared().name();
+    var node = context.shared().name();
     if (!placed.hasRecovery()
         || !placed.getNodes(0).equals(node)
         || Files.exists(place.directory())) {
@@ -102,24 +102,24 @@ final class GroupRecovery {
     var directory = place.directory().getParent();
     // After a crash the directory is either complete or absent.
     var partial =
-        Files.createTempDirectory(Files.createDirectories(around.files().groups()), "partial");
-    try (var offline = new OfflineState()) {
+        Files.createTempDirectory(Files.createDirectories(context.files().groups()), "partial");
+    try (var offline = new OfflineGroupState()) {
       if (source > 0) {
         var copy =
             new Copy(
                 place.group(),
                 source,
-                around.files().fencedGroups().resolve(place.group() + "." + source));
+                context.files().fencedGroups().resolve(place.group() + "." + source));
         RatisRecovery.replay(
-            copy.log(), copy.logId(around.trust().identity().subject().swarm()), offline.state());
+            copy.log(), copy.logId(context.trust().identity().subject().swarm()), offline.state());
       }
       var log = partial.resolve(place.directory().getFileName());
-      int beginning =
-          new Beginning(partial.resolve(place.beginning().getFileName()), log, place.id())
-              .next(around.admission().predecessors());
+      int incarnation =
+          new IncarnationFile(partial.resolve(place.incarnationFile().getFileName()), log, place.id())
+              .next(context.admission().predecessors());
       var self =
           new LogMember(
-              PeerIds.of(node, beginning), around.options().host(), place.port(), Vote.VOTER);
+              PeerIds.of(node, incarnation), context.options().host(), place.port(), Vote.VOTER);
       RatisPlanting.plant(
           log,
           place.id(),
@@ -148,10 +148,10 @@ final class GroupRecovery {
   /// and have newer changes; the group is left to them then. Blocks.
   ///
   /// @return whether the request is finished
-  static boolean carryOut(
-      Path directory, GroupQuorum quorum, LogStatus log, String node, SettingsWriter door)
+  static boolean execute(
+      Path directory, GroupQuorum quorum, LogStatus log, String node, SettingsWriter settingsWriter)
       throws IOException, InterruptedException {
-    if (CatchUp.hearsLeader(log)) {
+    if (CatchUpTracker.hasLeaderContact(log)) {
       Files.deleteIfExists(directory.resolve(REQUEST));
       return true;
     }
@@ -160,7 +160,7 @@ final class GroupRecovery {
     }
     var source = quorum.sources().stream().findFirst().map(GroupQuorum.Holder::name).orElse(node);
     int founding = quorum.placed().getFounding();
-    return door.tryChange(
+    return settingsWriter.tryChange(
             "node " + node,
             settings ->
                 settings.group(quorum.group()).getFounding() == founding

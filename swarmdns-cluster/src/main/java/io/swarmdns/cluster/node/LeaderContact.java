@@ -23,7 +23,7 @@ final class LeaderContact {
   static final Duration SAVE_INTERVAL = Duration.ofMinutes(1);
 
   /// Clocks are corrected by so much all the time.
-  private static final Duration CORRECTED_MAX = Duration.ofMinutes(2);
+  private static final Duration CLOCK_STEP_MAX = Duration.ofMinutes(2);
 
   /// The last number is what of the silence was counted; files of older versions have none.
   private static final Pattern CONTENT =
@@ -34,19 +34,19 @@ final class LeaderContact {
   private final Path file;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
-  private Silence carried;
+  private Silence previous;
   private long sinceNanos;
   private boolean failing;
 
   /// For how long no leader was heard.
   ///
-  /// @param all with the time for which the node did not run, by the time of day
-  /// @param counted while it ran
-  private record Silence(Duration all, Duration counted) {
+  /// @param total with the time for which the node did not run, by the time of day
+  /// @param measured while it ran
+  private record Silence(Duration total, Duration measured) {
     static final Silence NONE = new Silence(Duration.ZERO, Duration.ZERO);
 
     Silence plus(Duration more) {
-      return new Silence(all.plus(more), counted.plus(more));
+      return new Silence(total.plus(more), measured.plus(more));
     }
   }
 
@@ -57,7 +57,7 @@ final class LeaderContact {
     this.file = file;
     this.clock = clock;
     this.nanoTime = nanoTime;
-    carried = read();
+    previous = read();
     sinceNanos = nanoTime.getAsLong();
   }
 
@@ -74,7 +74,7 @@ final class LeaderContact {
                 ? Duration.ZERO
                 : Duration.ofSeconds(Long.parseLong(content.group(3)));
         var away = Duration.ofMillis(clock.millis() - Long.parseLong(content.group(2)));
-        if (away.plus(CORRECTED_MAX).isNegative()) {
+        if (away.plus(CLOCK_STEP_MAX).isNegative()) {
           LOG.warn(
               "{} was written {} min from now: the clock was ahead then, or is behind now. A silence"
                   + " of {} s counts, which was measured otherwise",
@@ -93,31 +93,31 @@ final class LeaderContact {
   }
 
   /// A leader is heard now, and this node has what it says.
-  synchronized void heard() {
-    carried = Silence.NONE;
+  synchronized void recordContact() {
+    previous = Silence.NONE;
     sinceNanos = nanoTime.getAsLong();
   }
 
   synchronized Duration silence() {
-    return now().all();
+    return currentSilence().total();
   }
 
-  private synchronized Silence now() {
-    return carried.plus(Duration.ofNanos(nanoTime.getAsLong() - sinceNanos));
+  private synchronized Silence currentSilence() {
+    return previous.plus(Duration.ofNanos(nanoTime.getAsLong() - sinceNanos));
   }
 
   /// Keeps what has been counted. Waits for the disk.
   void save() {
     try {
-      var now = now();
+      var now = currentSilence();
       PrivateFiles.write(
           file,
           "silent "
-              + now.all().toSeconds()
+              + now.total().toSeconds()
               + " at "
               + clock.millis()
               + " counted "
-              + now.counted().toSeconds()
+              + now.measured().toSeconds()
               + "\n");
       failing = false;
     } catch (IOException e) {

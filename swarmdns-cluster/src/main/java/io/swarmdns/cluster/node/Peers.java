@@ -44,22 +44,22 @@ import java.util.function.UnaryOperator;
 /// The other nodes as gossip knows them, in the terms of each part that needs them. Thread-safe.
 public final class Peers {
   /// How long queries are still relayed to a node that gossip has lost, if the link to it works.
-  private static final Duration MISSED_MAX = Duration.ofMinutes(10);
+  private static final Duration RELAY_GRACE_PERIOD = Duration.ofMinutes(10);
 
   /// Gossip takes 8 KiB, and the rest may grow.
-  private static final int METADATA_WITH_TROUBLES_MAX_BYTES = 5 << 10;
+  private static final int METADATA_WITH_WARNINGS_MAX_BYTES = 5 << 10;
 
   private final Membership membership;
   private final PeerChannels channels;
   private final Supplier<Settings> settings;
   private final long startedMillis;
-  private final Map<String, Heard> lastHeard = new ConcurrentHashMap<>();
+  private final Map<String, PeerStatus> lastSeen = new ConcurrentHashMap<>();
   private final InstantSource clock;
 
   /// What a node said last, and when it was alive last.
   ///
-  /// @param aliveMillis by this node's clock
-  public record Heard(NodeMetadata metadata, boolean alive, long aliveMillis) {}
+  /// @param lastAliveMillis by this node's clock
+  public record PeerStatus(NodeMetadata metadata, boolean alive, long lastAliveMillis) {}
 
   Peers(
       Membership membership,
@@ -75,7 +75,7 @@ public final class Peers {
         new MembershipListener() {
           @Override
           public void joined(Member member) {
-            hear(member, true);
+            recordStatus(member, true);
           }
 
           @Override
@@ -83,40 +83,40 @@ public final class Peers {
             if (!before.address().equals(now.address())) {
               channels.forget(Optional.of(before.name()), before.address());
             }
-            hear(now, true);
+            recordStatus(now, true);
           }
 
           @Override
           public void left(Member member, Departure why) {
-            hear(member, false);
+            recordStatus(member, false);
           }
         });
   }
 
-  private void hear(Member member, boolean alive) {
-    lastHeard.put(member.name(), new Heard(member.metadata(), alive, clock.millis()));
+  private void recordStatus(Member member, boolean alive) {
+    lastSeen.put(member.name(), new PeerStatus(member.metadata(), alive, clock.millis()));
   }
 
   /// What is known of a node: of this one as it is, of others as last heard.
-  public Optional<Heard> heard(String node) {
+  public Optional<PeerStatus> status(String node) {
     if (node.equals(membership.self().getName())) {
-      return Optional.of(new Heard(membership.self(), true, clock.millis()));
+      return Optional.of(new PeerStatus(membership.self(), true, clock.millis()));
     }
-    return Optional.ofNullable(lastHeard.get(node))
-        .map(heard -> heard.alive() ? new Heard(heard.metadata(), true, clock.millis()) : heard);
+    return Optional.ofNullable(lastSeen.get(node))
+        .map(heard -> heard.alive() ? new PeerStatus(heard.metadata(), true, clock.millis()) : heard);
   }
 
   /// Where placement groups can be put, as far as is known: all enrolled nodes.
-  public Collection<NodePlacement> places() {
+  public Collection<NodePlacement> placementNodes() {
     var places = new ArrayList<NodePlacement>();
-    settings.get().nodes().forEach((name, enrolled) -> places.add(place(name, enrolled)));
+    settings.get().nodes().forEach((name, enrolled) -> places.add(placementNode(name, enrolled)));
     return places;
   }
 
-  private NodePlacement place(String node, EnrolledNode enrolled) {
-    var heard = heard(node);
-    long aliveMillis = heard.map(Heard::aliveMillis).orElse(startedMillis);
-    var metadata = heard.map(Heard::metadata).orElse(NodeMetadata.getDefaultInstance());
+  private NodePlacement placementNode(String node, EnrolledNode enrolled) {
+    var heard = status(node);
+    long aliveMillis = heard.map(PeerStatus::lastAliveMillis).orElse(startedMillis);
+    var metadata = heard.map(PeerStatus::metadata).orElse(NodeMetadata.getDefaultInstance());
     return new NodePlacement(
         node,
         enrolled.getRole(),
@@ -128,71 +128,71 @@ public final class Peers {
 
   /// Whether a node is alive, as gossip knows.
   public boolean isAlive(String node) {
-    return heard(node).map(Heard::alive).orElse(false);
+    return status(node).map(PeerStatus::alive).orElse(false);
   }
 
   /// The highest feature level that a node knows; the first one for a node that is away.
   int featureLevel(String node) {
-    return heard(node)
-        .filter(Heard::alive)
+    return status(node)
+        .filter(PeerStatus::alive)
         .map(heard -> FeatureLevel.of(heard.metadata().getFeatureLevel()))
         .orElse(FeatureLevel.FIRST);
   }
 
   /// Whether a node can take edits, as far as is known: its disk is not full.
-  boolean hasRoom(String node) {
-    return heard(node).map(heard -> !heard.metadata().getDiskFull()).orElse(true);
+  boolean hasFreeSpace(String node) {
+    return status(node).map(heard -> !heard.metadata().getDiskFull()).orElse(true);
   }
 
   /// Whether a node is alive and can use the keys of a placement group's zones in a device, as far
   /// as is known.
-  boolean signs(String node, int group) {
-    return heard(node)
+  boolean hasHsmAccess(String node, int group) {
+    return status(node)
         .filter(heard -> heard.alive() && heard.metadata().getDeviceGroupsList().contains(group))
         .isPresent();
   }
 
   /// Whether a node is alive and can keep more backups, as far as is known.
-  public boolean hasBackupRoom(String node) {
-    return heard(node)
+  public boolean hasBackupSpace(String node) {
+    return status(node)
         .filter(heard -> heard.alive() && !heard.metadata().getNoBackupRoom())
         .isPresent();
   }
 
   /// Tells the other nodes whether this one can keep more backups.
-  public void tellBackupRoom(boolean room) {
+  public void publishBackupSpace(boolean room) {
     if (membership.self().getNoBackupRoom() == room) {
       membership.update(metadata -> metadata.toBuilder().setNoBackupRoom(!room).build());
     }
   }
 
   /// Tells the other nodes what is wrong here.
-  public void tellTroubles(List<NodeTrouble> troubles) {
+  public void publishWarnings(List<NodeTrouble> warnings) {
     membership.update(metadata -> {
-      var told = metadata.toBuilder().clearTroubles();
-      for (var trouble : troubles) {
-        if (told.build().getSerializedSize() + trouble.getSerializedSize()
-            < METADATA_WITH_TROUBLES_MAX_BYTES) {
-          told.addTroubles(trouble);
+      var builder = metadata.toBuilder().clearTroubles();
+      for (var warning : warnings) {
+        if (builder.build().getSerializedSize() + warning.getSerializedSize()
+            < METADATA_WITH_WARNINGS_MAX_BYTES) {
+          builder.addTroubles(warning);
         }
       }
-      return told.build();
+      return builder.build();
     });
   }
 
   /// Why a node has ceased to lead, as far as it has said anything.
-  String whyNotLeading(String node) {
+  String stepDownReason(String node) {
     if (!settings.get().nodes().containsKey(node)) {
       return "was removed";
     }
-    var said = heard(node).map(Heard::metadata).orElse(NodeMetadata.getDefaultInstance());
-    if (said.getPhase() == Phase.DRAINING) {
+    var advertised = status(node).map(PeerStatus::metadata).orElse(NodeMetadata.getDefaultInstance());
+    if (advertised.getPhase() == Phase.DRAINING) {
       return "is being stopped or drained";
     }
     if (!isAlive(node)) {
       return "is silent";
     }
-    return said.getDiskFull()
+    return advertised.getDiskFull()
         ? "has a full disk"
         : "was not heard in time, unless its log says that it handed over";
   }
@@ -217,26 +217,26 @@ public final class Peers {
 
   /// A holder of a placement group, for [GroupQuorum].
   GroupQuorum.Holder holder(String node, Role role) {
-    return new GroupQuorum.Holder(node, role, isAlive(node), heard(node).map(Heard::metadata));
+    return new GroupQuorum.Holder(node, role, isAlive(node), status(node).map(PeerStatus::metadata));
   }
 
   /// Asks a node for something.
   @FunctionalInterface
-  public interface Question<T> {
-    T ask(Channel node) throws StatusException, GeneralSecurityException;
+  public interface PeerCall<T> {
+    T call(Channel node) throws StatusException, GeneralSecurityException;
   }
 
   /// Asks one primary after the other, until one gives what is wanted. Blocks.
   ///
   /// @param wanted for the message
   /// @throws IOException when none gives it, with what each has said
-  public <T> T askPrimaries(String wanted, Question<T> question) throws IOException {
+  public <T> T callAnyPrimary(String wanted, PeerCall<T> call) throws IOException {
     var failures = new ArrayList<String>();
     for (var node : settings.get().nodes().entrySet()) {
       var channel = channel(node.getKey());
       if (node.getValue().getRole() == Role.PRIMARY && channel.isPresent()) {
         try {
-          return question.ask(channel.get());
+          return call.call(channel.get());
         } catch (StatusException e) {
           failures.add(node.getKey() + ": " + e.getStatus().getDescription());
         } catch (GeneralSecurityException e) {
@@ -250,19 +250,19 @@ public final class Peers {
             + (failures.isEmpty() ? ": none is reachable" : ": " + String.join("; ", failures)));
   }
 
-  /// The control ports of [#holders].
-  public List<Channel> control(int group) {
+  /// The control ports of [#holderChannels].
+  public List<Channel> controlChannels(int group) {
     // The control port comes before that for peers.
-    return holders(group, address -> new HostPort(address.host(), address.port() - 1));
+    return holderChannels(group, address -> new HostPort(address.host(), address.port() - 1));
   }
 
   /// The other living nodes that hold a placement group and have caught up with it; those that are
   /// READY first.
-  public List<Channel> holders(int group) {
-    return holders(group, address -> address);
+  public List<Channel> holderChannels(int group) {
+    return holderChannels(group, address -> address);
   }
 
-  private List<Channel> holders(int group, UnaryOperator<HostPort> port) {
+  private List<Channel> holderChannels(int group, UnaryOperator<HostPort> port) {
     return membership.members().stream()
         .filter(member -> GossipGroups.serves(member.metadata(), group))
         .sorted(
@@ -274,26 +274,26 @@ public final class Peers {
   /// The other nodes that queries can be relayed to: those that answer for anything, as they said
   /// last. Silent ones too, for a while: whether a node answers shows on the link to it, and that
   /// works before gossip hears of the node again, or while it takes a busy one for dead.
-  List<RelayPeer> relays() {
+  List<RelayPeer> relayPeers() {
     var relays = new TreeMap<String, RelayPeer>();
     for (var enrolled : settings.get().nodes().keySet()) {
-      var heard = lastHeard.get(enrolled);
-      if (heard != null && isMissed(heard)) {
-        var said = heard.metadata();
-        relays.put(enrolled, relay(new HostPort(said.getSwarmHost(), said.getPeerPort()), said));
+      var heard = lastSeen.get(enrolled);
+      if (heard != null && isRecentlySeen(heard)) {
+        var advertised = heard.metadata();
+        relays.put(enrolled, relayPeer(new HostPort(advertised.getSwarmHost(), advertised.getPeerPort()), advertised));
       }
     }
     for (var member : membership.members()) {
-      relays.put(member.name(), relay(member.address(), member.metadata()));
+      relays.put(member.name(), relayPeer(member.address(), member.metadata()));
     }
     return relays.values().stream().filter(peer -> !peer.groups().isEmpty()).toList();
   }
 
-  private boolean isMissed(Heard heard) {
-    return clock.millis() - heard.aliveMillis() < MISSED_MAX.toMillis();
+  private boolean isRecentlySeen(PeerStatus heard) {
+    return clock.millis() - heard.lastAliveMillis() < RELAY_GRACE_PERIOD.toMillis();
   }
 
-  private static RelayPeer relay(HostPort address, NodeMetadata node) {
+  private static RelayPeer relayPeer(HostPort address, NodeMetadata node) {
     return new RelayPeer(
         node.getName(),
         address,
@@ -317,16 +317,16 @@ public final class Peers {
   /// The nodes that are alive and have a part in the log of a placement group, this one among them.
   Collection<GossipNode> alive(int group) {
     var alive = new ArrayList<GossipNode>();
-    alive.add(heardNode(membership.self(), group, startedMillis));
+    alive.add(toNode(membership.self(), group, startedMillis));
     membership
         .members()
         .forEach(member ->
-            alive.add(heardNode(member.metadata(), group, member.aliveSince().toEpochMilli())));
+            alive.add(toNode(member.metadata(), group, member.aliveSince().toEpochMilli())));
     alive.removeIf(node -> node.peerId().isEmpty());
     return alive;
   }
 
-  private static GossipNode heardNode(NodeMetadata metadata, int group, long aliveSinceMillis) {
+  private static GossipNode toNode(NodeMetadata metadata, int group, long aliveSinceMillis) {
     return new GossipNode(
         metadata.getName(),
         GossipGroups.peerId(metadata, group),
@@ -342,21 +342,21 @@ public final class Peers {
     new TreeMap<>(GroupRoster.of(settings.get(), group).nodes())
         .forEach((name, enrolled) -> {
           if (enrolled.getRole() != Role.WITNESS) {
-            nodes.put(name, excuse(name, group));
+            nodes.put(name, skipReason(name, group));
           }
         });
     return nodes;
   }
 
-  private String excuse(String node, int group) {
-    var ofNode = excuse(node);
+  private String skipReason(String node, int group) {
+    var ofNode = skipReason(node);
     boolean ready =
-        heard(node).filter(heard -> GossipGroups.serves(heard.metadata(), group)).isPresent();
+        status(node).filter(heard -> GossipGroups.serves(heard.metadata(), group)).isPresent();
     return ofNode.isEmpty() && !ready ? "it has not got the zone's group yet" : ofNode;
   }
 
-  private String excuse(String node) {
-    var heard = heard(node);
+  private String skipReason(String node) {
+    var heard = status(node);
     if (heard.isEmpty()) {
       return "not heard of since this node started";
     }

@@ -24,48 +24,48 @@ final class QuorumMonitor {
   /// Gossip needs this long after a start to find the other survivors.
   private static final Duration RECOVER_AFTER = Duration.ofSeconds(6);
 
-  private final LogPlace place;
-  private final PlacementGroup group;
-  private final HeldGroup.Surroundings around;
+  private final LogLocation location;
+  private final GroupReplica group;
+  private final LocalGroup.Context context;
   private final Path directory;
   private final AtomicBoolean recovering = new AtomicBoolean();
   private final long startNanos = System.nanoTime();
   private volatile long leaderNanos = startNanos;
   private volatile boolean requested;
 
-  QuorumMonitor(LogPlace place, PlacementGroup group, HeldGroup.Surroundings around) {
-    this.place = place;
+  QuorumMonitor(LogLocation location, GroupReplica group, LocalGroup.Context context) {
+    this.location = location;
     this.group = group;
-    this.around = around;
-    directory = around.files().group(place.group(), place.founding());
+    this.context = context;
+    directory = context.files().group(location.group(), location.founding());
     requested = GroupRecovery.isRequested(directory);
   }
 
-  void tick(Peers peers, SettingsWriter door) {
+  void tick(Peers peers, SettingsWriter settingsWriter) {
     if (hasLeader(group.status())) {
       leaderNanos = System.nanoTime();
     }
     if (requested
         && System.nanoTime() - startNanos > RECOVER_AFTER.toNanos()
         && recovering.compareAndSet(false, true)) {
-      around.shared().workers().execute(() -> recover(peers, door));
+      context.shared().workers().execute(() -> recover(peers, settingsWriter));
     }
   }
 
   /// A leader that cannot commit the first entry of its term does not count.
   private static boolean hasLeader(LogStatus status) {
-    return CatchUp.hearsLeader(status) && status.role() != LogRole.NEW_LEADER;
+    return CatchUpTracker.hasLeaderContact(status) && status.role() != LogRole.NEW_LEADER;
   }
 
-  private void recover(Peers peers, SettingsWriter door) {
+  private void recover(Peers peers, SettingsWriter settingsWriter) {
     try {
-      var quorum = GroupQuorum.of(around.settings().get(), place.group(), peers::holder);
+      var quorum = GroupQuorum.of(context.settings().get(), location.group(), peers::holder);
       requested =
-          quorum.placed().getFounding() == place.founding()
-              && !GroupRecovery.carryOut(
-                  directory, quorum, group.status(), around.shared().name(), door);
+          quorum.placed().getFounding() == location.founding()
+              && !GroupRecovery.execute(
+                  directory, quorum, group.status(), context.shared().name(), settingsWriter);
     } catch (IOException e) {
-      LOG.debug("cannot finish the recovery of placement group {}, retrying", place.group(), e);
+      LOG.debug("cannot finish the recovery of placement group {}, retrying", location.group(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

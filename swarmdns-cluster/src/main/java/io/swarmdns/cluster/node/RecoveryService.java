@@ -22,11 +22,11 @@ import java.util.concurrent.Executor;
 
 /// Serves the calls with which other nodes detect cloned and rolled-back disks. Thread-safe.
 final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
-  private final HeldGroups groups;
-  private final DuplicateGuard guard;
+  private final LocalGroups groups;
+  private final DuplicateNodeGuard guard;
   private final Executor workers;
 
-  RecoveryService(HeldGroups groups, DuplicateGuard guard, Executor workers) {
+  RecoveryService(LocalGroups groups, DuplicateNodeGuard guard, Executor workers) {
     this.groups = groups;
     this.guard = guard;
     this.workers = workers;
@@ -48,12 +48,12 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
           if (!status.leads() || status.term() < request.getTerm()) {
             throw CallFailure.of(Status.FAILED_PRECONDITION, "this node is not the current leader");
           }
-          if (request.getEntriesCount() > LogComparison.ENTRIES_PER_CALL_MAX) {
+          if (request.getEntriesCount() > DiskRollbackDetector.ENTRIES_PER_CALL_MAX) {
             throw CallFailure.of(Status.INVALID_ARGUMENT, "too many entries");
           }
           var reply = FindMissingReply.newBuilder();
           for (var id : request.getEntriesList()) {
-            if (LogComparison.isMissing(log, status.committedIndex(), id)) {
+            if (DiskRollbackDetector.isMissing(log, status.committedIndex(), id)) {
               reply.addIndexes(id.getIndex());
             }
           }
@@ -67,7 +67,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
         observer,
         caller -> {
           var status = log(request).status();
-          if (!CatchUp.hearsLeader(status)) {
+          if (!CatchUpTracker.hasLeaderContact(status)) {
             throw CallFailure.of(Status.UNAVAILABLE, "this node has no leader");
           }
           var newest =
@@ -82,8 +82,8 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
   private ReplicatedLog log(GroupLog wanted) {
     return groups
         .get(wanted.getGroup())
-        .filter(group -> group.place().groupLog().equals(wanted))
-        .flatMap(HeldGroup::parts)
+        .filter(group -> group.location().groupLog().equals(wanted))
+        .flatMap(LocalGroup::groupContext)
         .map(GroupContext::log)
         .orElseThrow(
             () -> CallFailure.of(Status.FAILED_PRECONDITION, "this node does not hold that log"));

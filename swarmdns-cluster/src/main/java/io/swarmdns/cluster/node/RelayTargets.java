@@ -15,15 +15,15 @@ import java.util.function.Supplier;
 /// ready for the first time, those that it knew when it stopped. Thread-safe.
 final class RelayTargets {
   private final Consumer<List<RelayPeer>> relay;
-  private Map<String, HostPort> remembered;
+  private Map<String, HostPort> lastKnown;
   private Map<String, EnrolledNode> enrolled = Map.of();
   private List<RelayPeer> gossiped = List.of();
   private List<RelayPeer> published = List.of();
 
-  /// @param remembered the peer ports of the other nodes when this one stopped, by name
+  /// @param lastKnown the peer ports of the other nodes when this one stopped, by name
   /// @param relay receives the peers whenever they change
-  RelayTargets(Map<String, HostPort> remembered, Consumer<List<RelayPeer>> relay) {
-    this.remembered = remembered;
+  RelayTargets(Map<String, HostPort> lastKnown, Consumer<List<RelayPeer>> relay) {
+    this.lastKnown = lastKnown;
     this.relay = relay;
   }
 
@@ -42,13 +42,13 @@ final class RelayTargets {
 
   /// The node is ready, and relies on gossip alone from its next report on.
   synchronized void started() {
-    remembered = Map.of();
+    lastKnown = Map.of();
   }
 
   private void publish() {
     var peers = new TreeMap<String, RelayPeer>();
     int assumedCores = Runtime.getRuntime().availableProcessors();
-    remembered.forEach((name, address) -> {
+    lastKnown.forEach((name, address) -> {
       var node = enrolled.get(name);
       if (node != null && node.getRole() != Role.WITNESS) {
         peers.put(name, new RelayPeer(name, address, assumedCores, Set.of()));

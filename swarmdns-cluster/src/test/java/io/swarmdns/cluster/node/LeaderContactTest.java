@@ -20,7 +20,7 @@ class LeaderContactTest {
     return new LeaderContact(directory.resolve("contact"), () -> time, () -> nanos);
   }
 
-  private void pass(Duration duration) {
+  private void advance(Duration duration) {
     time = time.plus(duration);
     nanos += duration.toNanos();
   }
@@ -29,41 +29,41 @@ class LeaderContactTest {
   void silenceGrowsUntilALeaderIsHeard() {
     var contact = contact();
     assertEquals(Duration.ZERO, contact.silence());
-    pass(Duration.ofMinutes(5));
+    advance(Duration.ofMinutes(5));
     assertEquals(Duration.ofMinutes(5), contact.silence());
-    contact.heard();
+    contact.recordContact();
     assertEquals(Duration.ZERO, contact.silence());
   }
 
   @Test
-  void aNodeThatRestartsEveryHourIsSilentAllTheSame() {
+  void silenceAccumulatesAcrossRestarts() {
     for (int hour = 0; hour < 24; hour++) {
       var contact = contact();
       assertEquals(Duration.ofHours(hour), contact.silence());
-      pass(Duration.ofMinutes(50));
+      advance(Duration.ofMinutes(50));
       contact.save();
-      pass(Duration.ofMinutes(10)); // off
+      advance(Duration.ofMinutes(10)); // off
     }
   }
 
   @Test
-  void aClockThatStartsAnewEachTimeTakesNothingAway() {
+  void aClockResetAtEachStartDoesNotReduceSilence() {
     for (int run = 0; run < 10; run++) {
       time = Instant.parse("1970-01-01T00:00:10Z");
       var contact = contact();
       assertEquals(Duration.ofHours(run), contact.silence());
-      pass(Duration.ofHours(1));
+      advance(Duration.ofHours(1));
       contact.save();
     }
   }
 
   /// Started with a clock that is ahead, the node seems to have been off for long.
   @Test
-  void aClockThatWasAheadLeavesNoSilenceBehind() throws IOException {
+  void aClockThatWasAheadDoesNotInflateSilence() throws IOException {
     contact().save();
     time = time.plus(Duration.ofDays(27));
     var ahead = contact();
-    pass(Duration.ofMinutes(5));
+    advance(Duration.ofMinutes(5));
     assertEquals(Duration.ofDays(27).plusMinutes(5), ahead.silence());
     ahead.save();
     time = time.minus(Duration.ofDays(27));
@@ -74,7 +74,7 @@ class LeaderContactTest {
         "silent 2332800 at " + time.plus(Duration.ofDays(27)).toEpochMilli());
     assertEquals(Duration.ZERO, contact().silence());
     Files.writeString(directory.resolve("contact"), "silent 60 at " + time.toEpochMilli());
-    pass(Duration.ofMinutes(1));
+    advance(Duration.ofMinutes(1));
     assertEquals(Duration.ofMinutes(2), contact().silence());
   }
 
@@ -88,7 +88,7 @@ class LeaderContactTest {
   }
 
   @Test
-  void aDamagedFileIsNoReasonNotToStart() throws IOException {
+  void aDamagedFileDoesNotPreventStartup() throws IOException {
     for (var text : new String[] {"", "silent -1 at 5", "silent 99999999999999999999 at 1"}) {
       Files.writeString(directory.resolve("contact"), text);
       assertEquals(Duration.ZERO, contact().silence(), text);
@@ -98,7 +98,7 @@ class LeaderContactTest {
   }
 
   @Test
-  void aDirectoryThatCannotBeWrittenIsNoReasonToEnd() throws IOException {
+  void anUnwritableDirectoryIsNotFatal() throws IOException {
     Files.createDirectories(directory.resolve("contact.new").resolve("in the way"));
     var contact = contact();
     contact.save();

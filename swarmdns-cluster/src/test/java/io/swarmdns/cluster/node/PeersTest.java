@@ -47,7 +47,7 @@ class PeersTest {
   private Instant now = Instant.ofEpochSecond(1_000_000);
 
   /// The others, who come and go as the test says.
-  private static final class Others implements Membership {
+  private static final class FakeMembership implements Membership {
     final List<Member> members = new ArrayList<>();
     final List<MembershipListener> listeners = new ArrayList<>();
 
@@ -127,16 +127,16 @@ class PeersTest {
   }
 
   private static Map<String, Set<Integer>> groups(Peers peers) {
-    return peers.relays().stream().collect(Collectors.toMap(RelayPeer::name, RelayPeer::groups));
+    return peers.relayPeers().stream().collect(Collectors.toMap(RelayPeer::name, RelayPeer::groups));
   }
 
   @Test
-  void whoIsSilentIsStillAskedForTenMinutes() throws Exception {
-    var files = new SwarmFiles(Files.createDirectory(directory.resolve("data")));
-    SwarmFounding.found(files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
+  void aLostPeerRemainsARelayTargetForTenMinutes() throws Exception {
+    var files = new ClusterFiles(Files.createDirectory(directory.resolve("data")));
+    ClusterFounder.found(files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
     var trust = new SwarmTrust(files.identity().load(), _ -> false, InstantSource.system());
     var settings = settings();
-    try (var others = new Others();
+    try (var others = new FakeMembership();
         var channels = new PeerChannels(trust)) {
       var peers = new Peers(others, channels, () -> settings, () -> now);
       others.join("n2", 1);

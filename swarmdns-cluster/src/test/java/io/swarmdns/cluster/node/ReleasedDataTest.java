@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// version must read it. Its certificate has expired since: the clock is that of the day.
 class ReleasedDataTest {
   private static final String RELEASED = "/released/0.1.0/data";
-  private static final String SWARM = "83df3e337ce45cb10f51ce1b3e5bcbe5";
+  private static final String CLUSTER_ID = "83df3e337ce45cb10f51ce1b3e5bcbe5";
   private static final Instant WRITTEN = Instant.ofEpochMilli(1_797_799_324_090L);
 
   @TempDir
@@ -29,7 +29,7 @@ class ReleasedDataTest {
   Path directory;
 
   /// A copy that nobody else can read, as a node demands it; Git keeps no such rights.
-  private SwarmFiles released() throws IOException, URISyntaxException {
+  private ClusterFiles released() throws IOException, URISyntaxException {
     var from = Path.of(Objects.requireNonNull(getClass().getResource(RELEASED)).toURI());
     try (var files = Files.walk(from)) {
       for (Path file : files.toList()) {
@@ -42,26 +42,26 @@ class ReleasedDataTest {
         }
       }
     }
-    return new SwarmFiles(directory.resolve("data"));
+    return new ClusterFiles(directory.resolve("data"));
   }
 
   @Test
-  void aReleasedNodeIsWhoItWas() throws Exception {
+  void theIdentityOfAReleasedVersionIsRead() throws Exception {
     var files = released();
     assertTrue(files.isMember());
     var identity = files.identity().load();
-    assertEquals(SWARM, SwarmId.of(identity.root()));
+    assertEquals(CLUSTER_ID, SwarmId.of(identity.root()));
     assertFalse(identity.isExpired(WRITTEN));
     assertTrue(identity.authority(() -> WRITTEN).isPresent(), "it can let others join");
     var admission = Admission.read(directory.resolve("data").resolve("identity"));
     assertEquals(0, admission.predecessors());
-    var group = LogPlace.id(identity.subject().swarm(), 0, 0);
-    assertEquals(1, new Beginning(files.beginning(), files.log(), group).read());
+    var group = LogLocation.id(identity.subject().swarm(), 0, 0);
+    assertEquals(1, new IncarnationFile(files.incarnation(), files.log(), group).read());
   }
 
   @Test
-  void itKnowsWhenItHeardALeader() throws Exception {
-    var contact = new LeaderContact(released().contact(), () -> WRITTEN.plusSeconds(5), () -> 42);
+  void theLeaderContactFileOfAReleasedVersionIsRead() throws Exception {
+    var contact = new LeaderContact(released().leaderContact(), () -> WRITTEN.plusSeconds(5), () -> 42);
     assertEquals(Duration.ofSeconds(5), contact.silence());
   }
 }

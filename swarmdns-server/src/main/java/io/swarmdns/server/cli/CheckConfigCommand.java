@@ -9,7 +9,7 @@ import io.swarmdns.server.daemon.Version;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.config.Problem;
-import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -80,10 +80,10 @@ public final class CheckConfigCommand implements Callable<Integer> {
 
   /// Whether a node would refuse to start for what is known of its swarm.
   private Optional<String> membership(Configuration configuration) {
-    var files = new SwarmFiles(configuration.node().dataDirectory());
+    var files = new ClusterFiles(configuration.node().dataDirectory());
     try {
       new Options(configuration).swarm(files);
-      if (Bootstrap.ifNeeded(configuration, file).isEmpty() && files.isAlone()) {
+      if (Bootstrap.ifNeeded(configuration, file).isEmpty() && files.isStandalone()) {
         MemberMark.beside(file).requireNone(files.dataDirectory());
       }
       return Optional.empty();

@@ -6,8 +6,8 @@ import io.swarmdns.server.daemon.OwnAddress;
 import io.swarmdns.server.daemon.Version;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmFounding;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterFounder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -59,33 +59,33 @@ public final class InitCommand implements Callable<Integer> {
     var configuration = config.read();
     var data = configuration.node().dataDirectory();
     String node = name.orDefault(configuration);
-    new SwarmFiles(data).requireNoMember();
+    new ClusterFiles(data).requireNotMember();
     boolean hasRunAlone = DataDirectory.wasUsed(data);
     try (var service = NodeService.pause(config, configuration, spec.commandLine().getOut());
         var directory = DataDirectory.lockPrivate(data)) {
-      var files = new SwarmFiles(directory.path());
+      var files = new ClusterFiles(directory.path());
       found(files, configuration, node, service);
       if (hasRunAlone) {
-        files.takeZoneFiles();
+        files.requestZoneImport();
       }
     }
     return 0;
   }
 
   private void found(
-      SwarmFiles files, Configuration configuration, String node, NodeService service)
+      ClusterFiles files, Configuration configuration, String node, NodeService service)
       throws IOException, GeneralSecurityException {
     var data = configuration.node().dataDirectory();
     var beside = data.toAbsolutePath().normalize();
     var rootFile = rootKey != null ? rootKey : beside.resolveSibling("swarm-root.key");
     var adminFile = adminIdentity != null ? adminIdentity : beside.resolveSibling("admin.pem");
     String swarm =
-        files.isAlone() && files.hasIdentity()
-            ? SwarmFounding.open(
+        files.isStandalone() && files.hasIdentity()
+            ? ClusterFounder.convertStandalone(
                 files, new Options(configuration).swarm(files), rootFile, adminFile)
-            : SwarmFounding.found(files, node, rootFile, adminFile);
+            : ClusterFounder.found(files, node, rootFile, adminFile);
     config.markMember(node, swarm, data);
-    OwnAddress.ofDefaultRoute().ifPresent(files::keepAddress);
+    OwnAddress.ofDefaultRoute().ifPresent(files::saveAddress);
     var out = spec.commandLine().getOut();
     out.println("swarm " + swarm + " founded; this machine is its node " + node);
     out.println("  root key:       " + rootFile + "  (put it away, off this machine)");

@@ -5,7 +5,7 @@ import io.swarmdns.server.daemon.OwnAddress;
 import io.swarmdns.server.daemon.Version;
 import io.swarmdns.gossip.identity.Enroller;
 import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -66,20 +66,20 @@ public final class JoinCommand implements Callable<Integer> {
     var configuration = config.read();
     String node = name.orDefault(configuration);
     var data = configuration.node().dataDirectory();
-    new SwarmFiles(data).requireNoMember();
+    new ClusterFiles(data).requireNotMember();
     boolean hasRunAlone = DataDirectory.wasUsed(data);
     var token = JoinToken.parse(token());
     try (var service = NodeService.pause(config, configuration, spec.commandLine().getOut());
         var directory = DataDirectory.lockPrivate(data)) {
-      var files = new SwarmFiles(directory.path());
-      files.requireNoMember();
+      var files = new ClusterFiles(directory.path());
+      files.requireNotMember();
       var joined = new Enroller(InstantSource.system()).join(token, node);
-      files.putAside();
+      files.moveStandaloneFiles();
       joined.write(files.identity());
       if (hasRunAlone) {
-        files.takeZoneFiles();
+        files.requestZoneImport();
       }
-      OwnAddress.towards(token.addresses()).ifPresent(files::keepAddress);
+      OwnAddress.towards(token.addresses()).ifPresent(files::saveAddress);
       String swarm = joined.identity().subject().swarm();
       config.markMember(node, swarm, directory.path());
       var out = spec.commandLine().getOut();

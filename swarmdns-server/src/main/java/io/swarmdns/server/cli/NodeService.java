@@ -2,7 +2,7 @@ package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.Options;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.StandardProtocolFamily;
@@ -42,7 +42,7 @@ final class NodeService implements AutoCloseable {
         config.isOfService()
             && RUNNING.contains(systemctl("show", "--property=ActiveState", "--value").output())
             && systemctl("stop").succeeded();
-    var files = new SwarmFiles(configuration.node().dataDirectory());
+    var files = new ClusterFiles(configuration.node().dataDirectory());
     return new NodeService(wasRunning, new Options(configuration).swarm(files).adminSocket(), out);
   }
 

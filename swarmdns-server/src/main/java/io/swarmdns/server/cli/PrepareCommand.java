@@ -15,8 +15,8 @@ import io.swarmdns.proto.ZoneText;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.LogSection;
 import io.swarmdns.server.log.Logging;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmFounding;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.RrType;
 import io.swarmdns.zone.store.Commit;
@@ -136,8 +136,8 @@ public final class PrepareCommand implements Callable<Integer> {
   /// one that restarts.
   private static void runSwarm(Path directory, Path zones) throws Exception {
     Path data = Files.createDirectory(directory.resolve("member"));
-    SwarmFounding.found(
-        new SwarmFiles(data),
+    ClusterFounder.found(
+        new ClusterFiles(data),
         ORIGIN,
         directory.resolve("root.key"),
         directory.resolve("admin.pem"));

@@ -5,9 +5,9 @@ import io.swarmdns.server.daemon.Options;
 import io.swarmdns.server.daemon.Version;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.gossip.identity.IdentityException;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmRecovery;
-import io.swarmdns.cluster.node.SwarmRecovery.GroupOutcome;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterRecovery;
+import io.swarmdns.cluster.node.ClusterRecovery.GroupOutcome;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,15 +67,15 @@ public final class RecoverCommand implements Callable<Integer> {
     var out = spec.commandLine().getOut();
     try (var service = NodeService.pause(config, configuration, out);
         var directory = DataDirectory.lock(configuration.node().dataDirectory())) {
-      var files = new SwarmFiles(directory.path());
+      var files = new ClusterFiles(directory.path());
       if (!files.hasIdentity()) {
         throw new IdentityException(
             files.identity().path() + " is not there: this machine is no node of a swarm");
       }
       var options = new Options(configuration).swarm(files);
       var outcome =
-          SwarmRecovery.recover(
-              files, files.isAlone() ? options.alone(options.adminSocket()) : options, cutDamage);
+          ClusterRecovery.recover(
+              files, files.isStandalone() ? options.standalone(options.adminSocket()) : options, cutDamage);
       out.println(
           "node "
               + outcome.node()
@@ -88,7 +88,7 @@ public final class RecoverCommand implements Callable<Integer> {
         out.println("forgotten: " + String.join(", ", outcome.forgotten()));
         out.println("these must never start again with their old data");
       }
-      var groups = SwarmRecovery.recoverGroups(files, cutDamage);
+      var groups = ClusterRecovery.recoverGroups(files, cutDamage);
       groups.forEach((group, result) ->
           out.println("placement group " + group + ": " + describe(group, result)));
       out.println(service.nextStep());
@@ -109,7 +109,7 @@ public final class RecoverCommand implements Callable<Integer> {
               + (cutDamage ? "Start" : "Run this command again with --cut-damage, or start")
               + " the node and run: "
               + restore;
-      case GroupOutcome.Elsewhere(var holders) ->
+      case GroupOutcome.NotLocal(var holders) ->
           "not on this node. If "
               + String.join(", ", holders)
               + " cannot return, start this node and run: "

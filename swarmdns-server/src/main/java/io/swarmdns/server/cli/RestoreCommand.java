@@ -20,8 +20,8 @@ import io.swarmdns.cluster.backup.MissingBackupData;
 import io.swarmdns.cluster.backup.ClusterRestore;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmFounding;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.zone.name.DomainName;
 import java.io.Console;
 import java.io.IOException;
@@ -138,7 +138,7 @@ public final class RestoreCommand implements Callable<Integer> {
       return 0;
     }
     String node = name.orDefault(configuration);
-    new SwarmFiles(configuration.node().dataDirectory()).requireNoMember();
+    new ClusterFiles(configuration.node().dataDirectory()).requireNotMember();
     var refused = new ArrayList<String>();
     long now = System.currentTimeMillis();
     try (var service = NodeService.pause(config, configuration, out);
@@ -159,9 +159,9 @@ public final class RestoreCommand implements Callable<Integer> {
       var beside = configuration.node().dataDirectory().toAbsolutePath().normalize();
       var rootKey = beside.resolveSibling("swarm-root.key");
       var admin = beside.resolveSibling("admin.pem");
-      var files = new SwarmFiles(directory.path());
+      var files = new ClusterFiles(directory.path());
       var planted =
-          new SwarmFounding.Planted(
+          new ClusterFounder.InitialState(
               new Options(configuration).swarm(files),
               authority -> {
                 backup.addSuccessor(BackupSigners.of(authority).keys());
@@ -172,9 +172,9 @@ public final class RestoreCommand implements Callable<Integer> {
                 backup.transformSettings(setting -> DnssecKeyEscrow.reseal(setting, saved.identity(), vault));
                 return shown(backup, out);
               });
-      String founded = SwarmFounding.found(files, node, rootKey, admin, Optional.of(planted));
+      String founded = ClusterFounder.found(files, node, rootKey, admin, Optional.of(planted));
       config.markMember(node, founded, directory.path());
-      OwnAddress.ofDefaultRoute().ifPresent(files::keepAddress);
+      OwnAddress.ofDefaultRoute().ifPresent(files::saveAddress);
       var omissions = new ArrayList<>(backup.omissions());
       out.printf(
           "restored %d audit entries%n", backup.restoreAudit(directory.path(), omissions::add));

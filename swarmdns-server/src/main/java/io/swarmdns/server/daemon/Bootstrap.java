@@ -17,8 +17,8 @@ import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.StatusServer;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmFounding;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.zone.name.NameHash;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -48,7 +48,7 @@ public final class Bootstrap {
   private final Configuration configuration;
   private final BootstrapPlan plan;
   private final BootstrapSecret secret;
-  private final SwarmFiles files;
+  private final ClusterFiles files;
   private final BootstrapFiles state;
   private final String name;
   private final BootstrapPeer self;
@@ -65,7 +65,7 @@ public final class Bootstrap {
     this.plan = plan;
     secret = new BootstrapSecret(plan.secretFile());
     secret.check();
-    files = new SwarmFiles(configuration.node().dataDirectory());
+    files = new ClusterFiles(configuration.node().dataDirectory());
     state = new BootstrapFiles(configuration, file);
     name = new Options(configuration).memberName();
     self = ownEntry();
@@ -75,7 +75,7 @@ public final class Bootstrap {
   /// Empty if bootstrap is not configured or the node is already a member.
   public static Optional<Bootstrap> ifNeeded(Configuration configuration, Path file) throws IOException {
     var plan = configuration.bootstrap().plan();
-    return plan.isPresent() && new SwarmFiles(configuration.node().dataDirectory()).isAlone()
+    return plan.isPresent() && new ClusterFiles(configuration.node().dataDirectory()).isStandalone()
         ? Optional.of(new Bootstrap(configuration, file, plan.get()))
         : Optional.empty();
   }
@@ -117,11 +117,11 @@ public final class Bootstrap {
             new Metrics(List.of(new NodeMetrics(Version.ours(), name, () -> NodeState.SETUP)));
         var _ = healthEndpoint(metrics)) {
       if (hasRunAlone) {
-        files.takeZoneFiles();
+        files.requestZoneImport();
       }
       PrivateFiles.makeDirectory(BootstrapFiles.directory(files.dataDirectory()));
-      files.keepAddress(self.address().host());
-      var control = new Options(configuration).swarm(files).control();
+      files.saveAddress(self.address().host());
+      var control = new Options(configuration).swarm(files).controlAddress();
       try (var listener = new BootstrapListener(control, plan, self)) {
         awaitCluster(listener);
       }
@@ -190,7 +190,7 @@ public final class Bootstrap {
     } catch (IOException e) {
       return Optional.of(FailureText.of(e));
     }
-    files.putAside();
+    files.moveStandaloneFiles();
     joined.write(files.identity());
     LOG.info(
         "joined cluster {} as {}", joined.identity().subject().swarm(), joined.admission().role());
@@ -201,7 +201,7 @@ public final class Bootstrap {
     state.beginFounding();
     try {
       String cluster =
-          SwarmFounding.bootstrap(
+          ClusterFounder.bootstrap(
               files,
               new Options(configuration).swarm(files),
               name,

@@ -4,8 +4,8 @@ import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.cluster.status.Outlook;
-import io.swarmdns.cluster.node.SwarmNode;
-import io.swarmdns.cluster.node.SwarmView;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.server.warning.RecoveryTroubles;
 import io.swarmdns.server.warning.TrafficTroubles;
 import io.swarmdns.cluster.status.Trouble;
@@ -60,7 +60,7 @@ final class HealthWatch implements AutoCloseable {
     try {
       var now = Instant.now();
       var troubles = book.update(troubles(now), now);
-      view().ifPresent(swarm -> swarm.parts().peers().tellTroubles(troubles));
+      view().ifPresent(swarm -> swarm.context().peers().publishWarnings(troubles));
     } catch (RuntimeException e) {
       LOG.error("the node cannot look at itself", e); // and again at the next look
     }
@@ -71,15 +71,15 @@ final class HealthWatch implements AutoCloseable {
     var all = new ArrayList<Trouble>();
     var tasks = mode.tasks();
     view()
-        .flatMap(swarm -> Troubles.ofLog(swarm.parts().log().status().health()))
+        .flatMap(swarm -> Troubles.ofLog(swarm.context().log().status().health()))
         .ifPresent(all::add);
-    view().map(SwarmView::stalledEditors).ifPresent(all::addAll);
+    view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
     mode.swarm()
-        .flatMap(SwarmNode::recentDuplicate)
+        .flatMap(ClusterNode::recentDuplicate)
         .map(RecoveryTroubles::ofDuplicate)
         .ifPresent(all::add);
     mode.swarm()
-        .map(SwarmNode::lostChanges)
+        .map(ClusterNode::lostChanges)
         .flatMap(RecoveryTroubles::ofLostChanges)
         .ifPresent(all::add);
     Troubles.ofPrimaries(unconfirmed(), now).ifPresent(all::add);
@@ -87,7 +87,7 @@ final class HealthWatch implements AutoCloseable {
     all.addAll(Troubles.ofCertificates(certificateEnds(), now));
     heap().ifPresent(all::add);
     mode.swarm()
-        .flatMap(SwarmNode::summary)
+        .flatMap(ClusterNode::summary)
         .flatMap(swarm ->
             Troubles.ofDisk(
                 parts.files().dataDirectory(),
@@ -122,7 +122,7 @@ final class HealthWatch implements AutoCloseable {
     certificateEnds().forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
     var unconfirmed = unconfirmed();
     var expiries = new TreeMap<String, Duration>();
-    view().flatMap(SwarmView::expiryWithoutLeader).ifPresent(left -> expiries.put("leader", left));
+    view().flatMap(ClusterHealth::expiryWithoutLeader).ifPresent(left -> expiries.put("leader", left));
     unconfirmed.stream()
         .flatMap(zone -> zone.expiry().stream())
         .min(Comparator.naturalOrder())
@@ -133,10 +133,10 @@ final class HealthWatch implements AutoCloseable {
         unconfirmed.size(),
         Troubles.diskWarningBytes(parts.diskReserveBytes()),
         view().map(swarm -> swarm.stalledEditors().size()).orElse(0),
-        view().flatMap(SwarmView::outlook));
+        view().flatMap(ClusterHealth::snapshot));
   }
 
-  private Optional<SwarmView> view() {
+  private Optional<ClusterHealth> view() {
     return mode.tasks().flatMap(SwarmTasks::view);
   }
 
@@ -148,7 +148,7 @@ final class HealthWatch implements AutoCloseable {
   }
 
   private Map<String, Instant> certificateEnds() {
-    var ends = new TreeMap<>(view().map(SwarmView::certificateEnds).orElse(Map.of()));
+    var ends = new TreeMap<>(view().map(ClusterHealth::certificateExpiries).orElse(Map.of()));
     parts.queries().certificateEnd().ifPresent(end -> ends.put("tls", end));
     mode.tasks()
         .flatMap(SwarmTasks::web)

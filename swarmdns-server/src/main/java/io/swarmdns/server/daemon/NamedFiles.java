@@ -7,7 +7,7 @@ import io.swarmdns.backup.files.TrialWalk;
 import io.swarmdns.gossip.identity.BootstrapSecret;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.Frontends;
-import io.swarmdns.cluster.node.SwarmFiles;
+import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ public final class NamedFiles {
     try {
       return configuration.swarm().follow()
           || (configuration.bootstrap().plan().isEmpty()
-              && !new SwarmFiles(configuration.node().dataDirectory()).isMember());
+              && !new ClusterFiles(configuration.node().dataDirectory()).isMember());
     } catch (IOException _) {
       return true; // not to be read by whoever asks
     }

@@ -24,8 +24,8 @@ import io.swarmdns.server.observe.SwarmReadiness;
 import io.swarmdns.server.observe.ZoneMetrics;
 import io.swarmdns.server.observe.ZoneTotals;
 import io.swarmdns.cluster.relay.Relaying;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.server.zones.ZoneCache;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.store.ServedZones;
@@ -92,8 +92,8 @@ public final class Node implements AutoCloseable {
     this.started = configuration;
     this.configuration = configuration;
     dataDirectory = DataDirectory.lock(configuration.node().dataDirectory());
-    var files = new SwarmFiles(dataDirectory.path());
-    boolean isAlone = files.isAlone();
+    var files = new ClusterFiles(dataDirectory.path());
+    boolean isAlone = files.isStandalone();
     // In a swarm the zones are the log's.
     boolean keepsImages = isAlone && configuration.zones().imageCache();
     cache = ZoneCache.open(keepsImages ? dataDirectory.imageFile() : null);
@@ -104,7 +104,7 @@ public final class Node implements AutoCloseable {
     lookAfter(store);
     reclaimer = new Reclaimer(store.epochs(), RECLAIM_INTERVAL);
     queries = new QueryServer(configuration, served);
-    var zones = new SwarmNode.Zones(store, served, this::anotherStore);
+    var zones = new ClusterNode.ZoneStores(store, served, this::anotherStore);
     var parts = new NodeParts(configuration, file, files, zones, queries, outcome, this::enter);
     mode = isAlone ? new StandaloneMode(parts, cache) : new SwarmMode(parts, this::dismissed);
     health = new HealthWatch(parts, mode);
@@ -125,8 +125,8 @@ public final class Node implements AutoCloseable {
         new JournalMetrics(() -> mode.tasks().flatMap(SwarmTasks::backups).map(BackupScheduler::journals)));
     sources.add(
         new SwarmMetrics(
-            () -> mode.swarm().flatMap(SwarmNode::summary),
-            () -> mode.swarm().flatMap(SwarmNode::edits)));
+            () -> mode.swarm().flatMap(ClusterNode::summary),
+            () -> mode.swarm().flatMap(ClusterNode::edits)));
     sources.add(new BackupMetrics(() -> mode.tasks().flatMap(SwarmTasks::backupSummary)));
     sources.add(
         new SecondaryMetrics(
@@ -142,7 +142,7 @@ public final class Node implements AutoCloseable {
                 mode.tasks()
                     .map(tasks -> tasks.servers().signaturesValidSeconds())
                     .orElse(OptionalLong.empty()),
-            () -> mode.swarm().flatMap(SwarmNode::usesSigningDevice)));
+            () -> mode.swarm().flatMap(ClusterNode::isHsmAvailable)));
     return sources;
   }
 
@@ -234,7 +234,7 @@ public final class Node implements AutoCloseable {
             LOG.error("{}", FailureText.of(e));
           } finally {
             System.exit(
-                mode.swarm().filter(SwarmNode::isDuplicate).isPresent()
+                mode.swarm().filter(ClusterNode::isDuplicate).isPresent()
                     ? EXIT_DUPLICATE
                     : EXIT_REMOVED);
           }

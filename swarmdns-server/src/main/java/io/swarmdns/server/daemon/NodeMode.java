@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.cluster.relay.Relaying;
-import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.ClusterNode;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ interface NodeMode extends AutoCloseable {
   void readFiles() throws InterruptedException;
 
   /// The node's part in its swarm; empty as long as it needs none.
-  Optional<SwarmNode> swarm();
+  Optional<ClusterNode> swarm();
 
   /// What it does there; empty before it has joined.
   Optional<SwarmTasks> tasks();

@@ -6,8 +6,8 @@ import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.cluster.backup.BackupSigners;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterNode;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 record NodeParts(
     Configuration configuration,
     Optional<Path> file,
-    SwarmFiles files,
-    SwarmNode.Zones zones,
+    ClusterFiles files,
+    ClusterNode.ZoneStores zones,
     QueryServer queries,
     LoadOutcome loaded,
     Consumer<NodeState> phases) {
@@ -37,7 +37,7 @@ record NodeParts(
   }
 
   /// @param member open
-  SwarmTasks tasks(SwarmNode member) {
+  SwarmTasks tasks(ClusterNode member) {
     return new SwarmTasks(
         member,
         files.dataDirectory(),

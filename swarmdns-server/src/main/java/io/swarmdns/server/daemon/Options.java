@@ -20,8 +20,8 @@ import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.cluster.relay.Relaying;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmOptions;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterOptions;
 import io.swarmdns.server.zones.ZoneFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ public record Options(Configuration configuration) {
   ///
   /// @param files of the node
   /// @throws IOException when a seed is not host:port
-  public SwarmOptions swarm(SwarmFiles files) throws IOException {
+  public ClusterOptions swarm(ClusterFiles files) throws IOException {
     var swarm = configuration.swarm();
     var seeds = new ArrayList<HostPort>();
     for (String seed : swarm.seeds()) {
@@ -136,8 +136,8 @@ public record Options(Configuration configuration) {
               .orElseThrow(
                   () -> new IOException("swarm.seeds: address:port expected, not '" + seed + "'")));
     }
-    var found = files.foundAddress();
-    return new SwarmOptions(
+    var found = files.detectedAddress();
+    return new ClusterOptions(
         swarm.address().or(() -> found).orElse(LOOPBACK),
         swarm.bind().or(swarm::address).or(() -> found.map(Options::wildcard)).orElse(LOOPBACK),
         swarm.port(),

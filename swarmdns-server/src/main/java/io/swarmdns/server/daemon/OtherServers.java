@@ -37,8 +37,8 @@ import io.swarmdns.cluster.request.RequestDesk;
 import io.swarmdns.cluster.request.RequestService;
 import io.swarmdns.cluster.request.Requests.Desks;
 import io.swarmdns.cluster.request.UpdateDesk;
-import io.swarmdns.cluster.node.SwarmNode;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.store.ServedZones;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -54,7 +54,7 @@ final class OtherServers {
   /// What a transfer may take before a secondary counts as behind.
   private static final long BEHIND_MILLIS_MIN = 60_000;
 
-  private final SwarmNode member;
+  private final ClusterNode member;
   private final ServedZones served;
   private final QueryServer queries;
   private final ClientSockets sockets;
@@ -66,7 +66,7 @@ final class OtherServers {
 
   /// @param sourceAddresses where this node's messages to them come from; none: the system chooses
   OtherServers(
-      SwarmNode member,
+      ClusterNode member,
       ServedZones served,
       QueryServer queries,
       List<InetAddress> sourceAddresses) {
@@ -90,7 +90,7 @@ final class OtherServers {
   /// Begins.
   ///
   /// @return what tells secondaries
-  NotifyService start(SwarmParts parts) {
+  NotifyService start(ClusterContext parts) {
     var asked = primaries(parts);
     asked.start();
     primaries = Optional.of(asked);
@@ -120,14 +120,14 @@ final class OtherServers {
   /// Takes requests that are more than a question.
   ///
   /// @param asked hears what primaries say of their zones
-  private void open(SwarmParts parts, RefreshScheduler asked) {
+  private void open(ClusterContext parts, RefreshScheduler asked) {
     if (!member.answersQueries()) {
       return;
     }
     var questions = new GuestQueries(queries.engine());
     var unknown =
         new AutoPrimaries(
-            parts.settings(), new ZoneLocator(this::settings, parts.store()), smallQuestions(parts));
+            parts.settingsWriter(), new ZoneLocator(this::settings, parts.store()), smallQuestions(parts));
     var updates = new UpdateDesk(this::settings, parts.groups());
     var made =
         new RequestDesk(
@@ -142,11 +142,11 @@ final class OtherServers {
             queries.requestCounts(),
             parts.clock());
     desk = made;
-    queries.take(new Desks(made, new OtherDesks(served, parts.peers()::holders)));
+    queries.take(new Desks(made, new OtherDesks(served, parts.peers()::holderChannels)));
   }
 
   /// What has changed in a zone is known where it is held.
-  private static IxfrSource differences(SwarmParts parts) {
+  private static IxfrSource differences(ClusterContext parts) {
     return (zone, from, to) -> {
       int number = parts.state().settings().placedZone(zone).getGroup();
       var group = parts.groups().apply(number);
@@ -164,7 +164,7 @@ final class OtherServers {
         : Optional.empty();
   }
 
-  private NotifyService secondaries(SwarmParts parts) {
+  private NotifyService secondaries(ClusterContext parts) {
     var line =
         new NotifyClient(
             key -> TsigSharedKey.of(parts.state().settings(), key),
@@ -182,40 +182,40 @@ final class OtherServers {
   }
 
   /// Keeps the zones that come from other servers.
-  private RefreshScheduler primaries(SwarmParts parts) {
+  private RefreshScheduler primaries(ClusterContext parts) {
     return new RefreshScheduler(
         new RefreshScheduler.RefreshContext(
             parts.name(),
-            parts.everywhere(),
+            parts.rootGroup(),
             parts.groups(),
             parts.peers()::channel,
             parts.workers(),
             parts.timer()),
-        parts.settings(),
+        parts.settingsWriter(),
         line(parts),
         turns);
   }
 
   /// Asks name servers about keys while somebody waits for it.
-  DnskeyCheck keysAtServers(SwarmParts parts) {
+  DnskeyCheck keysAtServers(ClusterContext parts) {
     return new DnskeyCheck(this::settings, new OwnServers(parts)::living, smallQuestions(parts));
   }
 
-  private RRsetClient smallQuestions(SwarmParts parts) {
+  private RRsetClient smallQuestions(ClusterContext parts) {
     return new RRsetClient(
         new DnsClient(TransferLimits.SMALL, sockets, parts.clock(), parts.random()));
   }
 
-  private DnsClient line(SwarmParts parts) {
+  private DnsClient line(ClusterContext parts) {
     return new DnsClient(TransferLimits.DEFAULT, sockets, parts.clock(), parts.random());
   }
 
   /// Keeps zones signed.
-  private SigningScheduler signing(SwarmParts parts) {
+  private SigningScheduler signing(ClusterContext parts) {
     return new SigningScheduler(
         new SigningScheduler.SigningContext(
-            parts.everywhere(), parts.groups(), parts.workers(), parts.timer()),
-        parts.settings(),
+            parts.rootGroup(), parts.groups(), parts.workers(), parts.timer()),
+        parts.settingsWriter(),
         parts.signer(),
         parts.zoneKeys(),
         new RRsetClient(line(parts)),
@@ -224,12 +224,12 @@ final class OtherServers {
   }
 
   /// Keeps the zones that catalogs list.
-  private static CatalogScheduler catalogs(SwarmParts parts) {
+  private static CatalogScheduler catalogs(ClusterContext parts) {
     return new CatalogScheduler(
         new CatalogContext(
-            parts.everywhere(),
+            parts.rootGroup(),
             parts.groups(),
-            parts.settings(),
+            parts.settingsWriter(),
             parts.workers(),
             parts.timer(),
             parts.random()));

@@ -3,7 +3,7 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.cluster.node.Peers;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Where the nodes of the swarm answer queries, as they say themselves.
-record OwnServers(SwarmParts parts) implements Predicate<ServerAddress> {
+record OwnServers(ClusterContext parts) implements Predicate<ServerAddress> {
   @Override
   public boolean test(ServerAddress address) {
     return parts.state().settings().nodes().keySet().stream()
-        .flatMap(node -> parts.peers().heard(node).stream())
+        .flatMap(node -> parts.peers().status(node).stream())
         .anyMatch(heard -> answersAt(heard.metadata(), address));
   }
 
@@ -27,8 +27,8 @@ record OwnServers(SwarmParts parts) implements Predicate<ServerAddress> {
     for (var node : parts.state().settings().nodes().keySet()) {
       parts
           .peers()
-          .heard(node)
-          .filter(Peers.Heard::alive)
+          .status(node)
+          .filter(Peers.PeerStatus::alive)
           .flatMap(heard -> address(heard.metadata()))
           .ifPresent(address -> all.put(node, address));
     }

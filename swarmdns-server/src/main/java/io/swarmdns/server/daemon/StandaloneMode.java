@@ -5,8 +5,8 @@ import io.swarmdns.gossip.channel.WakingSocket;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.relay.Relaying;
-import io.swarmdns.cluster.node.SwarmFounding;
-import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.ClusterFounder;
+import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneCache;
 import io.swarmdns.server.zones.ZoneDirectory;
@@ -38,7 +38,7 @@ final class StandaloneMode implements NodeMode {
 
   private final NodeParts parts;
   private final ZoneDirectory directory;
-  private volatile @Nullable SwarmNode swarm;
+  private volatile @Nullable ClusterNode swarm;
   private volatile @Nullable SwarmTasks tasks;
   private @Nullable WakingSocket firstCall;
 
@@ -56,7 +56,7 @@ final class StandaloneMode implements NodeMode {
         new ZoneDirectory(
             parts.options().zoneFiles(),
             parts.options().zoneLoadThreads(),
-            parts.zones().everywhere(),
+            parts.zones().rootStore(),
             cache,
             InstantSource.system());
   }
@@ -104,16 +104,16 @@ final class StandaloneMode implements NodeMode {
     }
     if (!parts.files().hasIdentity()) {
       try {
-        SwarmFounding.foundAlone(parts.files(), options.nodeName());
+        ClusterFounder.foundStandalone(parts.files(), options.nodeName());
       } catch (GeneralSecurityException e) {
         throw new IOException("this node cannot certify itself", e);
       }
     }
     var ready = new CountDownLatch(1);
     var member =
-        new SwarmNode(
+        new ClusterNode(
             parts.files(),
-            options.swarm(parts.files()).alone(socket),
+            options.swarm(parts.files()).standalone(socket),
             parts.zones(),
             phase -> {
               if (phase == NodeState.READY) {
@@ -179,7 +179,7 @@ final class StandaloneMode implements NodeMode {
   }
 
   @Override
-  public Optional<SwarmNode> swarm() {
+  public Optional<ClusterNode> swarm() {
     return Optional.ofNullable(swarm);
   }
 
@@ -199,11 +199,11 @@ final class StandaloneMode implements NodeMode {
       firstCall.close();
     }
     tasks().ifPresent(SwarmTasks::close);
-    swarm().ifPresent(SwarmNode::leave);
+    swarm().ifPresent(ClusterNode::leave);
   }
 
   @Override
   public void close() {
-    swarm().ifPresent(SwarmNode::close);
+    swarm().ifPresent(ClusterNode::close);
   }
 }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.relay.Relaying;
-import io.swarmdns.cluster.node.SwarmNode;
+import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// A node of several: its zones are the log's.
 final class SwarmMode implements NodeMode {
   private final NodeParts parts;
-  private final SwarmNode member;
+  private final ClusterNode member;
   private volatile @Nullable SwarmTasks tasks;
   private volatile @Nullable Relaying relaying;
 
@@ -28,7 +28,7 @@ final class SwarmMode implements NodeMode {
       NamedFiles.requireDirectory(parts.configuration().zones().directory());
     }
     member =
-        new SwarmNode(
+        new ClusterNode(
             parts.files(),
             parts.options().swarm(parts.files()),
             parts.zones(),
@@ -46,7 +46,7 @@ final class SwarmMode implements NodeMode {
   /// Answers from what is on disk before it looks for the other nodes: they may all be starting.
   @Override
   public void start() throws IOException {
-    boolean early = member.answersEarly();
+    boolean early = member.serveDuringRestore();
     if (early) {
       startAnswering();
     }
@@ -71,7 +71,7 @@ final class SwarmMode implements NodeMode {
               member.localCopies(),
               member.timer());
       relaying = both;
-      member.relayThrough(both);
+      member.attachRelay(both);
       parts.queries().start(both);
     }
   }
@@ -85,7 +85,7 @@ final class SwarmMode implements NodeMode {
       return;
     }
     followed = settings;
-    member.endRevoked();
+    member.disconnectRevoked();
     settings
         .cookieSecrets()
         .map(list -> list.getSecretsList().stream().map(ByteString::toByteArray).toList())
@@ -98,7 +98,7 @@ final class SwarmMode implements NodeMode {
   }
 
   @Override
-  public Optional<SwarmNode> swarm() {
+  public Optional<ClusterNode> swarm() {
     return Optional.of(member);
   }
 

@@ -11,9 +11,9 @@ import io.swarmdns.admin.rpc.IssuerStore;
 import io.swarmdns.admin.rpc.LocalNodeInfo;
 import io.swarmdns.admin.rpc.GossipNodeState;
 import io.swarmdns.cluster.backup.ClusterVaults;
-import io.swarmdns.cluster.node.PeerClocks;
-import io.swarmdns.cluster.node.SwarmNode;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClockSkewMonitor;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -29,10 +29,10 @@ record SwarmServices(
     ClusterVaults backups,
     NotifyService secondaries,
     DnskeyCheck nameServers,
-    PeerClocks clocks,
+    ClockSkewMonitor clocks,
     LocalNodeInfo facts)
-    implements SwarmNode.Services {
-  private record Issuing(SwarmParts parts) implements IssuerStore {
+    implements ClusterNode.ControlServicesFactory {
+  private record Issuing(ClusterContext parts) implements IssuerStore {
     @Override
     public X509Certificate above() {
       return parts.trust().identity().chain().get(1);
@@ -45,7 +45,7 @@ record SwarmServices(
   }
 
   @Override
-  public SwarmNode.ForPeople of(SwarmParts parts) {
+  public ClusterNode.ControlServices of(ClusterContext parts) {
     var trust = parts.trust();
 
     var adminParts =
@@ -55,14 +55,14 @@ record SwarmServices(
             parts.groups().apply(0).orElseThrow(),
             parts.groups(),
             parts.leaders(),
-            parts.peers()::control,
+            parts.peers()::controlChannels,
             node ->
                 parts
                     .peers()
-                    .heard(node)
+                    .status(node)
                     .map(heard ->
-                        new GossipNodeState(heard.metadata(), heard.alive(), heard.aliveMillis())),
-            parts.trails(),
+                        new GossipNodeState(heard.metadata(), heard.alive(), heard.lastAliveMillis())),
+            parts.pheromones(),
             parts.authority(),
             new Issuing(parts),
             parts.zoneKeys(),
@@ -84,6 +84,6 @@ record SwarmServices(
             .bootstrap()
             .<EnrolmentDesk>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.enrolment()))
             .orElseGet(admin::enrolment);
-    return new SwarmNode.ForPeople(List.of(admin.withRouting()), enrolment, admin::warnings);
+    return new ClusterNode.ControlServices(List.of(admin.withRouting()), enrolment, admin::warnings);
   }
 }

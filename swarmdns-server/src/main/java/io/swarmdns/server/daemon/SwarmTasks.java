@@ -23,12 +23,12 @@ import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.relay.Relaying;
-import io.swarmdns.cluster.node.BroughtZones;
-import io.swarmdns.cluster.node.PeerClocks;
-import io.swarmdns.cluster.node.SwarmFiles;
-import io.swarmdns.cluster.node.SwarmNode;
-import io.swarmdns.cluster.node.SwarmParts;
-import io.swarmdns.cluster.node.SwarmView;
+import io.swarmdns.cluster.node.StandaloneZoneImporter;
+import io.swarmdns.cluster.node.ClockSkewMonitor;
+import io.swarmdns.cluster.node.ClusterFiles;
+import io.swarmdns.cluster.node.ClusterNode;
+import io.swarmdns.cluster.node.ClusterContext;
+import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.server.zones.FollowedDirectory;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.server.zones.ZoneFollower;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
 final class SwarmTasks {
   private static final Logger LOG = LoggerFactory.getLogger(SwarmTasks.class);
 
-  private final SwarmNode member;
+  private final ClusterNode member;
   private final Path dataDirectory;
   private final Configuration configuration;
   private final Options options;
@@ -61,7 +61,7 @@ final class SwarmTasks {
   private final LocalNodeInfo facts;
   private volatile Optional<BackupScheduler> backups = Optional.empty();
   private volatile Optional<VaultMaintenance> vaultCare = Optional.empty();
-  private volatile Optional<SwarmView> view = Optional.empty();
+  private volatile Optional<ClusterHealth> view = Optional.empty();
   private volatile @Nullable ZoneFollower follower;
   private volatile List<BindableService> forPeople = List.of();
   private volatile Optional<WebServices> web = Optional.empty();
@@ -72,7 +72,7 @@ final class SwarmTasks {
   /// @param loaded is told what came of reading files
   /// @param servers what the node has to do with other DNS servers
   SwarmTasks(
-      SwarmNode member,
+      ClusterNode member,
       Path dataDirectory,
       Configuration configuration,
       Optional<Path> file,
@@ -119,10 +119,10 @@ final class SwarmTasks {
           vaultCare = Optional.of(care);
           follower = follower(parts);
           var told = servers.start(parts);
-          new DnssecKeyEscrow(parts, parts.settings()).start();
-          var clocks = PeerClocks.of(parts);
-          clocks.watch(parts.timer());
-          view = Optional.of(new SwarmView(parts, clocks));
+          new DnssecKeyEscrow(parts, parts.settingsWriter()).start();
+          var clocks = ClockSkewMonitor.of(parts);
+          clocks.schedule(parts.timer());
+          view = Optional.of(new ClusterHealth(parts, clocks));
           var people =
               new SwarmServices(
                       new ClusterVaults(parts, vault, holders),
@@ -139,7 +139,7 @@ final class SwarmTasks {
   /// The zone files of a single node are not in its log, so they are saved as files.
   private FileBackupScheduler.Options fileBackups() throws IOException {
     var configured = options.fileBackups(file);
-    if (new SwarmFiles(dataDirectory).isMember()) {
+    if (new ClusterFiles(dataDirectory).isMember()) {
       return configured;
     }
     var zones = configuration.zones().directory().toAbsolutePath().normalize();
@@ -155,7 +155,7 @@ final class SwarmTasks {
 
   /// Lets people ask by HTTP, too. Comes after [#start], once the node has read its zones.
   void openWeb(ApiMetrics counts, Supplier<String> metrics) throws IOException {
-    var services = new WebServices(configuration, view.orElseThrow().parts(), forPeople);
+    var services = new WebServices(configuration, view.orElseThrow().context(), forPeople);
     web = Optional.of(services);
     services.open(counts, metrics);
   }
@@ -183,20 +183,20 @@ final class SwarmTasks {
 
   /// Follows files where it is to; and brings along, once, what the node had before it was one of
   /// several.
-  private @Nullable ZoneFollower follower(SwarmParts parts) {
+  private @Nullable ZoneFollower follower(ClusterContext parts) {
     boolean follows = configuration.swarm().follow();
-    boolean takesFiles = Files.exists(parts.files().filesToTake());
-    if (!follows && !takesFiles && !parts.files().before().hasLog()) {
+    boolean takesFiles = Files.exists(parts.files().zoneImportMarker());
+    if (!follows && !takesFiles && !parts.files().standaloneFiles().hasLog()) {
       return null;
     }
-    var brought = new BroughtZones(parts);
+    var brought = new StandaloneZoneImporter(parts);
     var directory = followedDirectory(parts);
     return new ZoneFollower(
         () -> {
-          if (!brought.bring()) {
+          if (!brought.importZones()) {
             return new FollowedDirectory.Outcome(LoadReport.NOTHING, false);
           }
-          if (!follows && !Files.exists(parts.files().filesToTake())) {
+          if (!follows && !Files.exists(parts.files().zoneImportMarker())) {
             return new FollowedDirectory.Outcome(LoadReport.NOTHING, true);
           }
           var outcome = directory.load();
@@ -208,23 +208,23 @@ final class SwarmTasks {
   }
 
   /// The zones of files are the swarm's, and edited there.
-  private static boolean taken(SwarmParts parts, FollowedDirectory directory)
+  private static boolean taken(ClusterContext parts, FollowedDirectory directory)
       throws InterruptedException {
     if (!directory.release()) {
       return false;
     }
     try {
-      Files.delete(parts.files().filesToTake());
+      Files.delete(parts.files().zoneImportMarker());
       LOG.info("the zones of this node's files are the swarm's: the files are not read any more");
     } catch (IOException e) {
-      LOG.warn("{} cannot be deleted: {}", parts.files().filesToTake(), e.toString());
+      LOG.warn("{} cannot be deleted: {}", parts.files().zoneImportMarker(), e.toString());
     }
     return true;
   }
 
-  private FollowedDirectory followedDirectory(SwarmParts parts) {
-    var settings = parts.settings();
-    var everywhere = parts.everywhere();
+  private FollowedDirectory followedDirectory(ClusterContext parts) {
+    var settings = parts.settingsWriter();
+    var everywhere = parts.rootGroup();
     var names = new ZoneNameRegistry(everywhere, everywhere, settings);
     var imports = new ZoneImport(everywhere, settings, names);
     return new FollowedDirectory(
@@ -246,7 +246,7 @@ final class SwarmTasks {
   }
 
   /// What this node knows of the others; empty until it has joined.
-  Optional<SwarmView> view() {
+  Optional<ClusterHealth> view() {
     return view;
   }
 

@@ -19,7 +19,7 @@ import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.core.AddressText;
 import io.swarmdns.transport.http.WebServer;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class WebServices implements AutoCloseable {
 
   private final Configuration configuration;
   private final Options options;
-  private final SwarmParts swarm;
+  private final ClusterContext swarm;
   private final WebServer server;
   private final AdminChannel admin;
   private final ApiKeyAuthenticator gate;
@@ -49,7 +49,7 @@ final class WebServices implements AutoCloseable {
   }
 
   /// @param forPeople what `swarmctl` asks
-  WebServices(Configuration configuration, SwarmParts swarm, List<BindableService> forPeople)
+  WebServices(Configuration configuration, ClusterContext swarm, List<BindableService> forPeople)
       throws IOException {
     this.configuration = configuration;
     this.swarm = swarm;

@@ -121,7 +121,7 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
                 Collectors.groupingBy(
                     each -> each instanceof Inet4Address ? RrType.A : RrType.AAAA));
     try {
-      call.cluster().everywhere().catchUp(); // routers that hear of no such host never ask again
+      call.cluster().rootGroup().catchUp(); // routers that hear of no such host never ask again
       var zone =
           new ZoneLocator(call::settings, call.cluster().store())
               .zoneOf(owner)

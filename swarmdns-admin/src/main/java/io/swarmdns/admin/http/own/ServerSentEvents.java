@@ -15,7 +15,7 @@ import io.swarmdns.admin.http.Json;
 import io.swarmdns.admin.http.Route;
 import io.swarmdns.admin.http.Route.RequiredScope;
 import io.swarmdns.transport.http.WebExchange;
-import io.swarmdns.cluster.node.SwarmParts;
+import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
 import java.util.Collections;
@@ -42,14 +42,14 @@ public final class ServerSentEvents {
 
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final SwarmParts cluster;
+  private final ClusterContext cluster;
   private final ApiKeys keys;
   private final Set<BlockingQueue<ZoneSerial>> listeners = ConcurrentHashMap.newKeySet();
   private final Set<GroupState> subscribed = Collections.newSetFromMap(new WeakHashMap<>());
   private List<SwarmStatus> peerStatuses = List.of();
   private long polledNanos = System.nanoTime() - PERIOD_NANOS;
 
-  public ServerSentEvents(SwarmParts cluster, ApiKeys keys) {
+  public ServerSentEvents(ClusterContext cluster, ApiKeys keys) {
     this.cluster = cluster;
     this.keys = keys;
   }
@@ -140,7 +140,7 @@ public final class ServerSentEvents {
     if (System.nanoTime() - polledNanos >= PERIOD_NANOS) {
       polledNanos = System.nanoTime();
       var questions =
-          cluster.peers().control(0).stream()
+          cluster.peers().controlChannels(0).stream()
               .<Callable<SwarmStatus>>map(node ->
                   () ->
                       AdminGrpc.newBlockingStub(node)

@@ -32,7 +32,7 @@ final class AutoPrimaryRoutes {
   }
 
   private static void list(ApiCall call) throws IOException {
-    call.cluster().everywhere().catchUp();
+    call.cluster().rootGroup().catchUp();
     call.reply(
         call.settings().all(SettingKey.Kind.AUTO_PRIMARY).stream()
             .map(Setting::getAutoPrimary)

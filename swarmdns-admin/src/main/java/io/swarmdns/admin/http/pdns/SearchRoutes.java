@@ -44,7 +44,7 @@ final class SearchRoutes {
                   "object_type must be one of the following options: all, zone, record, comment");
         };
     long max = call.number("max", 100);
-    call.cluster().everywhere().catchUp();
+    call.cluster().rootGroup().catchUp();
     var reply =
         call.admin()
             .search(

@@ -52,12 +52,12 @@ final class TsigKeyRoutes {
   }
 
   private static KeyRequest keyRequest(ApiCall call) {
-    call.cluster().everywhere().catchUp();
+    call.cluster().rootGroup().catchUp();
     return KeyRequest.newBuilder().setName(ApiNames.ofId(call.pathParameter("id")).toString()).build();
   }
 
   private static void list(ApiCall call) throws IOException {
-    call.cluster().everywhere().catchUp();
+    call.cluster().rootGroup().catchUp();
     call.reply(
         call.admin().listKeys(ListKeysRequest.getDefaultInstance()).getKeysList().stream()
             .map(TsigKeyRoutes::json)
@@ -66,7 +66,7 @@ final class TsigKeyRoutes {
 
   private static void create(ApiCall call) throws IOException, InterruptedException {
     var fields = call.readJson();
-    call.cluster().everywhere().catchUp();
+    call.cluster().rootGroup().catchUp();
     call.reply(
         json(
             put(

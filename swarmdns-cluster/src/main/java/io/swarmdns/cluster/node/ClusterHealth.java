@@ -1,0 +1,109 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.submit.GroupContext;
+import io.swarmdns.authority.edit.StallDetector;
+import io.swarmdns.authority.placement.GroupQuorum;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.cluster.status.Outlook;
+import io.swarmdns.cluster.status.SwarmSummary;
+import io.swarmdns.cluster.status.Trouble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a node knows of its swarm that people should hear of in time. Thread-safe.
+public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
+  /// Empty on a node that is alone.
+  public Optional<Outlook.OfSwarm> snapshot() {
+    if (context.options().isStandalone()) {
+      return Optional.empty();
+    }
+    var settings = context.state().settings();
+    var heard =
+        settings.nodes().keySet().stream()
+            .sorted()
+            .limit(SwarmSummary.NODES_MAX)
+            .collect(Collectors.toMap(node -> node, context.peers()::isAlive));
+    return Optional.of(
+        new Outlook.OfSwarm(
+            heard, clocks.last().ahead(), settings.wantedVoters(), leaderless(settings)));
+  }
+
+  private List<Outlook.LeaderlessGroup> leaderless(Settings settings) {
+    var groups = new ArrayList<Outlook.LeaderlessGroup>();
+    var log = context.log().status();
+    if (!CatchUpTracker.hasLeaderContact(log)) {
+      groups.add(
+          new Outlook.LeaderlessGroup(
+              0,
+              String.join(",", PeerIds.voters(log)),
+              Integer.toString(context.options().logPort(0))));
+    }
+    for (var quorum : GroupQuorum.all(settings, context.peers()::holder)) {
+      if (quorum.isLeaderless()) {
+        groups.add(
+            new Outlook.LeaderlessGroup(
+                quorum.group(), String.join(",", quorum.voters()), quorum.ports()));
+      }
+    }
+    return groups;
+  }
+
+  /// One warning for each placement group whose editor at this node makes no progress.
+  public List<Trouble> stalledEditors() {
+    return localGroups()
+        .filter(group -> group.editorStalled().getAsBoolean())
+        .map(group ->
+            new Trouble(
+                "editor " + group.number(),
+                "the editor of placement group "
+                    + group.number()
+                    + " has made no progress for more than "
+                    + StallDetector.STALL_AFTER.toSeconds()
+                    + " s",
+                "Changes fail until another voter leads the group. Check this node's log, disk and"
+                    + " signing device, then restart the node"))
+        .toList();
+  }
+
+  private Stream<GroupContext> localGroups() {
+    return Stream.concat(Stream.of(0), context.state().settings().groups().keySet().stream())
+        .flatMap(number -> context.groups().apply(number).stream());
+  }
+
+  /// When the swarm's certificates end, by what they are for. None where nobody is shown them, and
+  /// none by a clock that is wrong.
+  public Map<String, Instant> certificateExpiries() {
+    var ends = new TreeMap<String, Instant>();
+    if (!context.options().isStandalone() && !clocks.last().wrong().containsKey(context.name())) {
+      var identity = context.trust().identity();
+      ends.put("node", identity.certificate().getNotAfter().toInstant());
+      ends.put("issuer", identity.chain().get(1).getNotAfter().toInstant());
+      ends.put("root", identity.root().getNotAfter().toInstant());
+      context.state().settings().administratorExpiries().values().stream()
+          .min(Comparator.naturalOrder())
+          .ifPresent(end -> ends.put("administrator", end));
+    }
+    return ends;
+  }
+
+  /// Until the first zone expires in the groups whose leaders are silent.
+  public Optional<Duration> expiryWithoutLeader() {
+    return localGroups()
+        .map(GroupContext::store)
+        .filter(store -> store.silentSeconds() > 0)
+        .flatMap(store ->
+            store.current().zones().stream()
+                .map(zone ->
+                    Duration.ofSeconds(zone.current().expireSeconds() - store.silentSeconds())))
+        .min(Comparator.naturalOrder());
+  }
+}

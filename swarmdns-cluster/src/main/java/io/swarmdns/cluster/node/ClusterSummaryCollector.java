@@ -1,0 +1,89 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.live.LiveWaits;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.log.LogHealth;
+import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.cluster.status.SwarmSummary;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/// Gathers how a running node is as a part of its swarm.
+record ClusterSummaryCollector(
+    ClusterNode.Running running,
+    LocalGroup rootGroup,
+    String name,
+    ClusterFiles files,
+    SwarmTrust trust,
+    InstantSource clock) {
+  SwarmSummary collect() {
+    var group = rootGroup.group();
+    var log = group.status();
+    return new SwarmSummary(
+        name,
+        log.leader().map(PeerIds::node).orElse(""),
+        rootGroup.contact().silence().toSeconds(),
+        rootGroup.expiredZoneCount(),
+        label(log.role()),
+        log.term(),
+        log.committedIndex(),
+        log.appliedIndex(),
+        PeerIds.voters(log),
+        running.peers().alive(0).size(),
+        lags(group, log),
+        diverged(group),
+        rootGroup.waits().map(LiveWaits::count).orElse(0),
+        health(log.health()),
+        log.health() instanceof LogHealth.Ok ? "" : log.health().toString(),
+        freeBytes(),
+        Duration.between(clock.instant(), trust.identity().certificate().getNotAfter().toInstant())
+            .toSeconds(),
+        group.state().settings().backupOverdue(clock.instant()).map(Duration::toSeconds).orElse(0L),
+        running.ports().map(ClusterPorts::drops).orElse(Map.of()),
+        running.ports().map(ClusterPorts::refusals).orElse(Map.of()));
+  }
+
+  private static String label(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  /// How many entries each node lacks of what edited last, as far as this node has heard.
+  private static Map<String, Long> lags(GroupReplica group, LogStatus log) {
+    long atLeader = log.leader().map(PeerIds::node).map(group.board()::index).orElse(-1L);
+    long last = Math.max(atLeader, group.state().position().index());
+    var lags = new TreeMap<String, Long>();
+    for (var node : group.state().settings().nodes().keySet()) {
+      if (lags.size() < SwarmSummary.NODES_MAX) {
+        lags.put(node, Math.max(0, last - Math.max(-1, group.board().index(node))));
+      }
+    }
+    return lags;
+  }
+
+  private static int diverged(GroupReplica group) {
+    return (int)
+        group.state().settings().nodes().keySet().stream()
+            .filter(group.board()::hasDiverged)
+            .count();
+  }
+
+  private static SwarmSummary.Log health(LogHealth health) {
+    return switch (health) {
+      case LogHealth.Ok _ -> SwarmSummary.Log.OK;
+      case LogHealth.Repaired _ -> SwarmSummary.Log.REPAIRED;
+      case LogHealth.NoRoom _ -> SwarmSummary.Log.LOW;
+      case LogHealth.Stopped _ -> SwarmSummary.Log.STOPPED;
+      case LogHealth.Removed _ -> SwarmSummary.Log.REMOVED;
+    };
+  }
+
+  private OptionalLong freeBytes() {
+    var directory = files.dataDirectory().toFile();
+    return directory.exists() ? OptionalLong.of(directory.getUsableSpace()) : OptionalLong.empty();
+  }
+}

@@ -1,0 +1,253 @@
+package io.swarmdns.cluster.node;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.swarmdns.authority.placement.GossipNode;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.gossip.log.LogStatus;
+import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.proto.EntryId;
+import io.swarmdns.proto.FindMissingRequest;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.RecoveryGrpc;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Compares this node's part in a log with the leader's, to detect rolled-back disks.
+///
+/// Raft assumes that a node keeps what it has acknowledged. A disk that is reset to a snapshot
+/// breaks that assumption in two ways, and Ratis reports neither:
+///
+/// - The rolled-back node elects a leader that lacks committed entries. A node that still has them
+///   rejects that leader's entries for ever. So each follower checks once per leader that its last
+///   committed entry is in the leader's log.
+/// - The rolled-back node uses a peer ID that it has replaced since, and no leader contacts it. So
+///   a node without a leader looks up its peer ID at the others.
+///
+/// One thread calls [#tick].
+final class DiskRollbackDetector {
+  static final int ENTRIES_PER_CALL_MAX = 1_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(DiskRollbackDetector.class);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+  private static final long PAGE_BYTES = 1 << 20;
+
+  private final LogOpener opener;
+  private final ReplicatedLog log;
+  private final GroupState state;
+  private final Peers peers;
+  private final Executor workers;
+  private final Consumer<String> superseded;
+  private final AtomicBoolean busy = new AtomicBoolean();
+  private volatile long nextNanos = System.nanoTime();
+  private volatile @Nullable Verdict verdict;
+  private volatile String suspectedPeerId = "";
+
+  /// The leader that this node follows, and the peer ID under which it does.
+  private record Leadership(String leader, long term, String follower) {}
+
+  private record Verdict(Leadership leadership, boolean conflicts) {}
+
+  /// Receives entries in the order of the log.
+  @FunctionalInterface
+  interface EntrySink {
+    void accept(long index, LogEntry entry) throws IOException;
+  }
+
+  /// @param superseded receives a peer ID of this node that the disk has forgotten
+  DiskRollbackDetector(
+      LogOpener opener,
+      ReplicatedLog log,
+      GroupState state,
+      Peers peers,
+      Executor workers,
+      Consumer<String> superseded) {
+    this.opener = opener;
+    this.log = log;
+    this.state = state;
+    this.peers = peers;
+    this.workers = workers;
+    this.superseded = superseded;
+  }
+
+  /// Whether this node has committed entries that its current leader lacks.
+  boolean conflicts() {
+    var last = verdict;
+    return last != null && last.conflicts && last.leadership.equals(leadership(log.status()));
+  }
+
+  private Leadership leadership(LogStatus status) {
+    return new Leadership(status.leader().orElse(""), status.term(), opener.peerId());
+  }
+
+  void tick() {
+    var status = log.status();
+    var last = verdict;
+    if (!CatchUpTracker.hasLeaderContact(status)) {
+      start(this::comparePeerId);
+    } else if (!status.leads() && (last == null || !last.leadership.equals(leadership(status)))) {
+      start(this::compareLastEntry);
+    }
+  }
+
+  private void start(Runnable comparison) {
+    if (System.nanoTime() - nextNanos >= 0 && busy.compareAndSet(false, true)) {
+      nextNanos = System.nanoTime() + RETRY_INTERVAL.toNanos();
+      workers.execute(() -> {
+        try {
+          comparison.run();
+        } catch (StatusRuntimeException e) {
+          LOG.debug("cannot compare the log with another node's: {}", e.getStatus());
+        } finally {
+          busy.set(false);
+        }
+      });
+    }
+  }
+
+  private void compareLastEntry() {
+    var before = log.status();
+    var position = state.position();
+    // While the log is replayed or replaced, the state does not show its last entry.
+    if (before.appliedIndex() < Math.max(position.index(), before.committedIndex())) {
+      return;
+    }
+    var ids = new ArrayList<EntryId>();
+    if (position.index() >= 0) {
+      ids.add(id(position.index(), position.term(), position.timeMillis()));
+    }
+    log.termAt(before.committedIndex())
+        .ifPresent(term -> ids.add(id(before.committedIndex(), term, 0)));
+    verdict = new Verdict(leadership(before), !missing(ids).isEmpty());
+  }
+
+  private static EntryId id(long index, long term, long timeMillis) {
+    return EntryId.newBuilder().setIndex(index).setTerm(term).setTimeMillis(timeMillis).build();
+  }
+
+  /// The indexes of those entries that the leader lacks; none if the leader is too old to tell.
+  private Set<Long> missing(List<EntryId> ids) {
+    var status = log.status();
+    var request =
+        FindMissingRequest.newBuilder()
+            .setLog(opener.location().groupLog())
+            .setTerm(status.term())
+            .addAllEntries(ids);
+    try {
+      return Set.copyOf(
+          stub(status.leader().map(PeerIds::node).orElse(""))
+              .findMissing(request.build())
+              .getIndexesList());
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        return Set.of();
+      }
+      throw e;
+    }
+  }
+
+  private RecoveryGrpc.RecoveryBlockingStub stub(String node) {
+    var channel = peers.channel(node).orElseThrow(Status.UNAVAILABLE::asRuntimeException);
+    return RecoveryGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_TIMEOUT);
+  }
+
+  /// Reads the committed entries that the leader lacks, as far as this node has not purged them.
+  ///
+  /// @throws StatusRuntimeException if the leader does not answer
+  void readMissing(EntrySink sink) throws IOException {
+    long after = firstReadable();
+    while (true) {
+      var page =
+          log.committedAfter(after, PAGE_BYTES)
+              .orElseThrow(() -> new IOException("the log was purged while it was read"));
+      if (page.entries().isEmpty()) {
+        return;
+      }
+      var entries = page.entries().stream().limit(ENTRIES_PER_CALL_MAX).toList();
+      var parsed = new LinkedHashMap<EntryId, LogEntry>();
+      for (var entry : entries) {
+        var content = LogEntry.parseFrom(entry.bytes());
+        parsed.put(id(entry.index(), entry.term(), content.getTimeMillis()), content);
+      }
+      var missing = missing(List.copyOf(parsed.keySet()));
+      for (var entry : parsed.entrySet()) {
+        if (missing.contains(entry.getKey().getIndex())) {
+          sink.accept(entry.getKey().getIndex(), entry.getValue());
+        }
+      }
+      after = entries.getLast().index();
+    }
+  }
+
+  /// The index before the first entry that has not been purged.
+  private long firstReadable() {
+    long purged = -1;
+    long present = log.status().committedIndex() + 1;
+    while (present - purged > 1) {
+      long middle = (purged + present) >>> 1;
+      if (log.termAt(middle).isPresent()) {
+        present = middle;
+      } else {
+        purged = middle;
+      }
+    }
+    return purged;
+  }
+
+  private void comparePeerId() {
+    var own = opener.peerId();
+    var others =
+        peers.alive(opener.location().group()).stream()
+            .map(GossipNode::node)
+            .filter(node -> !node.equals(PeerIds.node(own)))
+            .toList();
+    if (others.isEmpty()) {
+      return;
+    }
+    var asked = others.get(ThreadLocalRandom.current().nextInt(others.size()));
+    var known = stub(asked).findPeerId(opener.location().groupLog()).getPeerId();
+    var status = log.status();
+    // A leader creates a node's log before it adds the node to the configuration.
+    boolean reused = known.equals(own) && status.members().isEmpty() && status.health().follows();
+    boolean forgotten =
+        own.equals(opener.peerId())
+            && (reused || PeerIds.incarnation(known) > PeerIds.incarnation(own));
+    // A log that is still starting has no members either, so it takes two observations.
+    if (forgotten && known.equals(suspectedPeerId)) {
+      superseded.accept(known);
+    }
+    suspectedPeerId = forgotten ? known : "";
+  }
+
+  /// On the leader: whether an entry that another node has committed is certainly not in this log.
+  static boolean isMissing(ReplicatedLog log, long committedIndex, EntryId id) throws IOException {
+    if (id.getIndex() > committedIndex) {
+      return true;
+    }
+    var term = log.termAt(id.getIndex());
+    if (term.isEmpty() || term.getAsLong() != id.getTerm() || id.getTimeMillis() == 0) {
+      return term.isPresent() && term.getAsLong() != id.getTerm();
+    }
+    var page = log.committedAfter(id.getIndex() - 1, 0);
+    if (page.isEmpty()) {
+      return false;
+    }
+    var entry =
+        page.get().entries().stream().findFirst().filter(first -> first.index() == id.getIndex());
+    return entry.isEmpty()
+        || LogEntry.parseFrom(entry.get().bytes()).getTimeMillis() != id.getTimeMillis();
+  }
+}

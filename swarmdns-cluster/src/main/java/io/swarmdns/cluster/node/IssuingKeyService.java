@@ -1,0 +1,96 @@
+package io.swarmdns.cluster.node;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.Caller;
+import io.swarmdns.gossip.identity.Certificates;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.proto.Issuer;
+import io.swarmdns.proto.IssuingGrpc;
+import io.swarmdns.proto.IssuingKeyReply;
+import io.swarmdns.proto.IssuingKeyRequest;
+import io.swarmdns.proto.Role;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// The swarm's issuing key on its way from the primary that was given it to the others. Whoever
+/// asks has passed the check of certificates, so that nobody gets it with what the former key has
+/// made.
+final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
+  private static final long TIMEOUT_SECONDS = 10;
+
+  private final SwarmTrust trust;
+  private final Supplier<Settings> settings;
+
+  IssuingKeyService(SwarmTrust trust, Supplier<Settings> settings) {
+    this.trust = trust;
+    this.settings = settings;
+  }
+
+  @Override
+  public void issuingKey(IssuingKeyRequest request, StreamObserver<IssuingKeyReply> observer) {
+    var now = settings.get();
+    var caller =
+        Caller.currentNode().flatMap(node -> Optional.ofNullable(now.nodes().get(node.name())));
+    var issuing = trust.identity().issuing();
+    if (caller.isEmpty() || caller.get().getRole() != Role.PRIMARY) {
+      observer.onError(
+          CallFailure.of(Status.PERMISSION_DENIED, "only primaries issue certificates"));
+    } else if (issuing.isEmpty() || !isCurrent(now, issuing.get())) {
+      observer.onError(
+          CallFailure.of(Status.FAILED_PRECONDITION, "this node does not have the key"));
+    } else {
+      observer.onNext(
+          IssuingKeyReply.newBuilder()
+              .setCertificate(Certificates.encoded(issuing.get().certificate()))
+              .setIssuerKey(ByteString.copyFrom(issuing.get().key().getEncoded()))
+              .setSignerKey(ByteString.copyFrom(issuing.get().signer().getEncoded()))
+              .build());
+      observer.onCompleted();
+    }
+  }
+
+  /// Whether this is the swarm's issuer now.
+  static boolean isCurrent(Settings now, Identity.Issuing issuing) {
+    return now.issuer()
+        .map(Issuer::getCertificate)
+        .filter(certificate -> !certificate.equals(Certificates.encoded(issuing.certificate())))
+        .isEmpty();
+  }
+
+  /// Whether a node that issues does not have what issues now.
+  static boolean isMissingAt(ClusterContext context) {
+    return context
+        .trust()
+        .identity()
+        .issuing()
+        .filter(own -> !isCurrent(context.state().settings(), own))
+        .isPresent();
+  }
+
+  /// What other primaries have, where this node's own issuing certificate was replaced. Blocks.
+  static Optional<Identity.Issuing> fetchIfMissing(ClusterContext context) throws IOException {
+    if (!isMissingAt(context)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        context
+            .peers()
+            .callAnyPrimary(
+                "the swarm's new issuing key",
+                primary -> {
+                  var reply =
+                      IssuingGrpc.newBlockingV2Stub(primary)
+                          .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                          .issuingKey(IssuingKeyRequest.getDefaultInstance());
+                  return Identity.Issuing.of(
+                      reply.getCertificate(), reply.getIssuerKey(), reply.getSignerKey());
+                }));
+  }
+}

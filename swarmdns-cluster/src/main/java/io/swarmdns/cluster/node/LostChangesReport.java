@@ -1,0 +1,196 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.zone.store.RRsetData;
+import io.swarmdns.authority.state.GroupState;
+import io.swarmdns.authority.state.ZoneMessages;
+import io.swarmdns.gossip.identity.PrivateFiles;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.SettingKey;
+import io.swarmdns.zone.name.DomainName;
+import io.swarmdns.zone.store.NodeNames;
+import io.swarmdns.zone.store.NodeRRsets;
+import io.swarmdns.zone.store.NoteKind;
+import io.swarmdns.zone.store.ZoneStore;
+import io.swarmdns.zone.store.ZoneVersion;
+import io.swarmdns.zone.text.ZoneTextWriter;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes a report of the changes that this node has committed and the leader lacks, so that the
+/// operator can repeat them after the node has resynchronized.
+final class LostChangesReport {
+  private static final Logger LOG = LoggerFactory.getLogger(LostChangesReport.class);
+
+  private final GroupState state;
+  private final ZoneStore store;
+  private final Writer out;
+  private final ZoneTextWriter records;
+  private final Set<DomainName> wholeZones = new LinkedHashSet<>();
+  private int changes;
+
+  /// Reads the entries to report.
+  @FunctionalInterface
+  interface Source {
+    void read(DiskRollbackDetector.EntrySink sink) throws IOException;
+  }
+
+  private LostChangesReport(GroupState state, ZoneStore store, Writer out) {
+    this.state = state;
+    this.store = store;
+    this.out = out;
+    records = new ZoneTextWriter(out);
+  }
+
+  /// Writes the report to a new file in the directory, unless there is nothing to report.
+  static void export(Path directory, int group, GroupState state, ZoneStore store, Source source)
+      throws IOException {
+    PrivateFiles.makeDirectory(directory);
+    var partial = directory.resolve("group-" + group + ".partial");
+    int changes;
+    try (var out =
+        Files.newBufferedWriter(
+            partial,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DSYNC)) {
+      var report = new LostChangesReport(state, store, out);
+      report.comment(
+          "Changes in placement group "
+              + group
+              + " that this node had committed and the leader lacked.");
+      report.comment(
+          "A line with - shows an RRset before the change, a line with + shows it afterwards.");
+      source.read(report::entry);
+      report.wholeZones();
+      changes = report.changes;
+    }
+    if (changes == 0) {
+      Files.delete(partial);
+      return;
+    }
+    var file = directory.resolve("group-" + group + "-" + state.position().timeMillis() + ".txt");
+    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    LOG.error("the cluster has lost {} committed changes; they are listed in {}", changes, file);
+  }
+
+  /// The reports that the operator has not deleted yet.
+  static List<Path> reports(Path directory) {
+    try (var files = Files.list(directory)) {
+      return files.filter(file -> file.toString().endsWith(".txt")).sorted().toList();
+    } catch (IOException e) {
+      return List.of(); // usually there is no such directory
+    }
+  }
+
+  private void entry(long index, LogEntry entry) throws IOException {
+    for (var changeset : entry.getChangesets().getChangesetsList()) {
+      heading(index, entry, changeset.getAuthor() + " " + changeset.getComment());
+      for (var zone : changeset.getZonesList()) {
+        zone(zone);
+      }
+    }
+    if (entry.hasSettings()) {
+      // Only the keys: the values may be secrets.
+      heading(index, entry, entry.getSettings().getAuthor());
+      for (var setting : entry.getSettings().getSetList()) {
+        comment("setting changed: " + describe(setting.getKey()));
+      }
+      for (var key : entry.getSettings().getRemoveList()) {
+        comment("setting removed: " + describe(key));
+      }
+    }
+  }
+
+  private static String describe(SettingKey key) {
+    return key.getKind().name().toLowerCase(Locale.ROOT) + " " + key.getName();
+  }
+
+  private void heading(long index, LogEntry entry, String author) throws IOException {
+    changes++;
+    out.append('\n');
+    comment(
+        Instant.ofEpochMilli(entry.getTimeMillis())
+            + ", index "
+            + index
+            + ", by "
+            + author.strip());
+  }
+
+  private void zone(io.swarmdns.proto.ZoneResult result) throws IOException {
+    var origin = ZoneMessages.name(result.getOrigin());
+    if (!result.hasAfter()) {
+      comment("zone " + origin + " deleted");
+    } else if (!result.hasChanges()) {
+      comment(
+          "zone " + origin + " created or replaced; its last content is at the end of this file");
+      wholeZones.add(origin);
+    } else {
+      for (var change :
+          state.withoutDnssec(origin, ZoneMessages.changes(result.getChanges().getChangesList()))) {
+        rrset("-", change.owner(), change.type(), change.before());
+        rrset("+", change.owner(), change.type(), change.after());
+      }
+    }
+  }
+
+  private void rrset(
+      String sign, DomainName owner, int type, io.swarmdns.zone.store.@Nullable RRsetData data)
+      throws IOException {
+    if (data == null) {
+      return;
+    }
+    if (NoteKind.recordType(type) != type) {
+      comment(sign + "comments or disabled records at " + owner);
+      return;
+    }
+    for (byte[] rdata : data.records()) {
+      out.append(sign);
+      records.record(owner, type, data.ttlSeconds(), rdata);
+      records.flush();
+    }
+  }
+
+  private void wholeZones() throws IOException {
+    for (var origin : wholeZones) {
+      var lease = store.lease(origin);
+      if (lease.isPresent()) {
+        try (var held = lease.get()) {
+          out.append('\n');
+          records.origin(origin);
+          records.flush();
+          wholeZone(held.get());
+        }
+      }
+    }
+  }
+
+  private void wholeZone(ZoneVersion zone) throws IOException {
+    var rrsets = new NodeRRsets(zone.origin());
+    var nodes = zone.nodes();
+    for (long node = nodes.next(); node != 0; node = nodes.next()) {
+      rrsets.read(node);
+      var owner = NodeNames.absolute(node, zone.origin());
+      for (int i = 0; i < rrsets.count(); i++) {
+        rrset("", owner, rrsets.type(i), rrsets.data(i));
+      }
+    }
+  }
+
+  private void comment(String text) throws IOException {
+    records.comment(text);
+    records.flush();
+  }
+}

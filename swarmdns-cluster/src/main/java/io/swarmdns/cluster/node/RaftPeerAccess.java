@@ -1,0 +1,35 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.gossip.identity.CertifiedKey;
+import io.swarmdns.gossip.identity.CertifiedSubject;
+import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.log.ratis.PeerAccess;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+
+/// On the log's port a node speaks as itself alone: as a peer of the log whose node is that of its
+/// certificate, which is not revoked.
+///
+/// @param trust knows who was revoked
+record RaftPeerAccess(SwarmTrust trust) implements PeerAccess {
+  @Override
+  public Speaker principal(X509Certificate certificate) throws CertificateException {
+    var certified = CertifiedKey.of(certificate);
+    var subject = certified.subject();
+    if (subject.kind() != CertifiedSubject.Kind.NODE) {
+      throw new CertificateException(subject.name() + " is not a node");
+    }
+    return new Speaker() {
+      @Override
+      public boolean isTrusted() {
+        return !trust.isRevoked(certified);
+      }
+
+      @Override
+      public boolean isPeer(String peerId) {
+        return PeerIds.node(peerId).equals(subject.name());
+      }
+    };
+  }
+}

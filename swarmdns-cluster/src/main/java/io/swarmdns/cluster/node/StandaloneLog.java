@@ -1,0 +1,80 @@
+package io.swarmdns.cluster.node;
+
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.identity.Admission;
+import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.log.ReplicatedLog;
+import io.swarmdns.proto.LogEntry;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.zone.name.NameHash;
+import io.swarmdns.zone.store.ZoneStore;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// The log of a node that was alone, open beside the node or without it.
+final class StandaloneLog implements AutoCloseable {
+  private static final long WRITE_MAX_SECONDS = 60;
+
+  private final OfflineGroupState offline;
+  private final ReplicatedLog log;
+
+  /// @param files of the node then
+  /// @param options of the node now
+  StandaloneLog(ClusterFiles files, ClusterOptions options, NameHash hasher) throws IOException {
+    var identity = files.identity().load();
+    var standalone = options.standalone(options.adminSocket());
+    var admission = Admission.read(files.identity().path());
+    offline = new OfflineGroupState(hasher);
+    var state = offline.state();
+    log =
+        new LogOpener(
+                LogLocation.ofRootGroup(files, standalone, admission, identity.subject().swarm()),
+                standalone,
+                new SwarmTrust(identity, new EnrolledKeys(state::settings), InstantSource.system()),
+                admission,
+                identity.subject().name(),
+                state)
+            .open();
+  }
+
+  /// The zones in it.
+  ZoneStore store() {
+    return offline.store();
+  }
+
+  Settings settings() {
+    return offline.state().settings();
+  }
+
+  /// Puts a setting into it.
+  void writeSetting(String author, Setting setting) throws IOException {
+    var entry =
+        LogEntry.newBuilder()
+            .setFormat(offline.state().settings().featureLevel())
+            .setTimeMillis(InstantSource.system().millis())
+            .setSettings(SettingsChange.newBuilder().setAuthor(author).addSet(setting));
+    try {
+      log.propose(entry.build().toByteArray()).get(WRITE_MAX_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("the log of this node cannot be written: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      log.close();
+    } catch (Exception e) {
+      throw new IOException(e);
+    } finally {
+      offline.close();
+    }
+  }
+}

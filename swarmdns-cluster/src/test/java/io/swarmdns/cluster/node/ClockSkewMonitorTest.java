@@ -1,0 +1,48 @@
+package io.swarmdns.cluster.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.gossip.identity.StandingQuery.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ClockSkewMonitorTest {
+  private static final Duration DAYS = Duration.ofDays(27);
+
+  private final Map<HostPort, Clock> clocks = new HashMap<>();
+  private final HostPort n2 = new HostPort("192.0.2.2", 7530);
+  private final HostPort n3 = new HostPort("192.0.2.3", 7530);
+  private final ClockSkewMonitor peers =
+      new ClockSkewMonitor(
+          "n1",
+          () -> List.of(n2, n3),
+          control -> Optional.ofNullable(clocks.get(control)),
+          Runnable::run);
+
+  @Test
+  void aNodeDetectsThatItsClockIsAhead() {
+    clocks.put(n2, new Clock("n2", DAYS.negated()));
+    clocks.put(n3, new Clock("n3", DAYS.negated()));
+    assertFalse(peers.poll().mayIssue("n1"));
+    assertEquals(Set.of("n1"), peers.last().wrong().keySet());
+    clocks.put(n2, new Clock("n2", Duration.ZERO));
+    clocks.put(n3, new Clock("n3", Duration.ofMillis(-7)));
+    assertTrue(peers.poll().mayIssue("n1"));
+    assertEquals(Optional.empty(), peers.last().complaint());
+  }
+
+  @Test
+  void withoutRepliesOnlyTheLocalClockIsKnown() {
+    assertEquals(Map.of("n1", Duration.ZERO), peers.poll().ahead());
+    clocks.put(n3, new Clock("n3", DAYS));
+    assertTrue(peers.poll().mayIssue("n1"), "the other one is ahead");
+  }
+}
