@@ -41,7 +41,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.SwarmSummary;
-import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.system.Rounds;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Freshness;
@@ -125,7 +125,7 @@ public final class ClusterNode implements AutoCloseable {
   private volatile NodeState phase = NodeState.SETUP;
   private volatile @Nullable Running running;
   private volatile boolean closing;
-  private volatile Optional<Relaying> relaying = Optional.empty();
+  private volatile Optional<RelayEndpoints> relaying = Optional.empty();
   private volatile Optional<RelayTargets> relayTargets = Optional.empty();
 
   /// What exists once the node is open and has joined.
@@ -270,7 +270,7 @@ public final class ClusterNode implements AutoCloseable {
 
   /// Connects the relay to the peers that this node knew when it stopped. To be called before the
   /// first query is accepted: gossip needs seconds to find them.
-  public void attachRelay(Relaying relay) {
+  public void attachRelay(RelayEndpoints relay) {
     var targets = new RelayTargets(SwimMembership.lastKnownByName(files.members()), relay::peers);
     relayTargets = Optional.of(targets);
     state().subscribeSettings((settings, _) -> targets.enrolled(settings.nodes()));
@@ -379,7 +379,7 @@ public final class ClusterNode implements AutoCloseable {
   /// @param nodeServices what other nodes ask of this one beside, on the peer port
   /// @param services for people, on the control port and the Unix socket
   /// @throws IOException when an address cannot be had
-  public void join(Optional<Relaying> queries, List<BindableService> nodeServices, ControlServicesFactory services)
+  public void join(Optional<RelayEndpoints> queries, List<BindableService> nodeServices, ControlServicesFactory services)
       throws IOException {
     relaying = queries;
     var peersLater = new AtomicReference<@Nullable Peers>();
@@ -454,7 +454,7 @@ public final class ClusterNode implements AutoCloseable {
         peers,
         held,
         new GroupLeaderClients(held, peers, nodes, timer, workers),
-        () -> relaying.map(Relaying::trails).orElseGet(List::of),
+        () -> relaying.map(RelayEndpoints::pheromones).orElseGet(List::of),
         workers,
         timer,
         clock,
@@ -655,7 +655,7 @@ public final class ClusterNode implements AutoCloseable {
       now.ports.ifPresent(ClusterPorts::closeControl);
       groups.stopProgressReports();
       now.ports.ifPresent(ClusterPorts::leave);
-      relaying.ifPresent(Relaying::dismissGuests);
+      relaying.ifPresent(RelayEndpoints::stopInbound);
       now.ports.ifPresent(ClusterPorts::close);
     }
   }

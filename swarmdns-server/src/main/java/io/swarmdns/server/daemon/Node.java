@@ -23,7 +23,7 @@ import io.swarmdns.server.observe.SwarmMetrics;
 import io.swarmdns.server.observe.SwarmReadiness;
 import io.swarmdns.server.observe.ZoneMetrics;
 import io.swarmdns.server.observe.ZoneTotals;
-import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.server.zones.ZoneCache;
@@ -120,7 +120,7 @@ public final class Node implements AutoCloseable {
     sources.add(apiCounts);
     sources.add(new OutlookMetrics(health::outlook));
     sources.add(new NodeMetrics(Version.ours(), new Options(started).nodeName(), () -> state));
-    sources.add(new RelayMetrics(() -> mode.relaying().map(Relaying::ends)));
+    sources.add(new RelayMetrics(() -> mode.relaying().map(RelayEndpoints::counters)));
     sources.add(
         new JournalMetrics(() -> mode.tasks().flatMap(SwarmTasks::backups).map(BackupScheduler::journals)));
     sources.add(

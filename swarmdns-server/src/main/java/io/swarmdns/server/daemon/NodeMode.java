@@ -1,6 +1,6 @@
 package io.swarmdns.server.daemon;
 
-import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterNode;
 import java.io.IOException;
 import java.util.Optional;
@@ -26,7 +26,7 @@ interface NodeMode extends AutoCloseable {
   Optional<SwarmTasks> tasks();
 
   /// How queries go to other nodes, and theirs come here; empty where there are none.
-  Optional<Relaying> relaying();
+  Optional<RelayEndpoints> relaying();
 
   /// Changes nothing any more, and tells others that this node leaves. It still answers.
   void leave() throws IOException;

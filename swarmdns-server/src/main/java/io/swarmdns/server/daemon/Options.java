@@ -19,7 +19,7 @@ import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.transport.core.UdpOptions;
-import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterOptions;
 import io.swarmdns.server.zones.ZoneFiles;
@@ -160,9 +160,9 @@ public record Options(Configuration configuration) {
   }
 
   /// How queries go between nodes.
-  Relaying.Options relaying() {
+  RelayEndpoints.Options relaying() {
     var relay = configuration.relay();
-    return new Relaying.Options(
+    return new RelayEndpoints.Options(
         relay.unprovenPerSecond(), relay.comparedPeers(), relay.corePercent() / 100.0);
   }
 

@@ -29,7 +29,7 @@ import io.swarmdns.gossip.relay.Answering.Outcome;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.transport.core.Client;
 import io.swarmdns.server.observe.SecondarySummary;
-import io.swarmdns.cluster.relay.GuestQueries;
+import io.swarmdns.cluster.relay.RelayedQueryResponder;
 import io.swarmdns.cluster.request.DetourService;
 import io.swarmdns.cluster.request.ForwardDesk;
 import io.swarmdns.cluster.request.OtherDesks;
@@ -124,7 +124,7 @@ final class OtherServers {
     if (!member.answersQueries()) {
       return;
     }
-    var questions = new GuestQueries(queries.engine());
+    var questions = new RelayedQueryResponder(queries.engine());
     var unknown =
         new AutoPrimaries(
             parts.settingsWriter(), new ZoneLocator(this::settings, parts.store()), smallQuestions(parts));
@@ -156,7 +156,7 @@ final class OtherServers {
     };
   }
 
-  private static Optional<byte[]> answer(GuestQueries questions, byte[] message, Client client) {
+  private static Optional<byte[]> answer(RelayedQueryResponder questions, byte[] message, Client client) {
     var way = ClientQuery.Way.valueOf(client.transport().name());
     var query = new ClientQuery(message, client.high(), client.low(), client.port(), way);
     return questions.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)

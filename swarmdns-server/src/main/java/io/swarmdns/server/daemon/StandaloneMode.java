@@ -4,7 +4,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.channel.WakingSocket;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.server.zones.LoadReport;
@@ -189,7 +189,7 @@ final class StandaloneMode implements NodeMode {
   }
 
   @Override
-  public Optional<Relaying> relaying() {
+  public Optional<RelayEndpoints> relaying() {
     return Optional.empty();
   }
 

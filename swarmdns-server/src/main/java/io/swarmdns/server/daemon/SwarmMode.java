@@ -3,7 +3,7 @@ package io.swarmdns.server.daemon;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import java.io.IOException;
@@ -15,7 +15,7 @@ final class SwarmMode implements NodeMode {
   private final NodeParts parts;
   private final ClusterNode member;
   private volatile @Nullable SwarmTasks tasks;
-  private volatile @Nullable Relaying relaying;
+  private volatile @Nullable RelayEndpoints relaying;
 
   /// The swarm's settings that were taken over last.
   private volatile @Nullable Settings followed;
@@ -64,7 +64,7 @@ final class SwarmMode implements NodeMode {
   private void startAnswering() throws IOException {
     if (member.answersQueries()) {
       var both =
-          new Relaying(
+          new RelayEndpoints(
               member.trust(),
               parts.options().relaying(),
               parts.queries().engine(),
@@ -108,7 +108,7 @@ final class SwarmMode implements NodeMode {
   }
 
   @Override
-  public Optional<Relaying> relaying() {
+  public Optional<RelayEndpoints> relaying() {
     return Optional.ofNullable(relaying);
   }
 
@@ -121,6 +121,6 @@ final class SwarmMode implements NodeMode {
   @Override
   public void close() {
     member.close();
-    relaying().ifPresent(Relaying::close);
+    relaying().ifPresent(RelayEndpoints::close);
   }
 }

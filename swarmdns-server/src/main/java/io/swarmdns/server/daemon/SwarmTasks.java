@@ -22,7 +22,7 @@ import io.swarmdns.cluster.backup.ClusterVaults;
 import io.swarmdns.cluster.backup.DnssecKeyEscrow;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.status.BackupSummary;
-import io.swarmdns.cluster.relay.Relaying;
+import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.StandaloneZoneImporter;
 import io.swarmdns.cluster.node.ClockSkewMonitor;
 import io.swarmdns.cluster.node.ClusterFiles;
@@ -92,7 +92,7 @@ final class SwarmTasks {
   /// Has the node join, and begins.
   ///
   /// @param relaying empty where the node answers no queries of others
-  void start(Optional<Relaying> relaying) throws IOException {
+  void start(Optional<RelayEndpoints> relaying) throws IOException {
     var vault = vault();
     var files = fileBackups();
     member.join(

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 ///
 /// One engine for all that call, which take turns: what others' queries may take of this node is
 /// less than a core anyhow. Thread-safe.
-public final class GuestQueries implements Answering, AutoCloseable {
+public final class RelayedQueryResponder implements Answering, AutoCloseable {
   /// As many as an engine takes through its stages together.
   private static final int SLOTS = 32;
 
@@ -29,28 +29,28 @@ public final class GuestQueries implements Answering, AutoCloseable {
 
   private final Responder engine;
   private final Consumer<Batch> access;
-  private final Desk udp = new Desk(Transport.UDP, SLOTS, UDP_ANSWER_BYTES);
+  private final BatchBuffer udp = new BatchBuffer(Transport.UDP, SLOTS, UDP_ANSWER_BYTES);
 
   // Answers by streams may be large: one at a time takes less memory, and there are few.
-  private final Desk tcp = new Desk(Transport.TCP, 1, STREAM_ANSWER_BYTES);
-  private final Desk tls = new Desk(Transport.TLS, 1, STREAM_ANSWER_BYTES);
+  private final BatchBuffer tcp = new BatchBuffer(Transport.TCP, 1, STREAM_ANSWER_BYTES);
+  private final BatchBuffer tls = new BatchBuffer(Transport.TLS, 1, STREAM_ANSWER_BYTES);
 
   /// For queries that have passed the ACL of restricted zones.
   ///
   /// @param engine nobody else uses it
-  public GuestQueries(Responder engine) {
+  public RelayedQueryResponder(Responder engine) {
     this(engine, Batch::permit);
   }
 
-  private GuestQueries(Responder engine, Consumer<Batch> access) {
+  private RelayedQueryResponder(Responder engine, Consumer<Batch> access) {
     this.engine = engine;
     this.access = access;
   }
 
   /// For queries that peers relay. Restricted zones are refused: a peer relays such a query only if
   /// it does not know of the restriction yet, so it has not checked the ACL.
-  static GuestQueries ofPeers(Responder engine) {
-    return new GuestQueries(engine, _ -> {});
+  static RelayedQueryResponder ofPeers(Responder engine) {
+    return new RelayedQueryResponder(engine, _ -> {});
   }
 
   @Override
@@ -58,17 +58,17 @@ public final class GuestQueries implements Answering, AutoCloseable {
     var outcomes = new ArrayList<Outcome>(queries.size());
     int from = 0;
     while (from < queries.size()) {
-      var desk = desk(queries.get(from));
-      int taken = desk.load(queries, from);
-      access.accept(desk.batch);
-      engine.answer(desk.batch);
-      desk.outcomes(outcomes);
+      var buffer = bufferFor(queries.get(from));
+      int taken = buffer.load(queries, from);
+      access.accept(buffer.batch);
+      engine.answer(buffer.batch);
+      buffer.outcomes(outcomes);
       from += taken;
     }
     return outcomes;
   }
 
-  private Desk desk(ClientQuery query) {
+  private BatchBuffer bufferFor(ClientQuery query) {
     return switch (query.way()) {
       case UDP -> udp;
       case TCP -> tcp;
@@ -82,14 +82,14 @@ public final class GuestQueries implements Answering, AutoCloseable {
   }
 
   /// A batch with memory for its queries and answers.
-  private static final class Desk {
+  private static final class BatchBuffer {
     final Batch batch;
     private final int answerBytes;
     private final long answerStride;
     private final MemorySegment queries;
     private final MemorySegment answers;
 
-    Desk(Transport transport, int slots, int answerBytes) {
+    BatchBuffer(Transport transport, int slots, int answerBytes) {
       this.batch = new Batch(transport, slots);
       this.answerBytes = answerBytes;
       this.answerStride = stride(answerBytes);

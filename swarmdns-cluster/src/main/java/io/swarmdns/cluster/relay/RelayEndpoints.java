@@ -22,9 +22,9 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /// Both ends of relaying at a node: its own clients' queries go to peers that can answer them, and
 /// peers' clients' queries are answered here. Thread-safe.
-public final class Relaying implements Relay, AutoCloseable {
-  private final QueryRelay away;
-  private final GuestQueries guests;
+public final class RelayEndpoints implements Relay, AutoCloseable {
+  private final QueryRelay outbound;
+  private final RelayedQueryResponder responder;
   private final RelayService service;
 
   /// @param unprovenPerSecond queries relayed for clients whose address may be forged
@@ -35,22 +35,22 @@ public final class Relaying implements Relay, AutoCloseable {
   /// @param trust proves this node, and the peers to it
   /// @param engine answers peers' queries; nobody else uses it
   /// @param timer for delays; nothing that blocks runs there
-  public Relaying(
+  public RelayEndpoints(
       SwarmTrust trust,
       Options options,
       Responder engine,
       LocalCopies local,
       ScheduledExecutorService timer)
       throws IOException {
-    away =
+    outbound =
         new QueryRelay(
             trust,
             local,
             options.unprovenPerSecond(),
             options.comparedPeers(),
             new SplittableRandom(new SecureRandom().nextLong()));
-    guests = GuestQueries.ofPeers(engine);
-    service = new RelayService(guests, local, options.coreShare(), timer);
+    responder = RelayedQueryResponder.ofPeers(engine);
+    service = new RelayService(responder, local, options.coreShare(), timer);
   }
 
   /// What peers call.
@@ -60,7 +60,7 @@ public final class Relaying implements Relay, AutoCloseable {
 
   /// The peers that queries can go to from now on.
   public void peers(Collection<RelayPeer> peers) {
-    away.peers(peers);
+    outbound.peers(peers);
   }
 
   /// Tells all peers at once whether this node is leaving.
@@ -69,41 +69,41 @@ public final class Relaying implements Relay, AutoCloseable {
   }
 
   /// What is known of the way to each peer.
-  public List<PeerTrail> trails() {
-    return away.trails();
+  public List<PeerTrail> pheromones() {
+    return outbound.trails();
   }
 
   /// The last edit of a placement group that peers have answered with lately; -1 when nothing is
   /// known.
   public long seenEdit(int group) {
-    return away.seenEdit(group);
+    return outbound.seenEdit(group);
   }
 
   /// What both ends have counted.
-  public RelayMetrics.Ends ends() {
-    return new RelayMetrics.Ends(away.counters(), service.counters(), away.trails());
+  public RelayMetrics.Ends counters() {
+    return new RelayMetrics.Ends(outbound.counters(), service.counters(), outbound.trails());
   }
 
   /// Takes no more queries of peers, and ends the streams that they come by.
-  public void dismissGuests() {
+  public void stopInbound() {
     service.close();
   }
 
   @Override
-  public int roomForUnproven() {
-    return away.roomForUnproven();
+  public int unverifiedCapacity() {
+    return outbound.roomForUnproven();
   }
 
   @Override
   public void relay(int group, Exchange exchange) {
     var client = exchange.client();
-    away.relay(
+    outbound.relay(
         group,
-        new ClientQuery(exchange.query(), client.high(), client.low(), client.port(), way(client)),
+        new ClientQuery(exchange.query(), client.high(), client.low(), client.port(), transport(client)),
         exchange);
   }
 
-  private static ClientQuery.Way way(Client client) {
+  private static ClientQuery.Way transport(Client client) {
     return switch (client.transport()) {
       case UDP -> ClientQuery.Way.UDP;
       case TCP -> ClientQuery.Way.TCP;
@@ -113,8 +113,8 @@ public final class Relaying implements Relay, AutoCloseable {
 
   @Override
   public void close() {
-    dismissGuests();
-    away.close();
-    guests.close();
+    stopInbound();
+    outbound.close();
+    responder.close();
   }
 }

@@ -27,7 +27,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 
-class GuestQueriesTest {
+class RelayedQueryResponderTest {
   private static final String ZONE = "catalog.example.";
 
   private final ServedZones served =
@@ -37,10 +37,10 @@ class GuestQueriesTest {
     return new Responder(served, ResponderSettings.DEFAULT, new QueryCounters(), QueryTap.NONE);
   }
 
-  private static Outcome query(GuestQueries guests) throws IOException {
+  private static Outcome query(RelayedQueryResponder responder) throws IOException {
     var message = Message.newQuery(Record.newRecord(Name.fromString(ZONE), Type.SOA, DClass.IN));
     var query = new ClientQuery(message.toWire(), 0, 1, 53, ClientQuery.Way.UDP);
-    return guests.answer(List.of(query)).getFirst();
+    return responder.answer(List.of(query)).getFirst();
   }
 
   private static int rcode(Outcome outcome) throws IOException {
@@ -51,8 +51,8 @@ class GuestQueriesTest {
   void aPeerCannotRelayAQueryForARestrictedZone() throws IOException {
     served.placed(Map.of(DomainName.parse(ZONE), 1));
     served.restrict(Set.of(DomainName.parse(ZONE)));
-    try (var ofPeers = GuestQueries.ofPeers(engine());
-        var checked = new GuestQueries(engine())) {
+    try (var ofPeers = RelayedQueryResponder.ofPeers(engine());
+        var checked = new RelayedQueryResponder(engine())) {
       assertEquals(Rcode.REFUSED, rcode(query(ofPeers)));
       assertInstanceOf(Outcome.NotHere.class, query(checked), "it reached the zone lookup");
     }
@@ -61,8 +61,8 @@ class GuestQueriesTest {
   @Test
   void aNodeThatIsBehindStillAnswers() throws IOException {
     served.freshness(Freshness.BEHIND);
-    try (var guests = new GuestQueries(engine())) {
-      assertEquals(Rcode.REFUSED, rcode(query(guests)));
+    try (var responder = new RelayedQueryResponder(engine())) {
+      assertEquals(Rcode.REFUSED, rcode(query(responder)));
     }
   }
 }
