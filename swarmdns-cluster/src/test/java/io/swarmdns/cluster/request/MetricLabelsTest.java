@@ -19,7 +19,7 @@ class MetricLabelsTest {
   void requestOutcomesKeepTheirLabels() {
     assertEquals(
         "whole_zone differences serial cut_off refused updated not_updated forwarded overloaded",
-        labels(RequestCounts.Outcome.values(), RequestCounts.Outcome::label));
+        labels(RequestMetrics.Outcome.values(), RequestMetrics.Outcome::label));
   }
 
   @Test

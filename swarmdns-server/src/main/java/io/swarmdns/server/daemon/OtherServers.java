@@ -30,13 +30,13 @@ import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.transport.core.Client;
 import io.swarmdns.server.observe.SecondarySummary;
 import io.swarmdns.cluster.relay.RelayedQueryResponder;
-import io.swarmdns.cluster.request.DetourService;
-import io.swarmdns.cluster.request.ForwardDesk;
-import io.swarmdns.cluster.request.OtherDesks;
-import io.swarmdns.cluster.request.RequestDesk;
-import io.swarmdns.cluster.request.RequestService;
-import io.swarmdns.cluster.request.Requests.Desks;
-import io.swarmdns.cluster.request.UpdateDesk;
+import io.swarmdns.cluster.request.TransferProxyService;
+import io.swarmdns.cluster.request.UpdateForwardHandler;
+import io.swarmdns.cluster.request.RequestForwarder;
+import io.swarmdns.cluster.request.DnsRequestHandler;
+import io.swarmdns.cluster.request.ForwardedRequestService;
+import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
+import io.swarmdns.cluster.request.UpdateHandler;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.zone.store.ServedZones;
@@ -59,7 +59,7 @@ final class OtherServers {
   private final QueryServer queries;
   private final ClientSockets sockets;
   private final ZoneLocks turns = new ZoneLocks();
-  private volatile @Nullable RequestDesk desk;
+  private volatile @Nullable DnsRequestHandler desk;
   private volatile Optional<RefreshScheduler> primaries = Optional.empty();
   private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
@@ -79,8 +79,8 @@ final class OtherServers {
   /// What other nodes ask for their clients, and tell of primaries.
   List<BindableService> services() {
     return List.of(
-        new RequestService(this::settings, this::desk),
-        new DetourService(
+        new ForwardedRequestService(this::settings, this::desk),
+        new TransferProxyService(
             this::settings,
             new DnsClient(
                 TransferLimits.DEFAULT, sockets, InstantSource.system(), new SecureRandom())),
@@ -109,7 +109,7 @@ final class OtherServers {
     return member.state().settings();
   }
 
-  private RequestDesk desk() {
+  private DnsRequestHandler desk() {
     var made = desk;
     if (made == null) {
       throw Status.UNAVAILABLE.withDescription("this node is starting").asRuntimeException();
@@ -128,21 +128,21 @@ final class OtherServers {
     var unknown =
         new AutoPrimaries(
             parts.settingsWriter(), new ZoneLocator(this::settings, parts.store()), smallQuestions(parts));
-    var updates = new UpdateDesk(this::settings, parts.groups());
+    var updates = new UpdateHandler(this::settings, parts.groups());
     var made =
-        new RequestDesk(
+        new DnsRequestHandler(
             served,
             this::settings,
             new XfrResponder(served.hasher(), differences(parts)),
             (message, client) -> answer(questions, message, client),
             (zone, asker) -> asked.onNotify(zone, asker) || unknown.onNotify(zone, asker),
             updates,
-            new ForwardDesk(
+            new UpdateForwardHandler(
                 this::settings, updates, new UpdateForwarder(line(parts)), queries.requestCounts()),
             queries.requestCounts(),
             parts.clock());
     desk = made;
-    queries.take(new Desks(made, new OtherDesks(served, parts.peers()::holderChannels)));
+    queries.take(new Handlers(made, new RequestForwarder(served, parts.peers()::holderChannels)));
   }
 
   /// What has changed in a zone is known where it is held.

@@ -10,9 +10,9 @@ import io.swarmdns.server.observe.EngineMetrics;
 import io.swarmdns.server.observe.FrontendMetrics;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.observe.QueryLog;
-import io.swarmdns.cluster.request.RequestCounts;
-import io.swarmdns.cluster.request.Requests;
-import io.swarmdns.cluster.request.Requests.Desks;
+import io.swarmdns.cluster.request.RequestMetrics;
+import io.swarmdns.cluster.request.RequestDispatcher;
+import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
 import io.swarmdns.server.warning.TrafficTroubles;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.cookie.CookieSecrets;
@@ -41,10 +41,10 @@ final class QueryServer implements AutoCloseable {
   private final Engines engines;
   private final Busiest busiest;
   private Configuration configuration;
-  private final RequestCounts requestCounts = new RequestCounts();
+  private final RequestMetrics requestCounts = new RequestMetrics();
   private volatile @Nullable Frontends frontends;
-  private volatile @Nullable Requests requests;
-  private volatile @Nullable Desks desks;
+  private volatile @Nullable RequestDispatcher requests;
+  private volatile @Nullable Handlers desks;
 
   /// @throws IOException when the file of cookie secrets cannot be used
   QueryServer(Configuration configuration, ServedZones served) throws IOException {
@@ -99,7 +99,7 @@ final class QueryServer implements AutoCloseable {
   synchronized void start(Relay relay) throws IOException {
     queryLog.apply(configuration.queryLog());
     var options = new Options(configuration).frontends();
-    var taking = new Requests(relay);
+    var taking = new RequestDispatcher(relay);
     frontends = Frontends.start(options, engines, taking, QueryServer::endAtOnce);
     requests = taking;
     var ready = desks;
@@ -110,7 +110,7 @@ final class QueryServer implements AutoCloseable {
 
   /// From now on requests are answered that are more than a question, such as those for whole
   /// zones.
-  synchronized void take(Desks now) {
+  synchronized void take(Handlers now) {
     desks = now;
     var taking = requests;
     if (taking != null) {
@@ -119,7 +119,7 @@ final class QueryServer implements AutoCloseable {
   }
 
   /// Counts what becomes of them.
-  RequestCounts requestCounts() {
+  RequestMetrics requestCounts() {
     return requestCounts;
   }
 

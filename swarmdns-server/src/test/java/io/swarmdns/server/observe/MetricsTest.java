@@ -18,7 +18,7 @@ import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.gossip.relay.RelayCounters;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.transport.core.FrontendCounters;
-import io.swarmdns.cluster.request.RequestCounts;
+import io.swarmdns.cluster.request.RequestMetrics;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.QueryEvent;
@@ -110,7 +110,7 @@ class MetricsTest {
               new JournalMetrics(() -> Optional.of(new JournalSummary(2_500, 4711, 1))),
               new SwarmMetrics(() -> Optional.of(swarm), () -> Optional.of(new EditCounts())),
               new BackupMetrics(() -> Optional.of(backups)),
-              new RequestCounts(),
+              new RequestMetrics(),
               new OutlookMetrics(() -> outlook),
               new PrimaryMetrics(() -> Optional.of(Map.of())),
               new SecondaryMetrics(() -> Optional.of(new SecondarySummary(1, 17, 100, 3))),

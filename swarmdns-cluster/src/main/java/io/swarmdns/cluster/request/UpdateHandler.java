@@ -35,15 +35,15 @@ import java.util.stream.Collectors;
 ///
 /// @param settings the swarm's
 /// @param groups the placement groups that this node holds, by number
-public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<GroupContext>> groups) {
+public record UpdateHandler(Supplier<Settings> settings, IntFunction<Optional<GroupContext>> groups) {
   /// How long after the commit nodes are waited for that do not answer with it yet.
   private static final long LIVE_MILLIS_MAX = 2_000;
 
   /// Names that the history's comment has.
-  private static final int NAMES_SHOWN = 3;
+  private static final int COMMENT_NAMES_MAX = 3;
 
   /// Characters of them: one name alone may have a thousand.
-  private static final int COMMENT_SHOWN = 300;
+  private static final int COMMENT_CHARS_MAX = 300;
 
   private static final String NOTHING_CHANGED =
       "it is so already, or a zone cannot be so, as with a CNAME beside other records";
@@ -54,30 +54,30 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
 
   /// Who asks for what.
   ///
-  /// @param plain the message without a signature
+  /// @param withoutTsig the message without a signature
   /// @param asReceived the message as it came
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  record Order(byte[] plain, byte[] asReceived, Client client, Requester asker) {}
+  record UpdateRequest(byte[] withoutTsig, byte[] asReceived, Client client, Requester requester) {}
 
   /// What became of an update.
   ///
-  /// @param why for the log; empty when the zone has changed
-  record Result(int rcode, String why) {}
+  /// @param reason for the log; empty when the zone has changed
+  record Result(int rcode, String reason) {}
 
-  Result make(Order order, DomainName zone) throws InterruptedException {
+  Result handle(UpdateRequest updateRequest, DomainName zone) throws InterruptedException {
     UpdateMessage update;
     try {
-      update = UpdateMessage.of(order.plain);
+      update = UpdateMessage.of(updateRequest.withoutTsig);
       // Rights first: whoever has none does not learn whether there is such a zone.
-      checkRights(update, order.asker);
+      checkAcl(update, updateRequest.requester);
     } catch (UpdateRefused e) {
       return new Result(e.rcode(), String.valueOf(e.getMessage()));
     }
-    var group = held(zone);
+    var group = localGroup(zone);
     if (group.isEmpty()) {
       return notHeld(zone);
     }
-    return submit(order, update, group.get());
+    return submit(updateRequest, update, group.get());
   }
 
   /// A zone of another placement group exists, so the failure is temporary and the client should
@@ -95,36 +95,36 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
 
   /// For clients that were told a name instead of its zone.
   private Optional<DomainName> enclosing(DomainName name) {
-    return name.upwards().skip(1).filter(above -> held(above).isPresent()).findFirst();
+    return name.upwards().skip(1).filter(above -> localGroup(above).isPresent()).findFirst();
   }
 
   /// The placement group that has the zone, if this node does.
-  private Optional<GroupContext> held(DomainName zone) {
+  private Optional<GroupContext> localGroup(DomainName zone) {
     return groups
         .apply(settings.get().placedZone(zone).getGroup())
         .filter(group -> group.store().current().get(zone) != null);
   }
 
-  void checkRights(UpdateMessage update, Requester asker) throws UpdateRefused {
+  void checkAcl(UpdateMessage update, Requester requester) throws UpdateRefused {
     var zone = update.zone();
-    var group = held(zone);
-    new UpdateRights(
+    var group = localGroup(zone);
+    new UpdateAclCheck(
             settings.get(),
             owner -> group.map(it -> it.store().types(zone, owner)).orElse(List.of()))
-        .check(update, asker);
+        .check(update, requester);
   }
 
-  private static Result submit(Order order, UpdateMessage update, GroupContext group)
+  private static Result submit(UpdateRequest updateRequest, UpdateMessage update, GroupContext group)
       throws InterruptedException {
     var request =
         SubmitRequest.newBuilder()
             .setChangeset(
                 Changeset.newBuilder()
-                    .setRequestId(id(order))
+                    .setRequestId(requestId(updateRequest))
                     .setComment(comment(update))
                     .addZones(ZoneEdit.newBuilder().setOrigin(update.zone().toString())))
-            .setUpdate(UnsafeByteOperations.unsafeWrap(order.plain))
-            .setAuthor("update from " + order.asker)
+            .setUpdate(UnsafeByteOperations.unsafeWrap(updateRequest.withoutTsig))
+            .setAuthor("update from " + updateRequest.requester)
             .addZonesAllowed(update.zone().toString())
             .setLive(true)
             .build();
@@ -140,13 +140,13 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
         yield new Result(Rcode.NOERROR, committed.zones().isEmpty() ? NOTHING_CHANGED : "");
       }
       case EditOutcome.Rejected(var refused) ->
-          new Result(rcode(refused), isOfSigned(refused, update, group) ? SIGNED : text(refused));
+          new Result(rcode(refused), isPresignedZoneRefusal(refused, update, group) ? SIGNED : text(refused));
       case EditOutcome.NotLeader _ -> new Result(Rcode.SERVFAIL, "no node leads now");
-      case EditOutcome.Unknown(var why) -> new Result(Rcode.SERVFAIL, why);
+      case EditOutcome.Unknown(var reason) -> new Result(Rcode.SERVFAIL, reason);
     };
   }
 
-  private static boolean isOfSigned(Refused refused, UpdateMessage update, GroupContext group) {
+  private static boolean isPresignedZoneRefusal(Refused refused, UpdateMessage update, GroupContext group) {
     return refused.getKind() == Refused.Kind.INVALID
         && group.store().types(update.zone(), update.zone()).contains(RrType.RRSIG);
   }
@@ -156,21 +156,21 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
     var names = update.operations().stream().map(EditOperation::owner).distinct().toList();
     var text =
         names.stream()
-            .limit(NAMES_SHOWN)
+            .limit(COMMENT_NAMES_MAX)
             .map(DomainName::toString)
             .collect(Collectors.joining(", "));
-    int others = names.size() - NAMES_SHOWN;
-    return (text.length() > COMMENT_SHOWN ? text.substring(0, COMMENT_SHOWN) + "…" : text)
+    int others = names.size() - COMMENT_NAMES_MAX;
+    return (text.length() > COMMENT_CHARS_MAX ? text.substring(0, COMMENT_CHARS_MAX) + "…" : text)
         + (others > 0 ? " and " + others + " others" : "");
   }
 
   /// The same message is the same request, at whatever node it comes. One that is signed has a time
   /// in it; of others the client's port tells whether it has merely been sent again.
-  private static ByteString id(Order order) {
+  private static ByteString requestId(UpdateRequest updateRequest) {
     try {
       var digest = MessageDigest.getInstance("SHA-256");
-      if (order.asker.key().isEmpty()) {
-        var client = order.client;
+      if (updateRequest.requester.key().isEmpty()) {
+        var client = updateRequest.client;
         digest.update(
             ByteBuffer.allocate(20)
                 .putLong(client.high())
@@ -178,7 +178,7 @@ public record UpdateDesk(Supplier<Settings> settings, IntFunction<Optional<Group
                 .putInt(client.port())
                 .array());
       }
-      return ByteString.copyFrom(digest.digest(order.asReceived), 0, EditRequest.REQUEST_ID_BYTES);
+      return ByteString.copyFrom(digest.digest(updateRequest.asReceived), 0, EditRequest.REQUEST_ID_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

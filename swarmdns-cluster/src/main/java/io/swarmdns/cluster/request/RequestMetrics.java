@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counts what became of requests. Thread-safe.
-public final class RequestCounts implements MetricSource {
+public final class RequestMetrics implements MetricSource {
   enum Outcome {
-    WHOLE_ZONE("whole_zone"),
-    DIFFERENCES("differences"),
-    SERIAL("serial"),
+    AXFR("whole_zone"),
+    IXFR("differences"),
+    SOA_ONLY("serial"),
     /// The client left before the end.
-    CUT_OFF("cut_off"),
+    ABORTED("cut_off"),
     REFUSED("refused"),
     UPDATED("updated"),
     /// The update's client wanted the zone to be otherwise first, or somebody else failed.
-    NOT_UPDATED("not_updated"),
+    UPDATE_FAILED("not_updated"),
     /// An update went on to the zone's primary.
     FORWARDED("forwarded"),
     /// Too many were under way.
@@ -42,36 +42,36 @@ public final class RequestCounts implements MetricSource {
   private final Map<Outcome, LongAdder> counts =
       Collections.synchronizedMap(new EnumMap<>(Outcome.class));
 
-  void sent(XfrResult answer) {
+  void countTransfer(XfrResult answer) {
     add(
         answer.complete()
             ? switch (answer.kind()) {
-              case AXFR -> Outcome.WHOLE_ZONE;
-              case IXFR -> Outcome.DIFFERENCES;
-              case SOA_ONLY -> Outcome.SERIAL;
+              case AXFR -> Outcome.AXFR;
+              case IXFR -> Outcome.IXFR;
+              case SOA_ONLY -> Outcome.SOA_ONLY;
             }
-            : Outcome.CUT_OFF);
+            : Outcome.ABORTED);
   }
 
-  void refused() {
+  void countRefused() {
     add(Outcome.REFUSED);
   }
 
   /// @param rcode of an update's answer
-  void updated(int rcode) {
+  void countUpdate(int rcode) {
     add(
         switch (rcode) {
           case Rcode.NOERROR -> Outcome.UPDATED;
           case Rcode.REFUSED, Rcode.NOTAUTH -> Outcome.REFUSED;
-          default -> Outcome.NOT_UPDATED;
+          default -> Outcome.UPDATE_FAILED;
         });
   }
 
-  void forwarded() {
+  void countForwarded() {
     add(Outcome.FORWARDED);
   }
 
-  void overloaded() {
+  void countOverloaded() {
     add(Outcome.OVERLOADED);
   }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Rcode;
 
-class UpdateDeskTest {
+class UpdateHandlerTest {
   @Test
   void anUpdateOfAZoneWhoseHoldersAreUnreachableFailsTemporarily() {
     var store = new ZoneStore(new NameHash(5), ZoneValidator.NONE);
@@ -33,7 +33,7 @@ class UpdateDeskTest {
             .setFormat(FeatureLevel.FIRST)
             .setSettings(SettingsChange.newBuilder().addSet(placed));
     state.apply(1, 0, entry.build().toByteArray());
-    var updates = new UpdateDesk(state::settings, _ -> Optional.empty());
+    var updates = new UpdateHandler(state::settings, _ -> Optional.empty());
     assertEquals(Rcode.SERVFAIL, updates.notHeld(DomainName.parse("placed.example.")).rcode());
     assertEquals(Rcode.NOTAUTH, updates.notHeld(DomainName.parse("other.example.")).rcode());
   }

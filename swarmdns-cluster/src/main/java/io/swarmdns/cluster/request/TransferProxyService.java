@@ -15,46 +15,46 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /// Asks a primary for a leader that cannot reach it, and passes on what it sends.
-public final class DetourService extends PrimaryDetourGrpc.PrimaryDetourImplBase {
-  private static final int PIECE_BYTES = 64 << 10;
+public final class TransferProxyService extends PrimaryDetourGrpc.PrimaryDetourImplBase {
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private final Supplier<Settings> settings;
-  private final DnsClient line;
+  private final DnsClient client;
 
-  public DetourService(Supplier<Settings> settings, DnsClient line) {
+  public TransferProxyService(Supplier<Settings> settings, DnsClient client) {
     this.settings = settings;
-    this.line = line;
+    this.client = client;
   }
 
   @Override
   public void ask(DetourQuestion question, StreamObserver<DetourBytes> observer) {
-    var outlet = new Outlet<>(observer);
+    var responses = new Outlet<>(observer);
     // Primaries may trust this node's address, which is not lent to witnesses and backup nodes.
     if (Caller.currentNode()
         .filter(node -> !NodePermissions.isRestricted(settings.get(), node.name()))
         .isEmpty()) {
-      outlet.fail(Status.PERMISSION_DENIED.withDescription("this is for primary nodes"));
+      responses.fail(Status.PERMISSION_DENIED.withDescription("this is for primary nodes"));
       return;
     }
-    Thread.ofVirtual().name("detour").start(() -> passOn(question, outlet));
+    Thread.ofVirtual().name("detour").start(() -> proxy(question, responses));
   }
 
-  private void passOn(DetourQuestion question, Outlet<DetourBytes> outlet) {
-    try (var answer = line.send(question)) {
-      outlet.whenGone(answer::close);
-      int waitMillis = Math.toIntExact(line.limits().responseTimeout().toMillis());
-      byte[] piece = new byte[PIECE_BYTES];
+  private void proxy(DetourQuestion question, Outlet<DetourBytes> responses) {
+    try (var answer = client.send(question)) {
+      responses.whenGone(answer::close);
+      int waitMillis = Math.toIntExact(client.limits().responseTimeout().toMillis());
+      byte[] piece = new byte[CHUNK_BYTES];
       int count;
       while ((count = answer.read(piece, 0, piece.length, waitMillis)) >= 0) {
-        outlet.sendPatiently(
+        responses.sendPatiently(
             DetourBytes.newBuilder().setBytes(ByteString.copyFrom(piece, 0, count)).build());
       }
-      outlet.end();
+      responses.end();
     } catch (IOException | RuntimeException e) {
-      outlet.fail(Status.UNAVAILABLE.withDescription(e.getMessage()));
+      responses.fail(Status.UNAVAILABLE.withDescription(e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      outlet.fail(Status.CANCELLED);
+      responses.fail(Status.CANCELLED);
     }
   }
 }

@@ -4,7 +4,7 @@ import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.transport.core.Exchange;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.system.RateLimitedLogger;
-import io.swarmdns.cluster.request.RequestDesk.End;
+import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.answer.Batch.Transport;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -12,30 +12,30 @@ import org.slf4j.LoggerFactory;
 
 /// Takes requests from the event loops: each is answered by a virtual thread, here or by a node
 /// that holds the zone. Queries that only need relaying go on as they are.
-public final class Requests implements Relay {
+public final class RequestDispatcher implements Relay {
   /// Requests that are answered at a time. A transfer takes some hundred kilobytes.
-  private static final int AT_ONCE_MAX = 400;
+  private static final int CONCURRENT_MAX = 400;
 
   private static final RateLimitedLogger LOG =
-      new RateLimitedLogger(LoggerFactory.getLogger(Requests.class));
+      new RateLimitedLogger(LoggerFactory.getLogger(RequestDispatcher.class));
 
   private final Relay queries;
-  private final Semaphore room = new Semaphore(AT_ONCE_MAX);
-  private volatile @Nullable Desks desks;
+  private final Semaphore permits = new Semaphore(CONCURRENT_MAX);
+  private volatile @Nullable Handlers handlers;
 
   /// Who answers.
   ///
-  /// @param others nodes that hold what this one does not
-  public record Desks(RequestDesk here, OtherDesks others) {}
+  /// @param forwarder nodes that hold what this one does not
+  public record Handlers(DnsRequestHandler local, RequestForwarder forwarder) {}
 
   /// @param queries takes plain queries that only other nodes can answer
-  public Requests(Relay queries) {
+  public RequestDispatcher(Relay queries) {
     this.queries = queries;
   }
 
   /// From now on requests are taken.
-  public void open(Desks now) {
-    desks = now;
+  public void open(Handlers now) {
+    handlers = now;
   }
 
   @Override
@@ -44,7 +44,7 @@ public final class Requests implements Relay {
   }
 
   @Override
-  public int roomForUnproven() {
+  public int unverifiedCapacity() {
     return queries.roomForUnproven();
   }
 
@@ -54,16 +54,16 @@ public final class Requests implements Relay {
   }
 
   @Override
-  public boolean takesRequests() {
-    return desks != null;
+  public boolean acceptsRequests() {
+    return handlers != null;
   }
 
   @Override
-  public void request(Exchange exchange) {
-    var now = desks;
-    if (now == null || !room.tryAcquire()) {
+  public void handleRequest(Exchange exchange) {
+    var now = handlers;
+    if (now == null || !permits.tryAcquire()) {
       if (now != null) {
-        now.here().counts().overloaded();
+        now.local().metrics().countOverloaded();
       }
       exchange.failed();
       return;
@@ -72,20 +72,20 @@ public final class Requests implements Relay {
         .name("request")
         .start(() -> {
           try {
-            answer(now, exchange);
+            dispatch(now, exchange);
           } finally {
-            room.release();
+            permits.release();
           }
         });
   }
 
-  private static void answer(Desks desks, Exchange exchange) {
+  private static void dispatch(Handlers handlers, Exchange exchange) {
     try {
       if (exchange.client().transport() == Transport.UDP) {
-        var only = new OnlyAnswer();
-        end(exchange, answer(desks, exchange, only), only);
+        var only = new SingleMessageSink();
+        complete(exchange, dispatch(handlers, exchange, only), only);
       } else {
-        end(exchange, answer(desks, exchange, exchange::send), null);
+        complete(exchange, dispatch(handlers, exchange, exchange::send), null);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -96,19 +96,19 @@ public final class Requests implements Relay {
     }
   }
 
-  private static End answer(Desks desks, Exchange exchange, XfrSink sink)
+  private static Outcome dispatch(Handlers handlers, Exchange exchange, XfrSink sink)
       throws InterruptedException {
     byte[] query = exchange.query();
-    for (var node : desks.others().better(query)) {
-      var end = OtherDesks.ask(node, query, exchange.client(), sink);
+    for (var node : handlers.forwarder().targets(query)) {
+      var end = RequestForwarder.forward(node, query, exchange.client(), sink);
       if (end.isPresent()) {
         return end.get();
       }
     }
-    return desks.here().answer(query, exchange.client(), sink);
+    return handlers.local().handle(query, exchange.client(), sink);
   }
 
-  private static void end(Exchange exchange, End end, @Nullable OnlyAnswer only) {
+  private static void complete(Exchange exchange, Outcome end, @Nullable SingleMessageSink only) {
     switch (end) {
       case FAILED -> exchange.failed();
       case UNANSWERED -> exchange.unanswered();
@@ -123,7 +123,7 @@ public final class Requests implements Relay {
   }
 
   /// The one message that leaves by UDP.
-  private static final class OnlyAnswer implements XfrSink {
+  private static final class SingleMessageSink implements XfrSink {
     private byte[] message = new byte[0];
 
     @Override

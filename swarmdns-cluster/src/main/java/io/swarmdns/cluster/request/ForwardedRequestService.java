@@ -12,30 +12,30 @@ import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.gossip.channel.Outlet;
 import io.swarmdns.transport.core.Client;
-import io.swarmdns.cluster.request.RequestDesk.End;
+import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.answer.Batch.Transport;
 import java.util.function.Supplier;
 
 /// Answers requests of other nodes' clients.
-public final class RequestService extends RequestsGrpc.RequestsImplBase {
+public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase {
   private final Supplier<Settings> settings;
-  private final Supplier<RequestDesk> desk;
+  private final Supplier<DnsRequestHandler> handler;
 
-  public RequestService(Supplier<Settings> settings, Supplier<RequestDesk> desk) {
+  public ForwardedRequestService(Supplier<Settings> settings, Supplier<DnsRequestHandler> handler) {
     this.settings = settings;
-    this.desk = desk;
+    this.handler = handler;
   }
 
   @Override
   public void answer(RelayedQuery query, StreamObserver<RequestAnswer> observer) {
-    var outlet = new Outlet<>(observer);
+    var responses = new Outlet<>(observer);
     var node = Caller.currentNode().map(CertifiedSubject::name).orElse("");
     if (node.isEmpty()) {
-      outlet.fail(Status.PERMISSION_DENIED.withDescription("only nodes bring requests"));
+      responses.fail(Status.PERMISSION_DENIED.withDescription("only nodes bring requests"));
       return;
     }
     var client = client(query, node);
-    Thread.ofVirtual().name("request of " + node).start(() -> answer(query, client, outlet));
+    Thread.ofVirtual().name("request of " + node).start(() -> answer(query, client, responses));
   }
 
   /// Whoever is root at a backup node could name any client, and so get any zone: only signatures
@@ -49,30 +49,30 @@ public final class RequestService extends RequestsGrpc.RequestsImplBase {
         query.getClientPort());
   }
 
-  private void answer(RelayedQuery query, Client client, Outlet<RequestAnswer> outlet) {
+  private void answer(RelayedQuery query, Client client, Outlet<RequestAnswer> responses) {
     try {
       var end =
-          desk.get()
-              .answer(
+          handler.get()
+              .handle(
                   query.getMessage().toByteArray(),
                   client,
                   message -> {
-                    outlet.sendPatiently(
+                    responses.sendPatiently(
                         RequestAnswer.newBuilder()
                             .setMessage(UnsafeByteOperations.unsafeWrap(message))
                             .build());
                     return true;
                   });
-      if (end == End.FAILED) {
-        outlet.fail(Status.UNAVAILABLE);
+      if (end == Outcome.FAILED) {
+        responses.fail(Status.UNAVAILABLE);
       } else {
-        outlet.end();
+        responses.end();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      outlet.fail(Status.CANCELLED);
+      responses.fail(Status.CANCELLED);
     } catch (RuntimeException e) {
-      outlet.fail(Status.fromThrowable(e));
+      responses.fail(Status.fromThrowable(e));
     }
   }
 }

@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
 /// Blocks.
 ///
 /// @param settings the swarm's
-/// @param here knows the rights
-public record ForwardDesk(
-    Supplier<Settings> settings, UpdateDesk here, UpdateForwarder way, RequestCounts counts) {
-  private static final Logger LOG = LoggerFactory.getLogger(ForwardDesk.class);
+/// @param local knows the rights
+public record UpdateForwardHandler(
+    Supplier<Settings> settings, UpdateHandler local, UpdateForwarder forwarder, RequestMetrics metrics) {
+  private static final Logger LOG = LoggerFactory.getLogger(UpdateForwardHandler.class);
 
   /// @param message as it came
   /// @return what the client gets; empty when the message is not for another server
-  Optional<byte[]> answer(byte[] message, Received received, Client client) {
-    var request = Request.isUpdate(message) ? Request.of(message) : Optional.<Request>empty();
+  Optional<byte[]> forward(byte[] message, Received received, Client client) {
+    var request = DnsRequest.isUpdate(message) ? DnsRequest.parse(message) : Optional.<DnsRequest>empty();
     var source = request.flatMap(it -> settings.get().primarySource(it.name()));
     if (source.isEmpty()) {
       return Optional.empty();
@@ -36,20 +36,20 @@ public record ForwardDesk(
         received instanceof Received.Signed signed
             ? Optional.of(signed.key().name())
             : Optional.<DomainName>empty();
-    var asker = new Requester(client.address(), key);
+    var requester = new Requester(client.address(), key);
     try {
-      here.checkRights(UpdateMessage.of(message), asker);
+      local.checkAcl(UpdateMessage.of(message), requester);
     } catch (UpdateRefused e) {
       return Optional.empty(); // it is refused like any other
     }
-    var answer = way.forward(source.get(), message);
-    counts.forwarded();
+    var answer = forwarder.forward(source.get(), message);
+    metrics.countForwarded();
     LOG.info(
         "update of zone {} from {} handed on to its primary {}: {}",
         request.get().name(),
-        asker,
+        requester,
         source.get().getAddresses(0),
         answer.map(it -> "response code " + (it[3] & 0xf)).orElse("no answer"));
-    return Optional.of(answer.orElseGet(() -> request.get().answer(Rcode.SERVFAIL)));
+    return Optional.of(answer.orElseGet(() -> request.get().response(Rcode.SERVFAIL)));
   }
 }

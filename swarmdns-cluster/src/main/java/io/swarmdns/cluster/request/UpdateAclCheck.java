@@ -16,31 +16,31 @@ import java.util.function.Function;
 /// Whether somebody may make an update: each of its steps must be granted.
 ///
 /// @param typesAt the types of the records that a name has
-record UpdateRights(Settings settings, Function<DomainName, List<Integer>> typesAt) {
+record UpdateAclCheck(Settings settings, Function<DomainName, List<Integer>> typesAt) {
   /// @throws UpdateRefused with the first that is not
-  void check(UpdateMessage update, Requester asker) throws UpdateRefused {
-    var rights = new Acl(settings);
+  void check(UpdateMessage update, Requester requester) throws UpdateRefused {
+    var acl = new Acl(settings);
     var zone = update.zone();
     for (var step : update.operations()) {
-      check(decide(rights, zone, asker, step));
+      check(decide(acl, zone, requester, step));
     }
     if (update.operations().isEmpty()) {
       // Prerequisites alone ask what there is, at any name.
-      check(rights.decideUpdate(zone, asker, zone, RrType.ANY));
+      check(acl.decideUpdate(zone, requester, zone, RrType.ANY));
     }
   }
 
-  private Decision decide(Acl rights, DomainName zone, Requester asker, EditOperation step) {
+  private Decision decide(Acl acl, DomainName zone, Requester requester, EditOperation step) {
     var owner = step.owner();
     return switch (step) {
-      case EditOperation.SetRRset set -> rights.decideUpdate(zone, asker, owner, set.type());
-      case EditOperation.AddRecords add -> rights.decideUpdate(zone, asker, owner, add.type());
+      case EditOperation.SetRRset set -> acl.decideUpdate(zone, requester, owner, set.type());
+      case EditOperation.AddRecords add -> acl.decideUpdate(zone, requester, owner, add.type());
       case EditOperation.RemoveRecords remove ->
-          rights.decideUpdate(zone, asker, owner, remove.type());
+          acl.decideUpdate(zone, requester, owner, remove.type());
       case EditOperation.DeleteRRset delete ->
-          rights.decideUpdate(zone, asker, owner, delete.type());
+          acl.decideUpdate(zone, requester, owner, delete.type());
       case EditOperation.DeleteName _ ->
-          rights.decideDeletion(zone, asker, owner, typesAt.apply(owner));
+          acl.decideDeletion(zone, requester, owner, typesAt.apply(owner));
     };
   }
 

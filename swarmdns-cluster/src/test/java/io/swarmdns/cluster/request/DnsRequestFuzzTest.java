@@ -24,7 +24,7 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /// Whatever servers ask for is read or refused, and the answer fits the question.
-final class RequestFuzzTest {
+final class DnsRequestFuzzTest {
   private static final int HEADER_BYTES = 12;
   private static final int MESSAGE_BYTES_MAX = 65_535;
 
@@ -35,56 +35,56 @@ final class RequestFuzzTest {
     var changes = Message.newQuery(Record.newRecord(zone, Type.IXFR, DClass.IN));
     changes.addRecord(soa, Section.AUTHORITY);
     changes.addRecord(new OPTRecord(1400, 0, 0), Section.ADDITIONAL);
-    var news = Message.newQuery(Record.newRecord(zone, Type.SOA, DClass.IN));
-    news.getHeader().setOpcode(Opcode.NOTIFY);
-    news.addRecord(soa, Section.ANSWER);
+    var notify = Message.newQuery(Record.newRecord(zone, Type.SOA, DClass.IN));
+    notify.getHeader().setOpcode(Opcode.NOTIFY);
+    notify.addRecord(soa, Section.ANSWER);
     var update = new Update(zone);
     update.add(soa);
     update.addRecord(new OPTRecord(1400, 0, 0), Section.ADDITIONAL);
-    return Stream.of(whole, changes, news, update).map(Message::toWire);
+    return Stream.of(whole, changes, notify, update).map(Message::toWire);
   }
 
   @MethodSource("requests")
   @FuzzTest
-  void anyBytesAreReadOrRefused(byte[] bytes) throws IOException {
+  void anyBytesAreParsedOrRejected(byte[] bytes) throws IOException {
     byte[] message = Arrays.copyOf(bytes, Math.min(bytes.length, MESSAGE_BYTES_MAX));
-    var read = Request.of(message);
+    var read = DnsRequest.parse(message);
     if (read.isEmpty()) {
       return;
     }
     var request = read.get();
-    var answer = new Message(request.answer(Rcode.REFUSED));
+    var answer = new Message(request.response(Rcode.REFUSED));
     assertEquals((message[0] & 0xff) << 8 | message[1] & 0xff, answer.getHeader().getID());
     assertEquals(Rcode.REFUSED, answer.getRcode());
     assertArrayEquals(request.name().wire(), answer.getQuestion().getName().toWireCanonical());
-    assertEquals(request.payload().isPresent(), answer.getOPT() != null);
-    assertTrue(request.fitted(new byte[MESSAGE_BYTES_MAX], 1).length < MESSAGE_BYTES_MAX);
+    assertEquals(request.udpPayloadSize().isPresent(), answer.getOPT() != null);
+    assertTrue(request.truncateToFit(new byte[MESSAGE_BYTES_MAX], 1).length < MESSAGE_BYTES_MAX);
 
-    var again = Request.of(written(request)).orElseThrow();
-    assertEquals(request.kind(), again.kind());
+    var again = DnsRequest.parse(serialize(request)).orElseThrow();
+    assertEquals(request.requestType(), again.requestType());
     assertEquals(request.name(), again.name());
     assertEquals(request.serial(), again.serial());
-    assertEquals(request.payload(), again.payload());
+    assertEquals(request.udpPayloadSize(), again.udpPayloadSize());
   }
 
   /// The same request in the fewest bytes.
-  private static byte[] written(Request request) {
+  private static byte[] serialize(DnsRequest request) {
     byte[] name = request.name().wire();
     boolean hasSerial = request.serial().isPresent();
-    boolean isNews = request.kind() == Request.Kind.NEWS;
+    boolean isNews = request.requestType() == DnsRequest.RequestType.NOTIFY;
     var out = ByteBuffer.allocate(HEADER_BYTES + name.length + 4 + 33 + 11);
-    out.putShort((short) 1).putShort((short) (opcode(request.kind()) << 11)).putShort((short) 1);
+    out.putShort((short) 1).putShort((short) (opcode(request.requestType()) << 11)).putShort((short) 1);
     out.putShort((short) (hasSerial && isNews ? 1 : 0));
     out.putShort((short) (hasSerial && !isNews ? 1 : 0));
-    out.putShort((short) (request.payload().isPresent() ? 1 : 0));
-    out.put(name).putShort((short) type(request.kind())).putShort((short) 1);
+    out.putShort((short) (request.udpPayloadSize().isPresent() ? 1 : 0));
+    out.put(name).putShort((short) type(request.requestType())).putShort((short) 1);
     if (hasSerial) {
       out.put((byte) 0).putShort((short) RrType.SOA).putShort((short) 1).putInt(0);
       out.putShort((short) 22).putShort((short) 0).putInt(request.serial().getAsInt());
       out.put(new byte[16]);
     }
     request
-        .payload()
+        .udpPayloadSize()
         .ifPresent(payload ->
             out.put((byte) 0)
                 .putShort((short) RrType.OPT)
@@ -93,19 +93,19 @@ final class RequestFuzzTest {
     return Arrays.copyOf(out.array(), out.position());
   }
 
-  private static int opcode(Request.Kind kind) {
+  private static int opcode(DnsRequest.RequestType kind) {
     return switch (kind) {
-      case NEWS -> Opcode.NOTIFY;
+      case NOTIFY -> Opcode.NOTIFY;
       case UPDATE -> Opcode.UPDATE;
-      case ZONE, CHANGES, QUESTION -> Opcode.QUERY;
+      case AXFR, IXFR, QUERY -> Opcode.QUERY;
     };
   }
 
-  private static int type(Request.Kind kind) {
+  private static int type(DnsRequest.RequestType kind) {
     return switch (kind) {
-      case ZONE -> RrType.AXFR;
-      case CHANGES -> RrType.IXFR;
-      case NEWS, UPDATE, QUESTION -> RrType.SOA;
+      case AXFR -> RrType.AXFR;
+      case IXFR -> RrType.IXFR;
+      case NOTIFY, UPDATE, QUERY -> RrType.SOA;
     };
   }
 }

@@ -21,7 +21,7 @@ import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-class RequestTest {
+class DnsRequestTest {
   private static final Name ZONE = Name.fromConstantString("example.org.");
   private static final Record SOA =
       new SOARecord(ZONE, DClass.IN, 60, ZONE, ZONE, 4_000_000_000L, 1, 2, 3, 4);
@@ -30,54 +30,54 @@ class RequestTest {
     return Message.newQuery(Record.newRecord(ZONE, type, DClass.IN));
   }
 
-  private static Request read(Message query) {
-    return Request.of(query.toWire()).orElseThrow();
+  private static DnsRequest read(Message query) {
+    return DnsRequest.parse(query.toWire()).orElseThrow();
   }
 
   @Test
-  void whatIsAskedForIsRead() {
-    assertEquals(Request.Kind.ZONE, read(query(Type.AXFR)).kind());
-    assertEquals(Request.Kind.QUESTION, read(query(Type.SOA)).kind());
+  void theRequestTypeAndSerialAreParsed() {
+    assertEquals(DnsRequest.RequestType.AXFR, read(query(Type.AXFR)).requestType());
+    assertEquals(DnsRequest.RequestType.QUERY, read(query(Type.SOA)).requestType());
     var changes = query(Type.IXFR);
     changes.addRecord(SOA, Section.AUTHORITY);
-    assertEquals(Request.Kind.CHANGES, read(changes).kind());
+    assertEquals(DnsRequest.RequestType.IXFR, read(changes).requestType());
     assertEquals(OptionalInt.of((int) 4_000_000_000L), read(changes).serial());
-    var news = query(Type.SOA);
-    news.getHeader().setOpcode(Opcode.NOTIFY);
-    news.addRecord(SOA, Section.ANSWER);
-    assertEquals(Request.Kind.NEWS, read(news).kind());
-    assertEquals(OptionalInt.of((int) 4_000_000_000L), read(news).serial());
+    var notify = query(Type.SOA);
+    notify.getHeader().setOpcode(Opcode.NOTIFY);
+    notify.addRecord(SOA, Section.ANSWER);
+    assertEquals(DnsRequest.RequestType.NOTIFY, read(notify).requestType());
+    assertEquals(OptionalInt.of((int) 4_000_000_000L), read(notify).serial());
   }
 
   @Test
-  void anAnswerHasTheQuestionAndEdnsIfTheQueryHad() throws IOException {
+  void aResponseEchoesTheQuestionAndEdns() throws IOException {
     var query = query(Type.AXFR);
-    var plain = new Message(read(query).answer(Rcode.REFUSED));
+    var plain = new Message(read(query).response(Rcode.REFUSED));
     assertEquals(query.getHeader().getID(), plain.getHeader().getID());
     assertEquals(query.getQuestion(), plain.getQuestion());
     assertEquals(Rcode.REFUSED, plain.getRcode());
     assertTrue(plain.getHeader().getFlag(Flags.QR) && !plain.getHeader().getFlag(Flags.AA));
 
     query.addRecord(new org.xbill.DNS.OPTRecord(1400, 0, 0), Section.ADDITIONAL);
-    assertEquals(OptionalInt.of(1400), read(query).payload());
-    assertNotNull(new Message(read(query).answer(Rcode.NOTAUTH)).getOPT());
+    assertEquals(OptionalInt.of(1400), read(query).udpPayloadSize());
+    assertNotNull(new Message(read(query).response(Rcode.NOTAUTH)).getOPT());
   }
 
   @Test
-  void whoeverCannotTakeASignedAnswerByUdpIsToComeByTcp() throws IOException {
+  void aSignedResponseTooLargeForUdpIsTruncated() throws IOException {
     byte[] answer = new byte[500];
-    assertArrayEquals(answer, read(query(Type.SOA)).fitted(answer, 12));
-    var truncated = new Message(read(query(Type.SOA)).fitted(answer, 13));
+    assertArrayEquals(answer, read(query(Type.SOA)).truncateToFit(answer, 12));
+    var truncated = new Message(read(query(Type.SOA)).truncateToFit(answer, 13));
     assertTrue(truncated.getHeader().getFlag(Flags.TC));
   }
 
   @Test
-  void damagedMessagesAreReadOrRefused() {
+  void damagedMessagesAreParsedOrRejected() {
     var query = query(Type.IXFR);
     query.addRecord(SOA, Section.AUTHORITY);
     byte[] whole = query.toWire();
     for (int length = 0; length < whole.length; length++) {
-      assertTrue(Request.of(Arrays.copyOf(whole, length)).isEmpty(), "cut to " + length);
+      assertTrue(DnsRequest.parse(Arrays.copyOf(whole, length)).isEmpty(), "cut to " + length);
     }
     var random = new SplittableRandom(7);
     for (int i = 0; i < 20_000; i++) {
@@ -85,7 +85,7 @@ class RequestTest {
       for (int bytes = random.nextInt(1, 4); bytes > 0; bytes--) {
         damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
       }
-      Request.of(damaged).ifPresent(read -> assertTrue(read.answer(Rcode.REFUSED).length >= 12));
+      DnsRequest.parse(damaged).ifPresent(read -> assertTrue(read.response(Rcode.REFUSED).length >= 12));
     }
   }
 }

@@ -10,7 +10,7 @@ import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.transport.core.Client;
-import io.swarmdns.cluster.request.RequestDesk.End;
+import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
@@ -23,22 +23,22 @@ import java.util.stream.Stream;
 /// Brings requests to nodes that hold what this one does not.
 ///
 /// @param zones that this node knows of
-/// @param holders the other living nodes that hold a placement group, the best first
-public record OtherDesks(ServedZones zones, IntFunction<List<Channel>> holders) {
+/// @param remoteGroups the other living nodes that hold a placement group, the best first
+public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> remoteGroups) {
 
   /// The nodes that can answer a request better than this one; none when this one is as good.
-  List<Channel> better(byte[] message) {
-    return Request.of(message)
-        .flatMap(request -> closest(request.name()))
+  List<Channel> targets(byte[] message) {
+    return DnsRequest.parse(message)
+        .flatMap(request -> enclosingZone(request.name()))
         .filter(zone ->
             zone.held() == null
                 || zones.freshness() != Freshness.CURRENT
                 || zones.outdated().affects(zone.group()))
-        .map(zone -> holders.apply(zone.group()))
+        .map(zone -> remoteGroups.apply(zone.group()))
         .orElse(List.of());
   }
 
-  private Optional<Zone> closest(DomainName name) {
+  private Optional<Zone> enclosingZone(DomainName name) {
     var table = zones.current();
     return name.upwards().flatMap(zone -> Stream.ofNullable(table.get(zone))).findFirst();
   }
@@ -46,7 +46,7 @@ public record OtherDesks(ServedZones zones, IntFunction<List<Channel>> holders) 
   /// Has a node answer. Blocks.
   ///
   /// @return empty when it has not said anything, and another one can be asked
-  static Optional<End> ask(Channel node, byte[] message, Client client, XfrSink sink)
+  static Optional<Outcome> forward(Channel node, byte[] message, Client client, XfrSink sink)
       throws InterruptedException {
     var query =
         RelayedQuery.newBuilder()
@@ -69,9 +69,9 @@ public record OtherDesks(ServedZones zones, IntFunction<List<Channel>> holders) 
           break;
         }
       }
-      return Optional.of(answered ? End.ANSWERED : End.UNANSWERED);
+      return Optional.of(answered ? Outcome.ANSWERED : Outcome.UNANSWERED);
     } catch (StatusRuntimeException e) {
-      return answered ? Optional.of(End.FAILED) : Optional.empty();
+      return answered ? Optional.of(Outcome.FAILED) : Optional.empty();
     } finally {
       call.detach(outside);
       call.cancel(null);
