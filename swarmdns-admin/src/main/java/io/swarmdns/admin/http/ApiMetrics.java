@@ -3,7 +3,7 @@ package io.swarmdns.admin.http;
 import io.swarmdns.transport.http.WebServer;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -33,7 +33,7 @@ public final class ApiMetrics implements MetricSource {
   }
 
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     counts.forEach((outcome, count) ->
         samples.add(Metric.HTTP_REQUESTS, count.sum(), outcome.service(), outcome.status() + "xx"));
   }

@@ -5,9 +5,9 @@ import io.swarmdns.authority.edit.StallDetector;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.cluster.status.Outlook;
-import io.swarmdns.cluster.status.SwarmSummary;
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.ClusterSummary;
+import io.swarmdns.cluster.status.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// What a node knows of its swarm that people should hear of in time. Thread-safe.
 public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
   /// Empty on a node that is alone.
-  public Optional<Outlook.OfSwarm> snapshot() {
+  public Optional<HealthSnapshot.Cluster> snapshot() {
     if (context.options().isStandalone()) {
       return Optional.empty();
     }
@@ -30,19 +30,19 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
     var heard =
         settings.nodes().keySet().stream()
             .sorted()
-            .limit(SwarmSummary.NODES_MAX)
+            .limit(ClusterSummary.NODES_MAX)
             .collect(Collectors.toMap(node -> node, context.peers()::isAlive));
     return Optional.of(
-        new Outlook.OfSwarm(
+        new HealthSnapshot.Cluster(
             heard, clocks.last().ahead(), settings.wantedVoters(), leaderless(settings)));
   }
 
-  private List<Outlook.LeaderlessGroup> leaderless(Settings settings) {
-    var groups = new ArrayList<Outlook.LeaderlessGroup>();
+  private List<HealthSnapshot.LeaderlessGroup> leaderless(Settings settings) {
+    var groups = new ArrayList<HealthSnapshot.LeaderlessGroup>();
     var log = context.log().status();
     if (!CatchUpTracker.hasLeaderContact(log)) {
       groups.add(
-          new Outlook.LeaderlessGroup(
+          new HealthSnapshot.LeaderlessGroup(
               0,
               String.join(",", PeerIds.voters(log)),
               Integer.toString(context.options().logPort(0))));
@@ -50,7 +50,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
     for (var quorum : GroupQuorum.all(settings, context.peers()::holder)) {
       if (quorum.isLeaderless()) {
         groups.add(
-            new Outlook.LeaderlessGroup(
+            new HealthSnapshot.LeaderlessGroup(
                 quorum.group(), String.join(",", quorum.voters()), quorum.ports()));
       }
     }
@@ -58,11 +58,11 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
   }
 
   /// One warning for each placement group whose editor at this node makes no progress.
-  public List<Trouble> stalledEditors() {
+  public List<NodeWarning> stalledEditors() {
     return localGroups()
         .filter(group -> group.editorStalled().getAsBoolean())
         .map(group ->
-            new Trouble(
+            new NodeWarning(
                 "editor " + group.number(),
                 "the editor of placement group "
                     + group.number()

@@ -40,7 +40,7 @@ import io.swarmdns.proto.SettingKey;
 import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.SwarmSummary;
+import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.system.Rounds;
 import io.swarmdns.zone.name.DomainName;
@@ -597,7 +597,7 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /// How this node is as a part of its swarm; empty before it has joined.
-  public Optional<SwarmSummary> summary() {
+  public Optional<ClusterSummary> summary() {
     return Optional.ofNullable(running)
         .map(now -> new ClusterSummaryCollector(now, rootGroup, name, files, trust, clock).collect());
   }

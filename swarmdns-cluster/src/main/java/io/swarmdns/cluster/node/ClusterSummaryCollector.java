@@ -5,7 +5,7 @@ import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.identity.SwarmTrust;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.cluster.status.SwarmSummary;
+import io.swarmdns.cluster.status.ClusterSummary;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
@@ -21,10 +21,10 @@ record ClusterSummaryCollector(
     ClusterFiles files,
     SwarmTrust trust,
     InstantSource clock) {
-  SwarmSummary collect() {
+  ClusterSummary collect() {
     var group = rootGroup.group();
     var log = group.status();
-    return new SwarmSummary(
+    return new ClusterSummary(
         name,
         log.leader().map(PeerIds::node).orElse(""),
         rootGroup.contact().silence().toSeconds(),
@@ -58,7 +58,7 @@ record ClusterSummaryCollector(
     long last = Math.max(atLeader, group.state().position().index());
     var lags = new TreeMap<String, Long>();
     for (var node : group.state().settings().nodes().keySet()) {
-      if (lags.size() < SwarmSummary.NODES_MAX) {
+      if (lags.size() < ClusterSummary.NODES_MAX) {
         lags.put(node, Math.max(0, last - Math.max(-1, group.board().index(node))));
       }
     }
@@ -72,13 +72,13 @@ record ClusterSummaryCollector(
             .count();
   }
 
-  private static SwarmSummary.Log health(LogHealth health) {
+  private static ClusterSummary.LogState health(LogHealth health) {
     return switch (health) {
-      case LogHealth.Ok _ -> SwarmSummary.Log.OK;
-      case LogHealth.Repaired _ -> SwarmSummary.Log.REPAIRED;
-      case LogHealth.NoRoom _ -> SwarmSummary.Log.LOW;
-      case LogHealth.Stopped _ -> SwarmSummary.Log.STOPPED;
-      case LogHealth.Removed _ -> SwarmSummary.Log.REMOVED;
+      case LogHealth.Ok _ -> ClusterSummary.LogState.OK;
+      case LogHealth.Repaired _ -> ClusterSummary.LogState.REPAIRED;
+      case LogHealth.NoRoom _ -> ClusterSummary.LogState.LOW;
+      case LogHealth.Stopped _ -> ClusterSummary.LogState.STOPPED;
+      case LogHealth.Removed _ -> ClusterSummary.LogState.REMOVED;
     };
   }
 

@@ -80,8 +80,8 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
   }
 
   /// What both ends have counted.
-  public RelayMetrics.Ends counters() {
-    return new RelayMetrics.Ends(outbound.counters(), service.counters(), outbound.trails());
+  public RelayMetrics.Counters counters() {
+    return new RelayMetrics.Counters(outbound.counters(), service.counters(), outbound.trails());
   }
 
   /// Takes no more queries of peers, and ends the streams that they come by.

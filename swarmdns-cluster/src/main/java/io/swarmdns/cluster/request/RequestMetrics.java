@@ -3,7 +3,7 @@ package io.swarmdns.cluster.request;
 import io.swarmdns.authority.xfrout.XfrResult;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.zone.name.Rcode;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -80,7 +80,7 @@ public final class RequestMetrics implements MetricSource {
   }
 
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     for (var outcome : Outcome.values()) {
       var count = counts.get(outcome);
       samples.add(Metric.REQUESTS, count == null ? 0 : count.sum(), outcome.label());

@@ -286,7 +286,7 @@ public enum Metric {
   }
 
   /// The name that is shown; a histogram's series add to it.
-  public String shownName() {
+  public String exposedName() {
     return switch (kind) {
       case COUNTER -> baseName + "_total";
       case INFO -> baseName + "_info";

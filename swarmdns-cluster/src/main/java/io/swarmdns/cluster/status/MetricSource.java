@@ -4,5 +4,5 @@ package io.swarmdns.cluster.status;
 @FunctionalInterface
 public interface MetricSource {
   /// Adds what it has now. Called by any thread, at each scrape; must not block.
-  void collect(Samples samples);
+  void collect(MetricSamples samples);
 }

@@ -11,25 +11,25 @@ import java.util.function.Supplier;
 /// Shows the queries between nodes, and the trails that they follow; nothing on a node that relays
 /// none.
 ///
-/// @param now both ends as they are
-public record RelayMetrics(Supplier<Optional<Ends>> now) implements MetricSource {
+/// @param counters both ends as they are
+public record RelayMetrics(Supplier<Optional<Counters>> counters) implements MetricSource {
   /// What both ends of relaying have counted.
   ///
   /// @param relayed this node's clients' queries
   /// @param hosted other nodes' clients' queries
-  /// @param trails to each peer
-  public record Ends(RelayCounters relayed, HostCounters hosted, List<PeerTrail> trails) {
-    public Ends {
-      trails = List.copyOf(trails);
+  /// @param pheromones to each peer
+  public record Counters(RelayCounters relayed, HostCounters hosted, List<PeerTrail> pheromones) {
+    public Counters {
+      pheromones = List.copyOf(pheromones);
     }
   }
 
   @Override
-  public void collect(Samples samples) {
-    now.get().ifPresent(ends -> collect(samples, ends));
+  public void collect(MetricSamples samples) {
+    counters.get().ifPresent(ends -> collect(samples, ends));
   }
 
-  private static void collect(Samples samples, Ends ends) {
+  private static void collect(MetricSamples samples, Counters ends) {
     var relayed = ends.relayed();
     samples.add(Metric.RELAY_QUERIES, relayed.answered().sum(), "answered");
     samples.add(Metric.RELAY_QUERIES, relayed.retried().sum(), "retried");
@@ -42,15 +42,15 @@ public record RelayMetrics(Supplier<Optional<Ends>> now) implements MetricSource
     samples.add(Metric.RELAY_HOSTED, hosted.notHere().sum(), "not_here");
     samples.add(Metric.RELAY_HOSTED, hosted.overloaded().sum(), "overloaded");
     samples.add(Metric.RELAY_HOSTED, hosted.failed().sum(), "failed");
-    for (var trail : ends.trails()) {
-      if (trail.connected()) {
-        samples.add(Metric.TRAIL_DELAY, (long) trail.expectedMicros(), trail.name());
+    for (var pheromone : ends.pheromones()) {
+      if (pheromone.connected()) {
+        samples.add(Metric.TRAIL_DELAY, (long) pheromone.expectedMicros(), pheromone.name());
         samples.addSeconds(
             Metric.TRAIL_DELAY_SECONDS,
-            Duration.ofNanos((long) (trail.expectedMicros() * 1e3)),
-            trail.name());
-        samples.add(Metric.TRAIL_OUTSTANDING, trail.outstanding(), trail.name());
-        samples.add(Metric.TRAIL_OPEN, trail.ejected() || trail.draining() ? 0 : 1, trail.name());
+            Duration.ofNanos((long) (pheromone.expectedMicros() * 1e3)),
+            pheromone.name());
+        samples.add(Metric.TRAIL_OUTSTANDING, pheromone.outstanding(), pheromone.name());
+        samples.add(Metric.TRAIL_OPEN, pheromone.ejected() || pheromone.draining() ? 0 : 1, pheromone.name());
       }
     }
   }

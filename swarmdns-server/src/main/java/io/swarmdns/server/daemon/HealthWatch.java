@@ -3,12 +3,12 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.cluster.backup.BackupScheduler;
-import io.swarmdns.cluster.status.Outlook;
+import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.server.warning.RecoveryTroubles;
 import io.swarmdns.server.warning.TrafficTroubles;
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.warning.TroubleBook;
 import io.swarmdns.server.warning.Troubles;
 import java.time.Duration;
@@ -67,8 +67,8 @@ final class HealthWatch implements AutoCloseable {
   }
 
   /// The most urgent first.
-  private List<Trouble> troubles(Instant now) {
-    var all = new ArrayList<Trouble>();
+  private List<NodeWarning> troubles(Instant now) {
+    var all = new ArrayList<NodeWarning>();
     var tasks = mode.tasks();
     view()
         .flatMap(swarm -> Troubles.ofLog(swarm.context().log().status().health()))
@@ -108,7 +108,7 @@ final class HealthWatch implements AutoCloseable {
     return all;
   }
 
-  private Optional<Trouble> heap() {
+  private Optional<NodeWarning> heap() {
     var jvm = Runtime.getRuntime();
     heapBytes[nextHeapLook] = jvm.totalMemory() - jvm.freeMemory();
     nextHeapLook = (nextHeapLook + 1) % HEAP_LOOKS;
@@ -116,7 +116,7 @@ final class HealthWatch implements AutoCloseable {
   }
 
   /// For metrics.
-  Outlook outlook() {
+  HealthSnapshot outlook() {
     var now = Instant.now();
     var certificates = new TreeMap<String, Duration>();
     certificateEnds().forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
@@ -127,7 +127,7 @@ final class HealthWatch implements AutoCloseable {
         .flatMap(zone -> zone.expiry().stream())
         .min(Comparator.naturalOrder())
         .ifPresent(end -> expiries.put("primary", Duration.between(now, end)));
-    return new Outlook(
+    return new HealthSnapshot(
         certificates,
         expiries,
         unconfirmed.size(),

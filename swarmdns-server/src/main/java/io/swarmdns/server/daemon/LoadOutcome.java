@@ -3,7 +3,7 @@ package io.swarmdns.server.daemon;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.SwarmReadiness;
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.warning.Troubles;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.zone.store.ZoneStore;
@@ -38,7 +38,7 @@ final class LoadOutcome {
     return new NodeStatus(state, store.current().size(), failedCount, failed, swarm);
   }
 
-  Optional<Trouble> trouble() {
+  Optional<NodeWarning> trouble() {
     return Troubles.ofFiles(failedCount, failed);
   }
 }

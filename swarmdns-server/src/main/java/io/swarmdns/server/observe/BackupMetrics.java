@@ -3,7 +3,7 @@ package io.swarmdns.server.observe;
 import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 /// @param summary how they are now
 public record BackupMetrics(Supplier<Optional<BackupSummary>> summary) implements MetricSource {
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     summary.get().ifPresent(now -> collect(samples, now));
   }
 
-  private static void collect(Samples samples, BackupSummary now) {
+  private static void collect(MetricSamples samples, BackupSummary now) {
     now.spreads().forEach((spread, count) -> samples.add(Metric.BACKUP_GROUPS, count, spread));
     now.durableAgeSeconds().ifPresent(age -> samples.add(Metric.BACKUP_DURABLE_AGE, age));
     samples.add(Metric.BACKUP_RECIPIENTS, now.recipients());

@@ -2,7 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.zone.answer.AnswerKind;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.answer.LatencyBuckets;
@@ -34,7 +34,7 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
   }
 
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     for (var transport : Transport.values()) {
       samples.add(Metric.QUERIES, counters.sum(each -> each.queries(transport)), label(transport));
       answers(samples, transport);
@@ -47,7 +47,7 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
     types(samples);
   }
 
-  private void answers(Samples samples, Transport transport) {
+  private void answers(MetricSamples samples, Transport transport) {
     for (var zoneClass : ZoneClass.values()) {
       for (var kind : AnswerKind.values()) {
         long sum = counters.sum(each -> each.answersOf(transport, zoneClass, kind));
@@ -56,7 +56,7 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
     }
   }
 
-  private void latency(Samples samples, Transport transport) {
+  private void latency(MetricSamples samples, Transport transport) {
     addLatency(
         samples,
         Metric.LATENCY,
@@ -67,7 +67,7 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
 
   /// @param inBucket queries in each of the [LatencyBuckets]
   static void addLatency(
-      Samples samples,
+      MetricSamples samples,
       Metric metric,
       Transport transport,
       IntToLongFunction inBucket,
@@ -77,7 +77,7 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
         metric, BOUNDS_SECONDS, counts, (double) sumNanos * NANOS, label(transport));
   }
 
-  private void codes(Samples samples) {
+  private void codes(MetricSamples samples) {
     for (int i = 0; i <= QueryCounters.RCODES; i++) {
       int rcode = i;
       var name = rcode == QueryCounters.RCODES ? "other" : Rcode.string(rcode);
@@ -85,7 +85,7 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
     }
   }
 
-  private void types(Samples samples) {
+  private void types(MetricSamples samples) {
     for (int i = 0; i <= QueryCounters.TYPES; i++) {
       int type = i;
       var name = type == QueryCounters.TYPES ? "other" : Type.string(type);
@@ -94,7 +94,7 @@ public record EngineMetrics(EngineCounters counters) implements MetricSource {
   }
 
   /// Most codes and types are never seen: no series for them.
-  private static void addUnlessZero(Samples samples, Metric metric, long value, String label) {
+  private static void addUnlessZero(MetricSamples samples, Metric metric, long value, String label) {
     if (value != 0) {
       samples.add(metric, value, label);
     }

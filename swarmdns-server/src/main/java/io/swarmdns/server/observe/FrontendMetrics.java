@@ -2,7 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import io.swarmdns.zone.answer.Batch.Transport;
@@ -17,7 +17,7 @@ public record FrontendMetrics(Supplier<? extends Collection<FrontendCounters>> c
     implements MetricSource {
 
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     for (var counter : Counter.values()) {
       samples.add(Metric.FRONTEND, sum(each -> each.value(counter)), EngineMetrics.label(counter));
     }

@@ -3,7 +3,7 @@ package io.swarmdns.server.observe;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 /// @param summary how it is now
 public record JournalMetrics(Supplier<Optional<JournalSummary>> summary) implements MetricSource {
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     summary
         .get()
         .ifPresent(now -> {
-          samples.add(Metric.JOURNAL_LACKING, now.lackingMillis() / 1000);
+          samples.add(Metric.JOURNAL_LACKING, now.lagMillis() / 1000);
           samples.add(Metric.JOURNAL_BYTES, now.bytes());
           samples.add(Metric.JOURNAL_FAILURES, now.failures());
         });

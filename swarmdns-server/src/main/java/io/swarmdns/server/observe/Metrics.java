@@ -1,7 +1,7 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -35,7 +35,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   private static MetricSnapshots collect(List<MetricSource> sources) {
-    var samples = new Samples();
+    var samples = new MetricSamples();
     sources.forEach(source -> source.collect(samples));
     return samples.snapshots();
   }

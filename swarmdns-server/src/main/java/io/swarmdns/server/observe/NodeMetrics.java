@@ -3,7 +3,7 @@ package io.swarmdns.server.observe;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ public record NodeMetrics(String version, String node, Supplier<NodeState> state
   private static final Path STATUS = Path.of("/proc/self/status");
 
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     var now = state.get();
     for (var each : NodeState.values()) {
       samples.add(Metric.STATE, each == now ? 1 : 0, each.name());

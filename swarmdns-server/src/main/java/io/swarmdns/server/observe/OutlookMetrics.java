@@ -2,14 +2,14 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Outlook;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.HealthSnapshot;
+import io.swarmdns.cluster.status.MetricSamples;
 import java.util.function.Supplier;
 
 /// Shows what a node sees coming.
-public record OutlookMetrics(Supplier<Outlook> outlook) implements MetricSource {
+public record OutlookMetrics(Supplier<HealthSnapshot> outlook) implements MetricSource {
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     var now = outlook.get();
     now.certificates()
         .forEach((use, left) -> samples.add(Metric.CERTIFICATE_EXPIRY, left.toSeconds(), use));
@@ -18,15 +18,15 @@ public record OutlookMetrics(Supplier<Outlook> outlook) implements MetricSource 
     samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
     samples.add(Metric.SWARM_DISK_WARNING, now.diskWarningBytes());
     samples.add(Metric.SWARM_EDITORS_STALLED, now.editorsStalled());
-    now.swarm().ifPresent(swarm -> collect(samples, swarm));
+    now.cluster().ifPresent(swarm -> collect(samples, swarm));
   }
 
-  private static void collect(Samples samples, Outlook.OfSwarm swarm) {
+  private static void collect(MetricSamples samples, HealthSnapshot.Cluster swarm) {
     swarm
-        .heard()
+        .alive()
         .forEach((node, isHeard) -> samples.add(Metric.SWARM_NODE_UP, isHeard ? 1 : 0, node));
     swarm
-        .clocksAhead()
+        .clockOffsets()
         .forEach((node, ahead) -> samples.addSeconds(Metric.CLOCK_OFFSET, ahead, node));
     samples.add(Metric.SWARM_VOTERS_WANTED, swarm.votersWanted());
     samples.add(Metric.SWARM_GROUPS_WITHOUT_LEADER, swarm.groupsWithoutLeader().size());

@@ -2,7 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.authority.xfrin.RefreshResult;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 public record PrimaryMetrics(Supplier<Optional<Map<RefreshResult, Long>>> counts)
     implements MetricSource {
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     counts
         .get()
         .ifPresent(now -> {

@@ -2,7 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.server.config.QueryLogSection;
 import io.swarmdns.zone.answer.QueryTap;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ public final class QueryLog implements MetricSource, AutoCloseable {
   }
 
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     samples.add(Metric.QUERY_LOG, counts.written().sum(), "written");
     samples.add(Metric.QUERY_LOG, counts.limited().sum(), "rate_limited");
     samples.add(Metric.QUERY_LOG, counts.failed().sum(), "failed");

@@ -2,7 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 public record SecondaryMetrics(Supplier<Optional<SecondarySummary>> summary)
     implements MetricSource {
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     summary
         .get()
         .ifPresent(now -> {

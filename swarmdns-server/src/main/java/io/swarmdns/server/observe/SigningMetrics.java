@@ -2,7 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -15,7 +15,7 @@ public record SigningMetrics(
     Supplier<OptionalLong> secondsValid, Supplier<Optional<Boolean>> device)
     implements MetricSource {
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     secondsValid.get().ifPresent(seconds -> samples.add(Metric.SIGNATURES_VALID, seconds));
     device.get().ifPresent(works -> samples.add(Metric.SIGNING_DEVICE, works ? 1 : 0));
   }

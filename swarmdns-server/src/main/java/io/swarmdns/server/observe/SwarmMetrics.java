@@ -2,8 +2,8 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
-import io.swarmdns.cluster.status.SwarmSummary;
+import io.swarmdns.cluster.status.MetricSamples;
+import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.authority.leader.EditCounts;
 import io.swarmdns.proto.Refused;
 import java.util.Locale;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /// @param summary how it is now
 /// @param edits that came by this node
 public record SwarmMetrics(
-    Supplier<Optional<SwarmSummary>> summary, Supplier<Optional<EditCounts>> edits)
+    Supplier<Optional<ClusterSummary>> summary, Supplier<Optional<EditCounts>> edits)
     implements MetricSource {
   private static final double NANOS = 1e-9;
   private static final double MILLIS = 1e-3;
@@ -31,14 +31,14 @@ public record SwarmMetrics(
   }
 
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     summary.get().ifPresent(now -> collect(samples, now));
     edits.get().ifPresent(counts -> collect(samples, counts));
   }
 
-  private static void collect(Samples samples, SwarmSummary now) {
+  private static void collect(MetricSamples samples, ClusterSummary now) {
     samples.add(Metric.SWARM_ROLE, 1, now.role());
-    samples.add(Metric.SWARM_LEADER, now.leads() ? 1 : 0);
+    samples.add(Metric.SWARM_LEADER, now.isLeader() ? 1 : 0);
     samples.add(Metric.SWARM_LEADER_KNOWN, now.leader().isEmpty() ? 0 : 1);
     samples.add(Metric.SWARM_LEADER_SILENT, now.leaderSilentSeconds());
     samples.add(Metric.SWARM_ZONES_EXPIRED, now.zonesExpired());
@@ -50,7 +50,7 @@ public record SwarmMetrics(
     now.lags().forEach((node, lag) -> samples.add(Metric.SWARM_LAG, lag, node));
     samples.add(Metric.SWARM_DIVERGED, now.diverged());
     samples.add(Metric.SWARM_LIVE_WAITS, now.liveWaits());
-    for (var health : SwarmSummary.Log.values()) {
+    for (var health : ClusterSummary.LogState.values()) {
       samples.add(
           Metric.SWARM_LOG, health == now.log() ? 1 : 0, health.name().toLowerCase(Locale.ROOT));
     }
@@ -61,7 +61,7 @@ public record SwarmMetrics(
     now.refusals().forEach((why, count) -> samples.add(Metric.SWARM_REFUSALS, count, why));
   }
 
-  private static void collect(Samples samples, EditCounts counts) {
+  private static void collect(MetricSamples samples, EditCounts counts) {
     samples.add(Metric.SWARM_EDITS, counts.committed(), "committed");
     samples.add(Metric.SWARM_EDITS, counts.unknown(), "unknown");
     for (var kind : Refused.Kind.values()) {

@@ -1,7 +1,7 @@
 package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.SwarmSummary;
+import io.swarmdns.cluster.status.ClusterSummary;
 import java.util.List;
 import java.util.Locale;
 
@@ -9,7 +9,7 @@ import java.util.Locale;
 ///
 /// @param summary how it is now
 /// @param warnings what needs somebody's attention
-public record SwarmReadiness(SwarmSummary summary, List<String> warnings) {
+public record SwarmReadiness(ClusterSummary summary, List<String> warnings) {
   public SwarmReadiness {
     warnings = List.copyOf(warnings);
   }

@@ -2,7 +2,7 @@ package io.swarmdns.server.observe;
 
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.MetricSource;
-import io.swarmdns.cluster.status.Samples;
+import io.swarmdns.cluster.status.MetricSamples;
 import io.swarmdns.zone.answer.ZoneClass;
 import io.swarmdns.zone.memory.Region;
 import java.util.function.Supplier;
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /// @param summary how things are now
 public record ZoneMetrics(Supplier<ZoneSummary> summary) implements MetricSource {
   @Override
-  public void collect(Samples samples) {
+  public void collect(MetricSamples samples) {
     var now = summary.get();
     samples.add(Metric.ZONES, now.unsigned(), EngineMetrics.label(ZoneClass.UNSIGNED));
     samples.add(Metric.ZONES, now.signed(), EngineMetrics.label(ZoneClass.SIGNED));

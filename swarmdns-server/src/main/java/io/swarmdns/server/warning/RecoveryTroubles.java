@@ -1,6 +1,6 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.NodeWarning;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +10,8 @@ public final class RecoveryTroubles {
   private RecoveryTroubles() {}
 
   /// @param address of a second process that has authenticated as this node
-  public static Trouble ofDuplicate(String address) {
-    return new Trouble(
+  public static NodeWarning ofDuplicate(String address) {
+    return new NodeWarning(
         "duplicate",
         "a second process at "
             + address
@@ -20,11 +20,11 @@ public final class RecoveryTroubles {
   }
 
   /// @param reports files that list lost changes
-  public static Optional<Trouble> ofLostChanges(List<Path> reports) {
+  public static Optional<NodeWarning> ofLostChanges(List<Path> reports) {
     return reports.stream()
         .findFirst()
         .map(first ->
-            new Trouble(
+            new NodeWarning(
                 "lost changes",
                 "the cluster has lost committed changes, probably because a disk was rolled back. They are listed in "
                     + (reports.size() == 1 ? first : first.getParent()),

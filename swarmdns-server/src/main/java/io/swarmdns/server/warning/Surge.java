@@ -1,6 +1,6 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.NodeWarning;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -18,7 +18,7 @@ final class Surge {
 
   private final LongSupplier counter;
   private final Limit limit;
-  private final Trouble words;
+  private final NodeWarning words;
   private long counted;
   private long total;
   private double peakPerSecond;
@@ -26,7 +26,7 @@ final class Surge {
   private int calmLooks;
 
   /// @param words what happens, without numbers
-  Surge(LongSupplier counter, Limit limit, Trouble words) {
+  Surge(LongSupplier counter, Limit limit, NodeWarning words) {
     this.counter = counter;
     this.limit = limit;
     this.words = words;
@@ -34,7 +34,7 @@ final class Surge {
 
   /// @param queries that have come since the last look
   /// @param seconds since then
-  Optional<Trouble> look(long queries, double seconds) {
+  Optional<NodeWarning> look(long queries, double seconds) {
     long more = counter.getAsLong() - counted;
     counted += more;
     total += more;
@@ -52,12 +52,12 @@ final class Surge {
       return Optional.empty();
     }
     var what =
-        words.what()
+        words.description()
             + ": "
             + total
             + " in all, up to "
             + Math.round(Math.ceil(peakPerSecond))
             + " a second";
-    return Optional.of(new Trouble(words.kind(), what, words.advice()));
+    return Optional.of(new NodeWarning(words.kind(), what, words.advice()));
   }
 }

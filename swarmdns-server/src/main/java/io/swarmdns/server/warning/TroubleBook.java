@@ -1,6 +1,6 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.proto.NodeTrouble;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,12 +15,12 @@ import org.slf4j.LoggerFactory;
 public final class TroubleBook {
   private static final Logger LOG = LoggerFactory.getLogger(TroubleBook.class);
 
-  private record Entry(Trouble trouble, Instant since) {}
+  private record Entry(NodeWarning trouble, Instant since) {}
 
   private Map<String, Entry> entries = Map.of();
 
   /// Takes over what is wrong at a moment, and returns it as other nodes are told.
-  public List<NodeTrouble> update(List<Trouble> troubles, Instant now) {
+  public List<NodeTrouble> update(List<NodeWarning> troubles, Instant now) {
     var next = new LinkedHashMap<String, Entry>();
     for (var trouble : troubles) {
       var known = entries.get(trouble.kind());
@@ -34,7 +34,7 @@ public final class TroubleBook {
         LOG.info(
             "over, after {} s: {}",
             Duration.between(former.since(), now).toSeconds(),
-            former.trouble().what());
+            former.trouble().description());
       }
     });
     entries = next;

@@ -1,6 +1,6 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.authority.xfrin.UnconfirmedZone;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.cluster.status.BackupSummary;
@@ -34,18 +34,18 @@ public final class Troubles {
 
   private Troubles() {}
 
-  public static Optional<Trouble> ofLog(LogHealth health) {
+  public static Optional<NodeWarning> ofLog(LogHealth health) {
     return switch (health) {
       case LogHealth.Ok _, LogHealth.Removed _ -> Optional.empty();
       case LogHealth.Repaired(String what) ->
           Optional.of(
-              new Trouble(
+              new NodeWarning(
                   "repaired",
                   "the log was repaired (" + quoted(what) + ")",
                   "Check the disk; this is told until the node is restarted"));
       case LogHealth.NoRoom disk ->
           Optional.of(
-              new Trouble(
+              new NodeWarning(
                   "full",
                   "the disk is full: less is free than the "
                       + (disk.neededBytes() >> 20)
@@ -53,7 +53,7 @@ public final class Troubles {
                   "Free space where the node's data is; it goes on by itself"));
       case LogHealth.Stopped(String reason) ->
           Optional.of(
-              new Trouble(
+              new NodeWarning(
                   "stopped",
                   "the log has stopped (" + quoted(reason) + ")",
                   "Check the disk; the log is opened again by itself"));
@@ -68,7 +68,7 @@ public final class Troubles {
   }
 
   /// @param reserveBytes the free space below which the node rejects changes
-  public static Optional<Trouble> ofDisk(Path dataDirectory, long freeBytes, long reserveBytes) {
+  public static Optional<NodeWarning> ofDisk(Path dataDirectory, long freeBytes, long reserveBytes) {
     long warningBytes = diskWarningBytes(reserveBytes);
     long mebibytes = Math.ceilDiv(warningBytes, 1 << 20);
     return when(
@@ -81,7 +81,7 @@ public final class Troubles {
   }
 
   /// @param leastBytes in use for a while: what is more at times may be garbage
-  public static Optional<Trouble> ofHeap(long leastBytes, long maxBytes) {
+  public static Optional<NodeWarning> ofHeap(long leastBytes, long maxBytes) {
     return when(
         (double) leastBytes > HEAP_SHARE_MAX * (double) maxBytes,
         "heap",
@@ -91,8 +91,8 @@ public final class Troubles {
 
   /// @param ends by what the certificates are for; those of the whole swarm are no trouble of a
   ///   node
-  public static List<Trouble> ofCertificates(Map<String, Instant> ends, Instant now) {
-    var troubles = new ArrayList<Trouble>();
+  public static List<NodeWarning> ofCertificates(Map<String, Instant> ends, Instant now) {
+    var troubles = new ArrayList<NodeWarning>();
     ends.forEach((use, end) -> {
       if (end.isAfter(now.plus(CERTIFICATE_LEFT_MIN))) {
         return;
@@ -103,13 +103,13 @@ public final class Troubles {
       switch (use) {
         case "tls" ->
             troubles.add(
-                new Trouble(
+                new NodeWarning(
                     use,
                     "a certificate for clients" + fate,
                     "Renew the files of certificate and private-key under tls, doh, api or dyndns; they are read by themselves"));
         case "node" ->
             troubles.add(
-                new Trouble(
+                new NodeWarning(
                     use,
                     "the node's certificate" + fate,
                     end.isBefore(now)
@@ -122,11 +122,11 @@ public final class Troubles {
   }
 
   /// @param first of the zones whose files were refused
-  public static Optional<Trouble> ofFiles(int refused, List<NodeStatus.FailedZone> first) {
+  public static Optional<NodeWarning> ofFiles(int refused, List<NodeStatus.FailedZone> first) {
     return first.stream()
         .findFirst()
         .map(zone ->
-            new Trouble(
+            new NodeWarning(
                 "files",
                 "the file of "
                     + zone.zone()
@@ -138,13 +138,13 @@ public final class Troubles {
   }
 
   /// Names the zone that expires first.
-  public static Optional<Trouble> ofPrimaries(List<UnconfirmedZone> zones, Instant now) {
+  public static Optional<NodeWarning> ofPrimaries(List<UnconfirmedZone> zones, Instant now) {
     return zones.stream()
         .min(
             Comparator.comparing((UnconfirmedZone zone) -> zone.expiry().orElse(Instant.MAX))
                 .thenComparing(UnconfirmedZone::origin))
         .map(zone ->
-            new Trouble(
+            new NodeWarning(
                 "primaries",
                 zone.origin()
                     + others(zones.size())
@@ -159,7 +159,7 @@ public final class Troubles {
                 "Mend the primary, then swarmctl zone refresh; or do without it by swarmctl zone release"));
   }
 
-  public static Optional<Trouble> ofSecondaries(SecondarySummary secondaries) {
+  public static Optional<NodeWarning> ofSecondaries(SecondarySummary secondaries) {
     return when(
         secondaries.behind() > 0,
         "secondaries",
@@ -167,15 +167,15 @@ public final class Troubles {
         "See swarmctl secondary list");
   }
 
-  public static Optional<Trouble> ofJournal(JournalSummary journal) {
+  public static Optional<NodeWarning> ofJournal(JournalSummary journal) {
     return when(
-        journal.lackingMillis() > UNSAVED_MAX.toMillis(),
+        journal.lagMillis() > UNSAVED_MAX.toMillis(),
         "journal",
         "recent changes are in no backup at another node",
         "The log here says which node cannot keep them");
   }
 
-  public static Optional<Trouble> ofBackups(BackupSummary backups) {
+  public static Optional<NodeWarning> ofBackups(BackupSummary backups) {
     return when(
         backups.missingObjects() > 0,
         "vault",
@@ -183,8 +183,8 @@ public final class Troubles {
         "See swarmctl backup verify, and make a new one by swarmctl backup now");
   }
 
-  private static Optional<Trouble> when(boolean isSo, String kind, String what, String advice) {
-    return isSo ? Optional.of(new Trouble(kind, what, advice)) : Optional.empty();
+  private static Optional<NodeWarning> when(boolean isSo, String kind, String what, String advice) {
+    return isSo ? Optional.of(new NodeWarning(kind, what, advice)) : Optional.empty();
   }
 
   private static String others(long count) {

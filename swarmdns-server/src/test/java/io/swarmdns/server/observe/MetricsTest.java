@@ -4,9 +4,9 @@ import io.swarmdns.cluster.status.BackupSummary;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.status.Metric;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.cluster.status.Outlook;
+import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.status.RelayMetrics;
-import io.swarmdns.cluster.status.SwarmSummary;
+import io.swarmdns.cluster.status.ClusterSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -51,8 +51,8 @@ class MetricsTest {
   private final ApiMetrics requests = new ApiMetrics();
   private final ZoneSummary zones =
       new ZoneSummary(3, 2, 1, 4711, Map.of(DomainName.parse("example.org"), 4294967295L));
-  private final SwarmSummary swarm =
-      new SwarmSummary(
+  private final ClusterSummary swarm =
+      new ClusterSummary(
           "n1",
           "n1",
           2,
@@ -66,7 +66,7 @@ class MetricsTest {
           Map.of("n2", 7L),
           0,
           1,
-          SwarmSummary.Log.LOW,
+          ClusterSummary.LogState.LOW,
           "DiskLow",
           OptionalLong.of(4711),
           86_400,
@@ -82,21 +82,21 @@ class MetricsTest {
           OptionalLong.of(86_400),
           1,
           0);
-  private final Outlook outlook =
-      new Outlook(
+  private final HealthSnapshot outlook =
+      new HealthSnapshot(
           Map.of("tls", Duration.ofDays(1)),
           Map.of("primary", Duration.ofSeconds(-5)),
           1,
           1L << 30,
           0,
           Optional.of(
-              new Outlook.OfSwarm(
+              new HealthSnapshot.Cluster(
                   Map.of("n2", false),
                   Map.of("n3", Duration.ofMillis(-250)),
                   3,
-                  List.of(new Outlook.LeaderlessGroup(2, "n1,n2", "7534")))));
-  private final RelayMetrics.Ends relaying =
-      new RelayMetrics.Ends(
+                  List.of(new HealthSnapshot.LeaderlessGroup(2, "n1,n2", "7534")))));
+  private final RelayMetrics.Counters relaying =
+      new RelayMetrics.Counters(
           new RelayCounters(), new HostCounters(), List.of(trail("n2", false), trail("n3", true)));
   private final Metrics metrics =
       new Metrics(
@@ -315,7 +315,7 @@ class MetricsTest {
 
   private static Set<String> declared() {
     return List.of(Metric.values()).stream()
-        .map(Metric::shownName)
+        .map(Metric::exposedName)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.server.warning;
 
-import io.swarmdns.cluster.status.Trouble;
+import io.swarmdns.cluster.status.NodeWarning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,7 +31,7 @@ class TroublesTest {
   private final TroubleBook book = new TroubleBook();
   private long counted;
   private final Surge surge =
-      new Surge(() -> counted, new Surge.Limit(10, 0.1), new Trouble("flood", "a flood", "Wait"));
+      new Surge(() -> counted, new Surge.Limit(10, 0.1), new NodeWarning("flood", "a flood", "Wait"));
   private Instant now = NOW;
 
   @BeforeEach
@@ -95,11 +95,11 @@ class TroublesTest {
     assertTrue(
         Troubles.ofLog(new LogHealth.DiskLow(10L << 20, 64L << 20))
             .orElseThrow()
-            .what()
+            .description()
             .contains("the 64 MiB"));
     assertEquals(
         "the log has stopped (a broken disk)",
-        Troubles.ofLog(new LogHealth.Stopped("a broken disk")).orElseThrow().what());
+        Troubles.ofLog(new LogHealth.Stopped("a broken disk")).orElseThrow().description());
   }
 
   @Test
@@ -108,10 +108,10 @@ class TroublesTest {
     assertEquals(Optional.empty(), Troubles.ofDisk(data, 180L << 20, 10L << 20));
     assertEquals(
         "the disk has less than 40 MiB left",
-        Troubles.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().what());
+        Troubles.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().description());
     assertEquals(
         "the disk has less than 1 GiB left",
-        Troubles.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().what());
+        Troubles.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().description());
   }
 
   @Test
@@ -123,6 +123,6 @@ class TroublesTest {
                 DomainName.parse("b."), "silent", Optional.of(NOW.plusSeconds(60))));
     assertEquals(
         "b. (and 1 more) cannot be had from a primary (silent), and expires at 2026-01-10T03:01:00Z",
-        Troubles.ofPrimaries(zones, NOW).orElseThrow().what());
+        Troubles.ofPrimaries(zones, NOW).orElseThrow().description());
   }
 }

@@ -4,8 +4,8 @@ package io.swarmdns.cluster.status;
 ///
 /// @param kind the same for as long as it is the same trouble, whatever its numbers are
 /// @param advice what to do
-public record Trouble(String kind, String what, String advice) {
+public record NodeWarning(String kind, String description, String advice) {
   public String text() {
-    return what + ". " + advice;
+    return description + ". " + advice;
   }
 }

@@ -25,7 +25,7 @@ import java.util.SortedSet;
 /// @param gossipDrops frames that were not passed on, by reason
 /// @param refusals calls and connections that were refused for what their certificate says, by
 ///   reason
-public record SwarmSummary(
+public record ClusterSummary(
     String node,
     String leader,
     long leaderSilentSeconds,
@@ -39,7 +39,7 @@ public record SwarmSummary(
     Map<String, Long> lags,
     int diverged,
     int liveWaits,
-    Log log,
+    LogState log,
     String logDetail,
     OptionalLong diskFreeBytes,
     long certificateSeconds,
@@ -50,7 +50,7 @@ public record SwarmSummary(
   public static final int NODES_MAX = 100;
 
   /// Whether this node's part in the log does its work.
-  public enum Log {
+  public enum LogState {
     OK,
     /// It does, after a damage was repaired when it was opened.
     REPAIRED,
@@ -62,7 +62,7 @@ public record SwarmSummary(
   }
 
   /// Whether this node leads.
-  public boolean leads() {
+  public boolean isLeader() {
     return leader.equals(node);
   }
 }

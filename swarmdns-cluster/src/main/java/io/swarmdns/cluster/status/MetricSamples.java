@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /// What the sources say during one scrape. Belongs to the thread that scrapes.
-public final class Samples {
+public final class MetricSamples {
   private final Map<Metric, List<DataPointSnapshot>> points = new EnumMap<>(Metric.class);
 
   /// Adds the value of one series.

@@ -12,20 +12,20 @@ import java.util.Optional;
 /// @param zonesUnconfirmed that their primaries have failed
 /// @param diskWarningBytes the free disk space below which the node warns
 /// @param editorsStalled placement groups whose editor at this node makes no progress
-/// @param swarm empty on a node that is alone
-public record Outlook(
+/// @param cluster empty on a node that is alone
+public record HealthSnapshot(
     Map<String, Duration> certificates,
     Map<String, Duration> zoneExpiries,
     int zonesUnconfirmed,
     long diskWarningBytes,
     int editorsStalled,
-    Optional<OfSwarm> swarm) {
-  /// @param heard whether each enrolled node is
-  /// @param clocksAhead of this node's, by node
+    Optional<Cluster> cluster) {
+  /// @param alive whether each enrolled node is
+  /// @param clockOffsets of this node's, by node
   /// @param groupsWithoutLeader including group 0, and groups that this node does not hold
-  public record OfSwarm(
-      Map<String, Boolean> heard,
-      Map<String, Duration> clocksAhead,
+  public record Cluster(
+      Map<String, Boolean> alive,
+      Map<String, Duration> clockOffsets,
       int votersWanted,
       List<LeaderlessGroup> groupsWithoutLeader) {}
 
