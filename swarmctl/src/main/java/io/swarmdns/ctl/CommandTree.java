@@ -25,21 +25,21 @@ final class CommandTree {
       return false;
     }
     if (arguments.isEmpty()) {
-      group.commands().forEach(each -> add(made(above, each), arguments));
+      group.commands().forEach(each -> add(addSubcommand(above, each), arguments));
       return false;
     }
     if (VERSION.containsAll(arguments)) {
       return true;
     }
     var named = group.commands().stream().filter(each -> isNamed(each, arguments)).toList();
-    named.forEach(each -> add(made(above, each), arguments));
+    named.forEach(each -> add(addSubcommand(above, each), arguments));
     if (named.isEmpty()) {
-      group.commands().forEach(each -> made(above, each));
+      group.commands().forEach(each -> addSubcommand(above, each));
     }
     return true;
   }
 
-  private static CommandLine made(CommandLine above, Class<?> type) {
+  private static CommandLine addSubcommand(CommandLine above, Class<?> type) {
     var command = new CommandLine(type);
     above.addSubcommand(command);
     return command;

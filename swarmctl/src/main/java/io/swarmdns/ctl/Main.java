@@ -79,12 +79,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "Help on a command: swarmctl COMMAND --help"
     })
 public final class Main extends CommandGroup implements Program {
-  private final Surroundings surroundings;
+  private final Surroundings context;
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
-  private Main(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  private Main(Surroundings context) {
+    this.context = context;
   }
 
   @Override
@@ -115,7 +115,7 @@ public final class Main extends CommandGroup implements Program {
         StatusCommand.class,
         WatchCommand.class,
         CompletionCommand.class,
-        PrepareCommand.class);
+        SwarmctlPrepareCommand.class);
   }
 
   /// Runs one command and exits with its code: at once, because an orderly exit first looks for
@@ -125,31 +125,31 @@ public final class Main extends CommandGroup implements Program {
   }
 
   /// Runs one command; returns its exit code.
-  public static int run(Surroundings surroundings, String... args) {
-    int code = commandLine(surroundings, List.of(args)).execute(args);
-    surroundings.terminal().flush();
+  public static int run(Surroundings context, String... args) {
+    int code = commandLine(context, List.of(args)).execute(args);
+    context.terminal().flush();
     return code;
   }
 
   /// @param arguments none: with all commands
-  static CommandLine commandLine(Surroundings surroundings, List<String> arguments) {
-    var root = new CommandLine(new Main(surroundings));
+  static CommandLine commandLine(Surroundings context, List<String> arguments) {
+    var root = new CommandLine(new Main(context));
     boolean isPart = CommandTree.add(root, arguments);
-    return root.setOut(surroundings.terminal().out())
-        .setErr(surroundings.terminal().err())
+    return root.setOut(context.terminal().out())
+        .setErr(context.terminal().err())
         .setUsageHelpWidth(100)
         .setExpandAtFiles(false) // "@" is the zone itself, and what begins with it is text
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
         .setParameterExceptionHandler((e, args) ->
             // What was meant may be a command that was not made.
-            isPart ? commandLine(surroundings, List.of()).execute(args) : wrongUsage(e, args))
-        .setExecutionExceptionHandler((e, commandLine, result) -> failed(e, commandLine));
+            isPart ? commandLine(context, List.of()).execute(args) : handleUsageError(e, args))
+        .setExecutionExceptionHandler((e, commandLine, result) -> handleFailure(e, commandLine));
   }
 
   @Override
-  public Surroundings surroundings() {
-    return surroundings;
+  public Surroundings context() {
+    return context;
   }
 
   @Override
@@ -162,16 +162,16 @@ public final class Main extends CommandGroup implements Program {
     return output;
   }
 
-  private static int wrongUsage(ParameterException e, String... args) {
+  private static int handleUsageError(ParameterException e, String... args) {
     CommandLine command = e.getCommandLine();
     PrintWriter err = command.getErr();
     String name = command.getCommandSpec().qualifiedName();
-    var turned = turned(command.getCommandSpec().root().commandLine(), args);
+    var turned = suggestSwappedWords(command.getCommandSpec().root().commandLine(), args);
     if (turned.isPresent()) {
       err.println("swarmctl: that is: swarmctl " + Printable.of(turned.get()));
       return ExitCode.USAGE.number();
     }
-    var known = OtherWords.guessed(List.of(args)).or(() -> ofOthers(e));
+    var known = CommandSuggestions.forWordPair(List.of(args)).or(() -> suggestForForeignTerm(e));
     if (known.isPresent()) {
       err.println("swarmctl: that is here: swarmctl " + known.get());
       err.println("Help: swarmctl " + known.get() + " --help");
@@ -184,15 +184,15 @@ public final class Main extends CommandGroup implements Program {
   }
 
   /// What was meant by a word of another server's.
-  private static Optional<String> ofOthers(ParameterException e) {
+  private static Optional<String> suggestForForeignTerm(ParameterException e) {
     return e instanceof UnmatchedArgumentException unknown
             && e.getCommandLine().getCommand() instanceof CommandGroup
-        ? OtherWords.command(unknown.getUnmatched().getFirst())
+        ? CommandSuggestions.forWord(unknown.getUnmatched().getFirst())
         : Optional.empty();
   }
 
   /// What was meant by `create zone` or the like, be it behind options.
-  private static Optional<String> turned(CommandLine root, String... args) {
+  private static Optional<String> suggestSwappedWords(CommandLine root, String... args) {
     var nouns = root.getSubcommands();
     for (int i = 0; i + 1 < args.length && !nouns.containsKey(args[i]); i++) {
       var noun = nouns.get(args[i + 1]);
@@ -205,7 +205,7 @@ public final class Main extends CommandGroup implements Program {
     return Optional.empty();
   }
 
-  private static int failed(Exception e, CommandLine command) {
+  private static int handleFailure(Exception e, CommandLine command) {
     command.getOut().flush();
     PrintWriter err = command.getErr();
     Failure failure = e instanceof Failure known ? known : Failure.failed(text(e));

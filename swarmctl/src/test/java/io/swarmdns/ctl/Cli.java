@@ -20,7 +20,7 @@ final class Cli {
   private final Map<String, String> environment = new HashMap<>();
   private final List<String> connection = new ArrayList<>();
   private String typed = "";
-  private boolean asksPeople;
+  private boolean isInteractive;
   private int columns;
   private boolean colour;
 
@@ -48,7 +48,7 @@ final class Cli {
   /// Somebody is there, and types this.
   Cli typing(String text) {
     typed = text;
-    asksPeople = true;
+    isInteractive = true;
     return this;
   }
 
@@ -68,11 +68,11 @@ final class Cli {
             new BufferedReader(new StringReader(typed)),
             columns,
             colour,
-            asksPeople);
-    var surroundings = new Surroundings(terminal, environment, home, home, home);
+            isInteractive);
+    var context = new Surroundings(terminal, environment, home, home, home);
     var all = new ArrayList<>(List.of(args));
     all.addAll(connection);
-    int code = Main.run(surroundings, all.toArray(new String[0]));
+    int code = Main.run(context, all.toArray(new String[0]));
     return new Run(code, out.toString(), err.toString());
   }
 }

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// none.
 class ConnectionTest {
   @TempDir Path directory;
-  private final FakeSwarm swarm = new FakeSwarm();
-  private final TestAuthority authority;
+  private final FakeAdminService cluster = new FakeAdminService();
+  private final TestCertificateAuthority authority;
   private Path identity = Path.of("unset");
 
   ConnectionTest() throws Exception {
-    authority = new TestAuthority();
+    authority = new TestCertificateAuthority();
   }
 
   private Cli.Run status(FakeNode node) throws Exception {
@@ -44,18 +44,18 @@ class ConnectionTest {
   }
 
   @Test
-  void aNodeOfTheSwarmIsTrusted() throws Exception {
-    try (var node = FakeNode.overTls(authority, authority.node("ns1"), swarm)) {
+  void aNodeOfTheClusterIsTrusted() throws Exception {
+    try (var node = FakeNode.overTls(authority, authority.node("ns1"), cluster)) {
       assertEquals(0, status(node).code());
     }
   }
 
   /// More than may be on its way at once, of one answer and of the whole connection.
   @Test
-  void anAnswerMayBeLarge() throws Exception {
+  void aResponseMayExceedTheFlowControlWindow() throws Exception {
     String line = "x".repeat(100_000);
-    swarm.zone("example.org.", 1, Collections.nCopies(200, line).toArray(new String[0]));
-    try (var node = FakeNode.overTls(authority, authority.node("ns1"), swarm)) {
+    cluster.zone("example.org.", 1, Collections.nCopies(200, line).toArray(new String[0]));
+    try (var node = FakeNode.overTls(authority, authority.node("ns1"), cluster)) {
       var run = run(node, "zone", "export", "example.org");
       assertEquals(0, run.code(), run.err());
       assertEquals(200 * (line.length() + 1), run.out().length());
@@ -63,34 +63,34 @@ class ConnectionTest {
   }
 
   @Test
-  void aNodeOfAnotherSwarmIsNot() throws Exception {
-    var other = new TestAuthority();
-    try (var node = FakeNode.overTls(other, other.node("ns1"), swarm)) {
+  void aNodeOfAnotherClusterIsNotTrusted() throws Exception {
+    var other = new TestCertificateAuthority();
+    try (var node = FakeNode.overTls(other, other.node("ns1"), cluster)) {
       var run = status(node);
-      assertTrue(run.err().contains("is of another swarm (" + other.swarm()), run.err());
+      assertTrue(run.err().contains("is of another swarm (" + other.clusterId()), run.err());
       assertEquals(4, run.code());
-      assertEquals(0, swarm.calls.get());
+      assertEquals(0, cluster.calls.get());
     }
   }
 
   /// It claims our swarm's name, and cannot have our issuer's signature.
   @Test
-  void aForgedNodeIsNot() throws Exception {
-    var other = new TestAuthority();
+  void aForgedNodeCertificateIsNotTrusted() throws Exception {
+    var other = new TestCertificateAuthority();
     var forged =
-        other.certified(
-            "swarmdns:" + authority.swarm() + "/node/ns1/" + "0".repeat(32), Duration.ofDays(1));
-    try (var node = FakeNode.overTls(other, forged, swarm)) {
+        other.issue(
+            "swarmdns:" + authority.clusterId() + "/node/ns1/" + "0".repeat(32), Duration.ofDays(1));
+    try (var node = FakeNode.overTls(other, forged, cluster)) {
       var run = status(node);
       assertTrue(run.err().contains("a certificate that cannot be trusted"), run.err());
       assertEquals(4, run.code());
-      assertEquals(0, swarm.calls.get());
+      assertEquals(0, cluster.calls.get());
     }
   }
 
   @Test
-  void anAdministratorOfTheSwarmIsNoNode() throws Exception {
-    try (var node = FakeNode.overTls(authority, authority.admin("mallory"), swarm)) {
+  void anAdminCertificateIsNotAcceptedForANode() throws Exception {
+    try (var node = FakeNode.overTls(authority, authority.admin("mallory"), cluster)) {
       var run = status(node);
       assertTrue(run.err().contains("of an administrator, not of a node"), run.err());
       assertEquals(4, run.code());
@@ -98,9 +98,9 @@ class ConnectionTest {
   }
 
   @Test
-  void aCertificateThatNamesNobodyIsNoNode() throws Exception {
-    var nobody = authority.certified("https://example.org/", Duration.ofDays(1));
-    try (var node = FakeNode.overTls(authority, nobody, swarm)) {
+  void aCertificateWithoutANodeNameIsNotTrusted() throws Exception {
+    var nobody = authority.issue("https://example.org/", Duration.ofDays(1));
+    try (var node = FakeNode.overTls(authority, nobody, cluster)) {
       assertTrue(status(node).err().contains("is no SwarmDNS node's"));
     }
   }
@@ -108,9 +108,9 @@ class ConnectionTest {
   @Test
   void anExpiredNodeIsNotTrusted() throws Exception {
     var expired =
-        authority.certified(
-            "swarmdns:" + authority.swarm() + "/node/ns1/" + "0".repeat(32), Duration.ofDays(-1));
-    try (var node = FakeNode.overTls(authority, expired, swarm)) {
+        authority.issue(
+            "swarmdns:" + authority.clusterId() + "/node/ns1/" + "0".repeat(32), Duration.ofDays(-1));
+    try (var node = FakeNode.overTls(authority, expired, cluster)) {
       var run = status(node);
       assertTrue(run.err().contains("cannot be trusted"), run.err());
       assertEquals(4, run.code());
@@ -118,9 +118,9 @@ class ConnectionTest {
   }
 
   @Test
-  void aProgramGetsNothingFromASwarmThatCannotBeReached() throws Exception {
-    var other = new TestAuthority();
-    try (var node = FakeNode.overTls(other, other.node("ns1"), swarm)) {
+  void noJsonIsWrittenWhenTheClusterIsUnreachable() throws Exception {
+    var other = new TestCertificateAuthority();
+    try (var node = FakeNode.overTls(other, other.node("ns1"), cluster)) {
       for (var command :
           List.of(
               "zone list",
@@ -141,21 +141,21 @@ class ConnectionTest {
   }
 
   @Test
-  void anIdentityThatTheNodeRefusesIsTold() throws Exception {
-    var other = new TestAuthority();
+  void aRejectedIdentityIsReported() throws Exception {
+    var other = new TestCertificateAuthority();
     // The node's chain leads to our root, but it accepts only clients of the other one's.
-    try (var node = FakeNode.overTls(other, authority.node("ns1"), swarm)) {
+    try (var node = FakeNode.overTls(other, authority.node("ns1"), cluster)) {
       var run = status(node);
       assertEquals(4, run.code());
       assertTrue(run.err().contains(node.address()), run.err());
-      assertEquals(0, swarm.calls.get());
+      assertEquals(0, cluster.calls.get());
     }
   }
 
   @Test
-  void theNextNodeIsAskedWhenOneIsUnreachable() throws Exception {
+  void theNextNodeIsTriedWhenOneIsUnreachable() throws Exception {
     identity = authority.identity(directory.resolve("alice.pem"));
-    try (var node = FakeNode.overTls(authority, authority.node("ns2"), swarm)) {
+    try (var node = FakeNode.overTls(authority, authority.node("ns2"), cluster)) {
       var run =
           new Cli(directory)
               .server("127.0.0.1:" + FreePort.choose() + "," + node.address(), identity)
@@ -165,7 +165,7 @@ class ConnectionTest {
   }
 
   @Test
-  void noNodeAtAllIsToldWithEachReason() throws Exception {
+  void everyUnreachableNodeIsReportedWithItsReason() throws Exception {
     identity = authority.identity(directory.resolve("alice.pem"));
     String address = "127.0.0.1:" + FreePort.choose();
     var run = new Cli(directory).server(address + "," + address, identity).run("status");
@@ -183,7 +183,7 @@ class ConnectionTest {
   }
 
   @Test
-  void noSocketIsTold() {
+  void aMissingSocketIsReported() {
     Path socket = directory.resolve("none.sock");
     var run = new Cli(directory).socket(socket).run("status");
     assertEquals(
@@ -197,16 +197,16 @@ class ConnectionTest {
   }
 
   @Test
-  void socketsAreFoundWhereNothingIsNamed() throws Exception {
+  void socketsAreDiscoveredWhenNoServerIsGiven() throws Exception {
     var none = new Cli(directory).run("status");
     assertTrue(none.err().contains("none runs on this machine"), none.err());
     assertEquals(4, none.code());
     Path run = Files.createDirectories(directory.resolve("run/swarmdns"));
-    try (var _ = FakeNode.onSocket(run.resolve("admin.sock"), swarm)) {
+    try (var _ = FakeNode.onSocket(run.resolve("admin.sock"), cluster)) {
       assertEquals(0, new Cli(directory).run("status").code());
     }
     Path data = Files.createDirectories(directory.resolve("data"));
-    try (var _ = FakeNode.onSocket(data.resolve("admin.sock"), swarm)) {
+    try (var _ = FakeNode.onSocket(data.resolve("admin.sock"), cluster)) {
       var cli = new Cli(directory).env("SWARMDNS_NODE_DATA_DIRECTORY", data.toString());
       assertEquals(0, cli.run("status").code());
     }
@@ -217,7 +217,7 @@ class ConnectionTest {
     Path socket = directory.resolve("a.sock");
     Path config = Files.createDirectories(directory.resolve(".config/swarmctl")).resolve("config");
     Files.writeString(config, "# mine\n\nsocket = " + socket + "\noutput = json\n");
-    try (var _ = FakeNode.onSocket(socket, swarm)) {
+    try (var _ = FakeNode.onSocket(socket, cluster)) {
       assertTrue(new Cli(directory).run("status").out().startsWith("{\"swarm\""));
       var text = new Cli(directory).env("SWARMCTL_OUTPUT", "text").run("status");
       assertTrue(text.out().contains("\nTERM:"), text.out());
@@ -230,7 +230,7 @@ class ConnectionTest {
   }
 
   @Test
-  void anIdentityFileMustBeWholeAndPrivate() throws Exception {
+  void anIdentityFileMustBeCompleteAndPrivate() throws Exception {
     identity = authority.identity(directory.resolve("alice.pem"));
     var cli = new Cli(directory).server("127.0.0.1:1", identity);
     Files.setPosixFilePermissions(identity, PosixFilePermissions.fromString("rw-r-----"));
@@ -263,7 +263,7 @@ class ConnectionTest {
   }
 
   @Test
-  void anAdministratorIsMadeWithAKeyThatStaysHere() throws Exception {
+  void anAdministratorIsCreatedWithALocallyGeneratedKey() throws Exception {
     var issuing =
         new AdminGrpc.AdminImplBase() {
           @Override
@@ -275,7 +275,7 @@ class ConnectionTest {
               for (var each : authority.adminChain(signing.getPublicKey(), request.getName())) {
                 reply.addCertificateChain(ByteString.copyFrom(each.getEncoded()));
               }
-              FakeSwarm.one(to, reply.build());
+              FakeAdminService.respond(to, reply.build());
             } catch (Exception e) {
               to.onError(e);
             }
@@ -291,7 +291,7 @@ class ConnectionTest {
       assertEquals(1, cli.run("admin", "create", "bob", "--out", made.toString()).code());
     }
     identity = made;
-    try (var node = FakeNode.overTls(authority, authority.node("ns1"), swarm)) {
+    try (var node = FakeNode.overTls(authority, authority.node("ns1"), cluster)) {
       assertEquals(0, status(node).code());
     }
   }

@@ -42,7 +42,7 @@ final class FakeNode implements AutoCloseable {
   }
 
   static FakeNode overTls(
-      TestAuthority authority, TestAuthority.Certified node, BindableService service)
+      TestCertificateAuthority authority, TestCertificateAuthority.Credentials node, BindableService service)
       throws Exception {
     var tls =
         GrpcSslContexts.configure(

@@ -30,23 +30,23 @@ class GrantCommandTest {
     @Override
     public void addGrant(Grant request, StreamObserver<GrantInfo> to) {
       grants.add(request);
-      one(to, GrantInfo.newBuilder().setNumber(grants.size()).setGrant(request).build());
+      respond(to, GrantInfo.newBuilder().setNumber(grants.size()).setGrant(request).build());
     }
 
     @Override
     public void listGrants(ListGrantsRequest request, StreamObserver<ListGrantsReply> to) {
       var reply = ListGrantsReply.newBuilder();
       grants.forEach(grant -> reply.addGrantsBuilder().setGrant(grant));
-      one(to, reply.build());
+      respond(to, reply.build());
     }
 
     @Override
     public void decideRight(RightRequest request, StreamObserver<RightDecision> to) {
       questions.add(request);
-      one(to, RightDecision.newBuilder().setWhy("no grant").build());
+      respond(to, RightDecision.newBuilder().setWhy("no grant").build());
     }
 
-    private static <T> void one(StreamObserver<T> to, T message) {
+    private static <T> void respond(StreamObserver<T> to, T message) {
       to.onNext(message);
       to.onCompleted();
     }
@@ -78,7 +78,7 @@ class GrantCommandTest {
     return node.grants.getLast();
   }
 
-  private void isWrong(String command, String why) {
+  private void assertUsageError(String command, String why) {
     var run = run(command);
     assertEquals(2, run.code(), run.out());
     assertTrue(run.err().contains(why), run.err());
@@ -116,11 +116,11 @@ class GrantCommandTest {
   }
 
   @Test
-  void whatCannotBeMeantIsRefused() {
-    isWrong("grant transfer example.org --key k --type A", "are for updates");
-    isWrong("grant update example.org --self --below dyn", "make two grants");
-    isWrong("grant update example.org --below dyn", "who may?");
-    isWrong("may 192.0.2.9 transfer example.org A", "a type is for update");
+  void contradictoryOptionsAreRejected() {
+    assertUsageError("grant transfer example.org --key k --type A", "are for updates");
+    assertUsageError("grant update example.org --self --below dyn", "make two grants");
+    assertUsageError("grant update example.org --below dyn", "who may?");
+    assertUsageError("may 192.0.2.9 transfer example.org A", "a type is for update");
     assertEquals(List.of(), node.grants);
   }
 
@@ -139,7 +139,7 @@ class GrantCommandTest {
   }
 
   @Test
-  void questionsAboutUpdatesAreAboutRecords() {
+  void mayUpdateChecksANameAndType() {
     assertEquals(3, run("may 192.0.2.9 update www.example.org TXT --key k").code());
     assertEquals(
         RightRequest.newBuilder()

@@ -57,7 +57,7 @@ class ImportConfigCommandTest {
       """;
 
   @TempDir Path directory;
-  private final Node swarm = new Node();
+  private final Node cluster = new Node();
   private FakeNode node;
   private Cli cli;
   private String file;
@@ -67,7 +67,7 @@ class ImportConfigCommandTest {
     final List<String> done = new ArrayList<>();
     private final Set<String> expected = new HashSet<>();
 
-    private static <T> void one(StreamObserver<T> to, T message) {
+    private static <T> void respond(StreamObserver<T> to, T message) {
       to.onNext(message);
       to.onCompleted();
     }
@@ -75,41 +75,41 @@ class ImportConfigCommandTest {
     @Override
     public void getStatus(StatusRequest request, StreamObserver<SwarmStatus> to) {
       var metadata = NodeMetadata.newBuilder().setName("n1").addDnsAddresses("192.0.2.11:53");
-      one(
+      respond(
           to,
           SwarmStatus.newBuilder().addNodes(NodeStatus.newBuilder().setMetadata(metadata)).build());
     }
 
     @Override
     public void listZones(ListZonesRequest request, StreamObserver<ListZonesReply> to) {
-      one(to, ListZonesReply.getDefaultInstance());
+      respond(to, ListZonesReply.getDefaultInstance());
     }
 
     @Override
     public void listKeys(ListKeysRequest request, StreamObserver<ListKeysReply> to) {
-      one(to, ListKeysReply.getDefaultInstance());
+      respond(to, ListKeysReply.getDefaultInstance());
     }
 
     @Override
     public void listGrants(ListGrantsRequest request, StreamObserver<ListGrantsReply> to) {
-      one(to, ListGrantsReply.getDefaultInstance());
+      respond(to, ListGrantsReply.getDefaultInstance());
     }
 
     @Override
     public void listSecondaries(
         ListSecondariesRequest request, StreamObserver<ListSecondariesReply> to) {
-      one(to, ListSecondariesReply.getDefaultInstance());
+      respond(to, ListSecondariesReply.getDefaultInstance());
     }
 
     @Override
     public void listCatalogs(ListCatalogsRequest request, StreamObserver<ListCatalogsReply> to) {
-      one(to, ListCatalogsReply.getDefaultInstance());
+      respond(to, ListCatalogsReply.getDefaultInstance());
     }
 
     @Override
     public void putKeys(PutKeysRequest request, StreamObserver<PutKeysReply> to) {
       done.add("key " + request.getKeys(0).getName());
-      one(
+      respond(
           to,
           PutKeysReply.newBuilder().addOutcomes(PutKeysReply.Outcome.getDefaultInstance()).build());
     }
@@ -120,7 +120,7 @@ class ImportConfigCommandTest {
           "%s from %s with %s"
               .formatted(request.getOrigin(), request.getAddressesList(), request.getKey()));
       expected.add(request.getOrigin());
-      one(to, PrimaryStatus.getDefaultInstance());
+      respond(to, PrimaryStatus.getDefaultInstance());
     }
 
     @Override
@@ -130,7 +130,7 @@ class ImportConfigCommandTest {
         return;
       }
       var failure = request.getOrigin().startsWith("bad") ? "192.0.2.1:53 refuses it" : "";
-      one(
+      respond(
           to,
           PrimaryStatus.newBuilder()
               .setContact(PrimaryContact.newBuilder().setFailure(failure))
@@ -140,20 +140,20 @@ class ImportConfigCommandTest {
     @Override
     public void addGrant(Grant request, StreamObserver<GrantInfo> to) {
       done.add("grant " + request.getKeysList() + " " + request.getZonesList());
-      one(to, GrantInfo.getDefaultInstance());
+      respond(to, GrantInfo.getDefaultInstance());
     }
 
     @Override
     public void addSecondary(SecondarySetting request, StreamObserver<Done> to) {
       done.add("secondary " + request.getAddress());
-      one(to, Done.getDefaultInstance());
+      respond(to, Done.getDefaultInstance());
     }
   }
 
   @BeforeEach
   void start() throws Exception {
     var socket = directory.resolve("admin.sock");
-    node = FakeNode.onSocket(socket, swarm);
+    node = FakeNode.onSocket(socket, cluster);
     cli = new Cli(directory).socket(socket);
     file = Files.writeString(directory.resolve("named.conf"), CONFIGURATION).toString();
   }
@@ -164,7 +164,7 @@ class ImportConfigCommandTest {
   }
 
   @Test
-  void nothingIsDoneBeforeSomebodySaysSo() {
+  void nothingIsChangedWithoutConfirmation() {
     var plan = cli.run("import-config", file, "--dry-run");
     assertEquals(0, plan.code(), plan.err());
     assertTrue(plan.out().contains("get from 192.0.2.1 with key transfer.: good.example."));
@@ -172,11 +172,11 @@ class ImportConfigCommandTest {
     assertTrue(plan.out().contains("so that the nodes get bad.example.:"), plan.out());
     assertEquals(2, cli.run("import-config", file).code(), "nobody can be asked");
     assertEquals(1, cli.typing("n\n").run("import-config", file).code());
-    assertEquals(List.of(), swarm.done);
+    assertEquals(List.of(), cluster.done);
   }
 
   @Test
-  void whatCannotBeDoneKeepsNothingElseFromIt() {
+  void aFailedStepDoesNotStopTheOthers() {
     var run = cli.typing("y\n").run("import-config", file);
     assertEquals(1, run.code());
     assertTrue(run.out().contains("1 of 2 new zones are here"), run.out());
@@ -188,11 +188,11 @@ class ImportConfigCommandTest {
             "bad.example. from [192.0.2.1:53] with ",
             "grant [transfer.] [good.example.]",
             "secondary 192.0.2.53:53"),
-        swarm.done);
+        cluster.done);
   }
 
   @Test
-  void programsGetOneObject() {
+  void jsonOutputIsOneObject() {
     var run = cli.run("import-config", file, "--yes", "-o", "json");
     var json = JsonParser.parseString(run.out()).getAsJsonObject();
     assertEquals("BIND", json.get("program").getAsString());
@@ -201,7 +201,7 @@ class ImportConfigCommandTest {
   }
 
   @Test
-  void otherFilesAreRefusedWithWhatToDo() throws IOException {
+  void unusableFilesAreRejectedWithAdvice() throws IOException {
     assertTrue(cli.run("import-config", "none.conf").err().contains("there is no such file"));
     var empty = Files.writeString(directory.resolve("empty.conf"), "# nothing\n").toString();
     assertTrue(cli.run("import-config", empty).err().contains("says nothing"));

@@ -18,28 +18,28 @@ class IssuerCommandTest {
   @TempDir Path directory;
 
   @Test
-  void theRootKeySignsANewIssuerAndStaysHere() throws Exception {
-    var authority = new TestAuthority();
-    var swarm = new FakeSwarm();
-    swarm.issuer =
+  void theRootKeySignsANewIssuerLocally() throws Exception {
+    var authority = new TestCertificateAuthority();
+    var cluster = new FakeAdminService();
+    cluster.issuer =
         IssuerStatus.newBuilder()
             .setRoot(ByteString.copyFrom(authority.root().getEncoded()))
             .setName("CN=first")
             .build();
     Path socket = directory.resolve("admin.sock");
-    try (var _ = FakeNode.onSocket(socket, swarm)) {
+    try (var _ = FakeNode.onSocket(socket, cluster)) {
       var cli = new Cli(directory).socket(socket);
-      Path foreign = new TestAuthority().rootKey(directory.resolve("foreign.key"));
+      Path foreign = new TestCertificateAuthority().rootKey(directory.resolve("foreign.key"));
       Path empty = Files.writeString(directory.resolve("empty.key"), "");
-      refused(cli, foreign, "is not the key of this swarm's root");
-      refused(cli, empty, "no file with one PRIVATE KEY");
-      refused(cli, directory.resolve("none.key"), "no such file");
-      assertTrue(swarm.issuers.isEmpty());
+      assertRejected(cli, foreign, "is not the key of this swarm's root");
+      assertRejected(cli, empty, "no file with one PRIVATE KEY");
+      assertRejected(cli, directory.resolve("none.key"), "no such file");
+      assertTrue(cluster.issuers.isEmpty());
 
       Path key = authority.rootKey(directory.resolve("root.key"));
       var done = cli.run("issuer", "replace", "--root-key", key.toString(), "--days", "30");
       assertEquals(0, done.code(), done.err());
-      var sent = swarm.issuers.getFirst();
+      var sent = cluster.issuers.getFirst();
       var certificate = IdentityFile.certificate(sent.getCertificate().toByteArray());
       certificate.verify(authority.root().getPublicKey());
       assertEquals(0, certificate.getBasicConstraints(), "it issues, and makes no other issuer");
@@ -49,7 +49,7 @@ class IssuerCommandTest {
     }
   }
 
-  private static void refused(Cli cli, Path key, String why) {
+  private static void assertRejected(Cli cli, Path key, String why) {
     var run = cli.run("issuer", "replace", "--root-key", key.toString());
     assertEquals(2, run.code());
     assertTrue(run.err().contains(why), run.err());

@@ -29,7 +29,7 @@ class ManualCommandsTest {
   private static final Pattern NUMBER = Pattern.compile("SERIAL|N");
 
   @Test
-  void commandsOfTheManualAreThere() throws IOException {
+  void everyCommandInTheManualParses() throws IOException {
     List<String> wrong = new ArrayList<>();
     int count = 0;
     for (var page : pages()) {

@@ -33,13 +33,13 @@ class SecondaryCommandTest {
     @Override
     public void addSecondary(SecondarySetting request, StreamObserver<Done> to) {
       added.add(request);
-      one(to, Done.getDefaultInstance());
+      respond(to, Done.getDefaultInstance());
     }
 
     @Override
     public void removeSecondary(RemoveSecondaryRequest request, StreamObserver<Done> to) {
       removed.add(request.getAddress());
-      one(to, Done.getDefaultInstance());
+      respond(to, Done.getDefaultInstance());
     }
 
     @Override
@@ -53,7 +53,7 @@ class SecondaryCommandTest {
               .setBehindSeconds(90)
               .addExamples("example.org.")
               .setProblem("does not answer");
-      one(
+      respond(
           to,
           ListSecondariesReply.newBuilder().addSecondaries(reached).addSecondaries(silent).build());
     }
@@ -65,12 +65,12 @@ class SecondaryCommandTest {
 
     @Override
     public void getZoneAtSecondaries(ZoneRequest request, StreamObserver<ZoneAtSecondaries> to) {
-      one(to, atSecondaries(request).build());
+      respond(to, atSecondaries(request).build());
     }
 
     @Override
     public void notifyZone(ZoneRequest request, StreamObserver<ZoneAtSecondaries> to) {
-      one(to, atSecondaries(request).build());
+      respond(to, atSecondaries(request).build());
     }
 
     private static ZoneAtSecondaries.Builder atSecondaries(ZoneRequest request) {
@@ -84,7 +84,7 @@ class SecondaryCommandTest {
                   .setProblem("does not answer"));
     }
 
-    private static <T> void one(StreamObserver<T> to, T message) {
+    private static <T> void respond(StreamObserver<T> to, T message) {
       to.onNext(message);
       to.onCompleted();
     }
@@ -92,9 +92,9 @@ class SecondaryCommandTest {
 
   @Test
   void secondariesAreAddedListedAndRemoved() throws Exception {
-    var swarm = new Node();
+    var cluster = new Node();
     Path socket = directory.resolve("admin.sock");
-    try (var _ = FakeNode.onSocket(socket, swarm)) {
+    try (var _ = FakeNode.onSocket(socket, cluster)) {
       var cli = new Cli(directory).socket(socket);
       var add =
           cli.run(
@@ -108,22 +108,22 @@ class SecondaryCommandTest {
               "--zone",
               "example.net");
       assertEquals(0, add.code(), add.err());
-      assertEquals("192.0.2.53", swarm.added.getFirst().getAddress());
-      assertEquals("transfer", swarm.added.getFirst().getKey());
-      assertEquals(List.of("example.org.", "example.net."), swarm.added.getFirst().getZonesList());
+      assertEquals("192.0.2.53", cluster.added.getFirst().getAddress());
+      assertEquals("transfer", cluster.added.getFirst().getKey());
+      assertEquals(List.of("example.org.", "example.net."), cluster.added.getFirst().getZonesList());
       assertEquals(0, cli.run("secondary", "add", "--to-ns").code());
-      assertEquals("ns", swarm.added.getLast().getAddress());
+      assertEquals("ns", cluster.added.getLast().getAddress());
       assertEquals(2, cli.run("secondary", "add").code(), "one of the two is needed");
 
       var list = cli.run("secondary", "list").out();
       assertTrue(list.matches("(?s).*192.0.2.53:53 +current.*192.0.2.54:53 +silent.*"), list);
       assertEquals(0, cli.run("secondary", "remove", "192.0.2.53").code());
-      assertEquals(List.of("192.0.2.53"), swarm.removed);
+      assertEquals(List.of("192.0.2.53"), cluster.removed);
     }
   }
 
   @Test
-  void whatSecondariesAnswerIsShown() throws Exception {
+  void secondarySerialsAndFailuresAreShown() throws Exception {
     Path socket = directory.resolve("admin.sock");
     try (var _ = FakeNode.onSocket(socket, new Node())) {
       var cli = new Cli(directory).socket(socket);

@@ -43,8 +43,8 @@ class SignRequestTest {
   }
 
   private void request(SigningAlgorithm algorithm, long untilSeconds) throws IOException {
-    byte[] shown = algorithm.publicKeyData(algorithm.generate().getPublic());
-    var key = new ListedKey(Role.SWARM, KeyData.of(256, algorithm.number(), shown));
+    byte[] publicKey = algorithm.publicKeyData(algorithm.generate().getPublic());
+    var key = new ListedKey(Role.SWARM, KeyData.of(256, algorithm.number(), publicKey));
     var period = new Period(now, untilSeconds + 864_000, List.of(0));
     var request =
         new KeyRequest(
@@ -85,7 +85,7 @@ class SignRequestTest {
     return response.request().of(Role.KSK).getFirst();
   }
 
-  private String made() throws IOException {
+  private String generatedKeyFile() throws IOException {
     try (var files = Files.list(directory.resolve("keys"))) {
       return files
           .filter(file -> file.toString().endsWith(".private"))
@@ -97,11 +97,11 @@ class SignRequestTest {
 
   @ParameterizedTest
   @EnumSource(SigningAlgorithm.class)
-  void anyKeySigns(SigningAlgorithm algorithm) throws Exception {
+  void keysOfEveryAlgorithmCanSign(SigningAlgorithm algorithm) throws Exception {
     request(algorithm, now + 864_000);
     assertTrue(sign("--new-key", path("keys")).contains("new KSK"));
     byte[] first = signer();
-    sign("--key", made());
+    sign("--key", generatedKeyFile());
     assertEquals(KeyData.tag(first), KeyData.tag(signer()));
     var pem =
         Base64.getMimeEncoder().encodeToString(algorithm.generate().getPrivate().getEncoded());
@@ -113,12 +113,12 @@ class SignRequestTest {
   }
 
   @Test
-  void whatDoesNotFitIsRefused() throws Exception {
+  void mismatchedKeysAndInvalidRequestsAreRejected() throws Exception {
     request(SigningAlgorithm.ED25519, now + 864_000);
     assertRefused("say which KSK signs");
     sign("--new-key", path("keys"));
     signer();
-    var key = Path.of(made());
+    var key = Path.of(generatedKeyFile());
     var other = directory.resolve("Kexample.net.+015+00001.private");
     Files.copy(key, other);
     assertRefused("is a key of example.net.", "--key", other.toString());

@@ -12,15 +12,15 @@ class SocketsCommandTest {
   @TempDir Path directory;
 
   @Test
-  void whatSocketsAreGoodForIsShownAndChanged() throws Exception {
-    var swarm = new FakeSwarm();
+  void theSocketPolicyIsShownAndChanged() throws Exception {
+    var cluster = new FakeAdminService();
     Path socket = directory.resolve("admin.sock");
-    try (var _ = FakeNode.onSocket(socket, swarm)) {
+    try (var _ = FakeNode.onSocket(socket, cluster)) {
       var cli = new Cli(directory).socket(socket);
       var open = cli.run("admin", "sockets");
       assertTrue(open.out().startsWith("open: "), open.out());
       assertEquals(0, cli.run("admin", "sockets", "guarded").code());
-      assertTrue(swarm.sockets.getGuarded());
+      assertTrue(cluster.sockets.getGuarded());
       assertEquals("{\"sockets\":\"guarded\"}", json(cli.run("admin", "sockets", "-o", "json")));
       assertEquals(
           "{\"outcome\":\"done\"}", json(cli.run("admin", "sockets", "open", "-o", "json")));

@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
       "Example:",
       "  swarmctl prepare"
     })
-final class PrepareCommand implements Callable<Integer> {
+final class SwarmctlPrepareCommand implements Callable<Integer> {
   private static final String[][] COMMANDS = {
     {"--version"},
     {"--help"},
@@ -58,10 +58,10 @@ final class PrepareCommand implements Callable<Integer> {
         throw Failure.failed("there is no node to practise with");
       }
       for (String[] command : COMMANDS) {
-        practise(directory, Map.of("SWARMCTL_SOCKET", socket.toString()), command);
+        train(directory, Map.of("SWARMCTL_SOCKET", socket.toString()), command);
       }
       var tls = Map.of("SWARMCTL_SERVER", address, "SWARMCTL_IDENTITY", identity.toString());
-      practise(directory, tls, "status");
+      train(directory, tls, "status");
     } finally {
       node.destroy();
       Files.deleteIfExists(identity);
@@ -77,14 +77,14 @@ final class PrepareCommand implements Callable<Integer> {
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
             System.getProperty("swarmctl.libraries", System.getProperty("java.class.path")),
-            PracticeNode.class.getName(),
+            AotTrainingNode.class.getName(),
             socket.toString(),
             identity.toString())
         .redirectError(ProcessBuilder.Redirect.INHERIT)
         .start();
   }
 
-  private static void practise(Path home, Map<String, String> environment, String... command) {
+  private static void train(Path home, Map<String, String> environment, String... command) {
     var nowhere = new PrintWriter(Writer.nullWriter());
     var nothing = new BufferedReader(Reader.nullReader());
     var terminal = new Terminal(nowhere, nowhere, nothing, 0, false, false);

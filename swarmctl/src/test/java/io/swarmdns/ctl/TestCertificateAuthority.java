@@ -25,7 +25,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// A swarm's root and issuer, which certify what tests want.
-final class TestAuthority {
+final class TestCertificateAuthority {
   private static final String ENROLMENT = "00112233445566778899aabbccddeeff";
 
   private final KeyPair rootKeys = SigningRequest.newKeys();
@@ -33,7 +33,7 @@ final class TestAuthority {
   private final X509Certificate root;
   private final X509Certificate issuer;
 
-  TestAuthority() throws Exception {
+  TestCertificateAuthority() throws Exception {
     root = certificate("CN=root", rootKeys.getPublic(), "CN=root", rootKeys, true, "", days(100));
     issuer =
         certificate("CN=issuer", issuerKeys.getPublic(), "CN=root", rootKeys, true, "", days(90));
@@ -44,9 +44,9 @@ final class TestAuthority {
   }
 
   /// Key and chain of somebody.
-  record Certified(KeyPair keys, List<X509Certificate> chain) {}
+  record Credentials(KeyPair keys, List<X509Certificate> chain) {}
 
-  String swarm() throws Exception {
+  String clusterId() throws Exception {
     return IdentityFile.swarm(root);
   }
 
@@ -59,21 +59,21 @@ final class TestAuthority {
     return Files.writeString(file, Pem.write("PRIVATE KEY", rootKeys.getPrivate().getEncoded()));
   }
 
-  Certified node(String name) throws Exception {
-    return certified("swarmdns:" + swarm() + "/node/" + name + "/" + ENROLMENT, days(30));
+  Credentials node(String name) throws Exception {
+    return issue("swarmdns:" + clusterId() + "/node/" + name + "/" + ENROLMENT, days(30));
   }
 
-  Certified admin(String name) throws Exception {
+  Credentials admin(String name) throws Exception {
     return admin(name, days(30));
   }
 
-  Certified admin(String name, Duration valid) throws Exception {
-    return certified("swarmdns:" + swarm() + "/admin/" + name + "/" + ENROLMENT, valid);
+  Credentials admin(String name, Duration valid) throws Exception {
+    return issue("swarmdns:" + clusterId() + "/admin/" + name + "/" + ENROLMENT, valid);
   }
 
-  Certified certified(String uri, Duration valid) throws Exception {
+  Credentials issue(String uri, Duration valid) throws Exception {
     KeyPair keys = SigningRequest.newKeys();
-    return new Certified(keys, List.of(sign(keys.getPublic(), uri, valid), issuer));
+    return new Credentials(keys, List.of(sign(keys.getPublic(), uri, valid), issuer));
   }
 
   X509Certificate sign(PublicKey key, String uri, Duration valid) throws Exception {
@@ -82,7 +82,7 @@ final class TestAuthority {
 
   /// For a request of an administrator.
   List<X509Certificate> adminChain(PublicKey key, String name) throws Exception {
-    String uri = "swarmdns:" + swarm() + "/admin/" + name + "/" + ENROLMENT;
+    String uri = "swarmdns:" + clusterId() + "/admin/" + name + "/" + ENROLMENT;
     return List.of(sign(key, uri, days(30)), issuer, root);
   }
 
@@ -90,7 +90,7 @@ final class TestAuthority {
     return identity(file, admin("alice"));
   }
 
-  Path identity(Path file, Certified who) throws Exception {
+  Path identity(Path file, Credentials who) throws Exception {
     var all = new ArrayList<>(who.chain());
     all.add(root);
     IdentityFile.write(file, who.keys().getPrivate(), all);

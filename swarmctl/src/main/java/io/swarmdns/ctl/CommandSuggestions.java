@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 
 /// What people type who know BIND, Knot DNS, NSD or PowerDNS, or guess, and the command that does
 /// it here.
-final class OtherWords {
+final class CommandSuggestions {
   /// A command, and what others call it: commands and statements of their configurations. Two words
   /// of a guess are joined by a hyphen.
   private static final String TABLE =
@@ -55,7 +55,7 @@ final class OtherWords {
 
   private static final Map<String, String> COMMANDS = read();
 
-  private OtherWords() {}
+  private CommandSuggestions() {}
 
   private static Map<String, String> read() {
     var commands = new HashMap<String, String>();
@@ -71,14 +71,14 @@ final class OtherWords {
   }
 
   /// The command that somebody means by a word that is none here.
-  static Optional<String> command(String typed) {
+  static Optional<String> forWord(String typed) {
     return Optional.ofNullable(COMMANDS.get(typed.toLowerCase(Locale.ROOT)));
   }
 
   /// The command that somebody means by two words that do not go together.
-  static Optional<String> guessed(List<String> typed) {
+  static Optional<String> forWordPair(List<String> typed) {
     return IntStream.range(1, typed.size())
-        .mapToObj(i -> command(typed.get(i - 1) + "-" + typed.get(i)))
+        .mapToObj(i -> forWord(typed.get(i - 1) + "-" + typed.get(i)))
         .flatMap(Optional::stream)
         .findFirst();
   }

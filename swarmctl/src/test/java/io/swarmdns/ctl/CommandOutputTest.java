@@ -18,20 +18,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What is shown, asked over a real Unix socket: exactly this text.
-class SocketTest {
+class CommandOutputTest {
   @TempDir Path directory;
-  private final FakeSwarm swarm = new FakeSwarm();
+  private final FakeAdminService cluster = new FakeAdminService();
   private FakeNode node;
   private Cli cli;
 
   @BeforeEach
   void start() throws Exception {
     Path socket = directory.resolve("admin.sock");
-    node = FakeNode.onSocket(socket, swarm);
+    node = FakeNode.onSocket(socket, cluster);
     cli = new Cli(directory).socket(socket);
-    swarm.status = status();
-    swarm.zone("example.org.", 7, "@ SOA", "www A 192.0.2.1");
-    swarm.zone("example.net.", 2026112401, "@ SOA");
+    cluster.status = status();
+    cluster.zone("example.org.", 7, "@ SOA", "www A 192.0.2.1");
+    cluster.zone("example.net.", 2026112401, "@ SOA");
   }
 
   @AfterEach
@@ -40,7 +40,7 @@ class SocketTest {
   }
 
   @Test
-  void whoIsAskedAndTheFormatMayStandBeforeTheCommand() {
+  void globalOptionsMayPrecedeTheCommand() {
     String socket = directory.resolve("admin.sock").toString();
     var ran = new Cli(directory).run("--socket", socket, "-o", "json", "zone", "list");
     assertEquals(0, ran.code(), ran.err());
@@ -89,7 +89,7 @@ class SocketTest {
   }
 
   @Test
-  void statusForPeople() {
+  void statusIsShownAsText() {
     var run = cli.run("status");
     assertEquals("", run.err());
     assertEquals(
@@ -117,7 +117,7 @@ class SocketTest {
   }
 
   @Test
-  void statusForPrograms() {
+  void statusIsShownAsJson() {
     var run = cli.run("status", "-o", "json");
     assertTrue(
         run.out()
@@ -135,7 +135,7 @@ class SocketTest {
   }
 
   @Test
-  void aNarrowTerminalCutsTheLinesOfTables() {
+  void aNarrowTerminalTruncatesTableRows() {
     var run = cli.terminal(40, false).run("node", "list");
     assertEquals(
         """
@@ -147,7 +147,7 @@ class SocketTest {
   }
 
   @Test
-  void zonesAsTableAndAsJson() {
+  void zonesAreListedAsTableAndAsJson() {
     assertEquals(
         """
         ZONE              SERIAL  RECORDS  SIGNED  GROUP  CHANGED               BY     FOLLOWS FILE AT  PRIMARY
@@ -169,7 +169,7 @@ class SocketTest {
   }
 
   @Test
-  void oneZone() {
+  void zoneShowPrintsOneZone() {
     assertEquals(
         """
         ZONE:            example.org.
@@ -188,7 +188,7 @@ class SocketTest {
   }
 
   @Test
-  void aZoneAsText() throws Exception {
+  void aZoneIsExportedAsText() throws Exception {
     assertEquals("@ SOA\nwww A 192.0.2.1\n", cli.run("zone", "export", "example.org").out());
     Path file = directory.resolve("x.zone");
     assertEquals(0, cli.run("zone", "export", "example.org", "-f", file.toString()).code());
@@ -213,7 +213,7 @@ class SocketTest {
   }
 
   @Test
-  void whoChangedWhat() {
+  void theAuditLogIsListedAndFiltered() {
     assertEquals(
         """
         TIME                  AUTHOR  NODE  WHAT                                                   COMMENT
@@ -222,7 +222,7 @@ class SocketTest {
         older ones are left out: see --limit, --until
         """,
         cli.run("audit", "--since", "2026-01-31", "--author", "alice").out());
-    var request = swarm.audits.getFirst();
+    var request = cluster.audits.getFirst();
     assertEquals(Instant.parse("2026-01-31T00:00:00Z").toEpochMilli(), request.getFromMillis());
     assertEquals("alice", request.getAuthor());
     assertEquals(0, request.getUntilMillis());
@@ -232,8 +232,8 @@ class SocketTest {
   }
 
   @Test
-  void noCharacterHidesTextOrTurnsItAround() {
-    swarm.comment = "paid \u202e)gnp.exe\u009b2K\u001b[2K";
+  void controlAndBidiCharactersAreEscaped() {
+    cluster.comment = "paid \u202e)gnp.exe\u009b2K\u001b[2K";
     String shown = "paid \\u202e)gnp.exe\\x9b2K\\x1b[2K";
     assertTrue(cli.run("zone", "history", "example.org").out().contains(shown));
     var json = cli.run("zone", "history", "example.org", "-o", "json").out();
@@ -243,7 +243,7 @@ class SocketTest {
   }
 
   @Test
-  void aDiffInColours() {
+  void aDiffIsColouredOnATerminal() {
     assertEquals(
         """
         example.org. serial 6 -> 7: 0 records added, 1 removed
@@ -263,7 +263,7 @@ class SocketTest {
   }
 
   @Test
-  void oneNode() {
+  void nodeShowPrintsOneNode() {
     var run = cli.run("node", "show", "ns1");
     assertTrue(run.out().contains("ADDRESS:    192.0.2.7:7530\n"), run.out());
     var missing = cli.run("node", "show", "ns9");
@@ -272,38 +272,38 @@ class SocketTest {
   }
 
   @Test
-  void whatTheNodeRefusesIsToldAsItSaysIt() {
+  void aRefusalFromTheNodeIsPrintedVerbatim() {
     var run = cli.run("node", "drain", "ns1");
     assertEquals("swarmctl: ns1 is the last voter\n", run.err());
     assertEquals(3, run.code());
   }
 
   @Test
-  void whetherADrainedNodeMayBeStoppedIsWaitedFor() {
-    swarm.needed.addAll(List.of("its vote is needed", ""));
+  void drainWaitsUntilTheNodeMayBeStopped() {
+    cluster.drainBlockers.addAll(List.of("its vote is needed", ""));
     assertEquals("ns2 is draining, and may be stopped\n", cli.run("node", "drain", "ns2").out());
-    swarm.needed.clear();
-    swarm.needed.add("its vote is needed");
+    cluster.drainBlockers.clear();
+    cluster.drainBlockers.add("its vote is needed");
     var run = cli.run("node", "drain", "ns2", "--timeout", "1s");
     assertTrue(run.out().contains("Do not stop it yet, its vote is needed"), run.out());
   }
 
   @Test
-  void aNodeIsTakenBackIntoService() {
+  void undrainReturnsANodeToService() {
     var run = cli.run("node", "undrain", "ns1");
     assertEquals(0, run.code(), run.err());
     assertTrue(run.out().contains("ns1 is in service again"), run.out());
   }
 
   @Test
-  void whatTheNodeDoesNotKnowIsTold() {
+  void anUnimplementedCallReportsAnOlderVersion() {
     var run = cli.run("token", "list");
     assertTrue(run.err().contains("older version"), run.err());
     assertEquals(1, run.code());
   }
 
   @Test
-  void aToken() {
+  void aCreatedTokenIsShownAsJson() {
     assertEquals(
         "{\"token\":\"swarm1-secret\",\"id\":\"t1\",\"expires\":\"2026-09-21T16:13:20Z\"}\n",
         cli.run("token", "create", "--valid", "2h", "-o", "json").out());
@@ -313,12 +313,12 @@ class SocketTest {
   @Test
   void anyNumberOfZonesIsListed() {
     for (int i = 0; i < 200_000; i++) {
-      swarm.zone("z%06d.example.".formatted(i), i);
+      cluster.zone("z%06d.example.".formatted(i), i);
     }
     var run = cli.run("zone", "list", "z", "-o", "json");
     assertEquals(0, run.code());
     assertEquals(200_000, run.out().lines().count() - 2);
-    assertEquals(200, swarm.calls.get());
+    assertEquals(200, cluster.calls.get());
     assertEquals(200_001, cli.run("zone", "list", "z").out().lines().count());
   }
 }

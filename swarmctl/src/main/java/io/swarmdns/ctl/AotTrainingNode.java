@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 /// Something for commands to talk to while the JVM records how they start: answers with made-up
 /// values on a Unix socket and over mutual TLS, and keeps nothing. A process of its own: what it
 /// loads is no part of the recording.
-final class PracticeNode extends AdminGrpc.AdminImplBase implements AutoCloseable {
+final class AotTrainingNode extends AdminGrpc.AdminImplBase implements AutoCloseable {
   private static final ZoneInfo ZONE =
       ZoneInfo.newBuilder().setOrigin("example.").setSerial(1).setRecords(2).build();
 
@@ -48,7 +48,7 @@ final class PracticeNode extends AdminGrpc.AdminImplBase implements AutoCloseabl
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final Server server;
 
-  private final Server overTls;
+  private final Server tlsServer;
 
   /// Runs until standard input ends. Writes where it listens with TLS once it does.
   ///
@@ -56,9 +56,9 @@ final class PracticeNode extends AdminGrpc.AdminImplBase implements AutoCloseabl
   public static void main(String[] arguments) throws IOException, GeneralSecurityException {
     // The JDK's loggers write nothing to standard output, where the address is looked for.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-    var swarm = new PracticeSwarm();
-    swarm.writeIdentity(Path.of(arguments[1]));
-    try (var node = new PracticeNode(Path.of(arguments[0]), swarm)) {
+    var cluster = new AotTrainingCertificates();
+    cluster.writeIdentity(Path.of(arguments[1]));
+    try (var node = new AotTrainingNode(Path.of(arguments[0]), cluster)) {
       System.out.println(node.address());
       while (System.in.read() >= 0) {
         // nobody writes anything
@@ -66,7 +66,7 @@ final class PracticeNode extends AdminGrpc.AdminImplBase implements AutoCloseabl
     }
   }
 
-  private PracticeNode(Path socket, PracticeSwarm swarm)
+  private AotTrainingNode(Path socket, AotTrainingCertificates cluster)
       throws IOException, GeneralSecurityException {
     this.server =
         NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
@@ -78,11 +78,11 @@ final class PracticeNode extends AdminGrpc.AdminImplBase implements AutoCloseabl
             .start();
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var tls =
-        SslContextBuilder.forServer(swarm.keys().getPrivate(), swarm.node())
-            .trustManager(swarm.root())
+        SslContextBuilder.forServer(cluster.keys().getPrivate(), cluster.node())
+            .trustManager(cluster.root())
             .clientAuth(ClientAuth.REQUIRE)
             .protocols("TLSv1.3");
-    this.overTls =
+    this.tlsServer =
         NettyServerBuilder.forAddress(loopback)
             .channelType(NioServerSocketChannel.class)
             .bossEventLoopGroup(eventLoops)
@@ -94,7 +94,7 @@ final class PracticeNode extends AdminGrpc.AdminImplBase implements AutoCloseabl
   }
 
   private String address() {
-    return "127.0.0.1:" + overTls.getPort();
+    return "127.0.0.1:" + tlsServer.getPort();
   }
 
   @Override
@@ -137,7 +137,7 @@ final class PracticeNode extends AdminGrpc.AdminImplBase implements AutoCloseabl
   @Override
   public void close() {
     server.shutdownNow();
-    overTls.shutdownNow();
+    tlsServer.shutdownNow();
     eventLoops.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly();
   }
 }

@@ -24,7 +24,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// Keys and certificates of a swarm that exists for some seconds, so that TLS can be practised.
-final class PracticeSwarm {
+final class AotTrainingCertificates {
   private static final String ENROLMENT = "0".repeat(32);
   private static final X500Principal NAME = new X500Principal("CN=practice");
 
@@ -32,9 +32,9 @@ final class PracticeSwarm {
   private final KeyPair keys = SigningRequest.newKeys();
   private final X509Certificate root =
       certificate(rootKeys, new X500Principal("CN=root"), true, "");
-  private final String swarm = IdentityFile.swarm(root);
+  private final String clusterId = IdentityFile.swarm(root);
 
-  PracticeSwarm() throws GeneralSecurityException {}
+  AotTrainingCertificates() throws GeneralSecurityException {}
 
   X509Certificate root() {
     return root;
@@ -45,11 +45,11 @@ final class PracticeSwarm {
   }
 
   X509Certificate node() throws GeneralSecurityException {
-    return certificate(keys, NAME, false, "swarmdns:" + swarm + "/node/ns1/" + ENROLMENT);
+    return certificate(keys, NAME, false, "swarmdns:" + clusterId + "/node/ns1/" + ENROLMENT);
   }
 
   void writeIdentity(Path file) throws GeneralSecurityException, IOException {
-    var admin = certificate(keys, NAME, false, "swarmdns:" + swarm + "/admin/me/" + ENROLMENT);
+    var admin = certificate(keys, NAME, false, "swarmdns:" + clusterId + "/admin/me/" + ENROLMENT);
     IdentityFile.write(file, keys.getPrivate(), List.of(admin, root));
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class OtherWordsTest {
+class CommandSuggestionsTest {
   @TempDir Path directory;
 
   @ParameterizedTest
@@ -23,15 +23,15 @@ class OtherWordsTest {
     "key generate transfer.example.org, key create",
     "secondary also-notify 192.0.2.53, secondary add"
   })
-  void wordsOfOtherServersLeadToCommands(String typed, String command) {
+  void termsOfOtherServersProduceSuggestions(String typed, String command) {
     var ran = new Cli(directory).run(typed.split(" ", -1));
     assertEquals(2, ran.code());
     assertTrue(ran.err().contains("that is here: swarmctl " + command + "\n"), ran.err());
   }
 
   @Test
-  void theyLeadToWhatIsThere() {
-    for (var command : OtherWords.commands()) {
+  void everySuggestedCommandExists() {
+    for (var command : CommandSuggestions.commands()) {
       var ran = new Cli(directory).run((command + " --help").split(" ", -1));
       // What may be granted is no command of its own.
       var name = command.replaceFirst("^grant .*", "grant");

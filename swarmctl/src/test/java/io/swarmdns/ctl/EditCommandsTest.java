@@ -34,9 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Edits: what is sent, and how every way they can end is told.
-class EditTest {
+class EditCommandsTest {
   @TempDir Path directory;
-  private final FakeSwarm swarm = new FakeSwarm();
+  private final FakeAdminService cluster = new FakeAdminService();
   private FakeNode node;
   private Path socket;
   private Cli cli;
@@ -44,9 +44,9 @@ class EditTest {
   @BeforeEach
   void start() throws Exception {
     socket = directory.resolve("admin.sock");
-    node = FakeNode.onSocket(socket, swarm);
+    node = FakeNode.onSocket(socket, cluster);
     cli = new Cli(directory).socket(socket);
-    swarm.zone("example.org.", 7, "@ SOA", "www A 192.0.2.1");
+    cluster.zone("example.org.", 7, "@ SOA", "www A 192.0.2.1");
   }
 
   @AfterEach
@@ -55,16 +55,16 @@ class EditTest {
   }
 
   private Operation onlyOperation() {
-    assertEquals(1, swarm.changesets.size());
-    return swarm.changesets.getFirst().getZones(0).getOperations().getOperations(0);
+    assertEquals(1, cluster.changesets.size());
+    return cluster.changesets.getFirst().getZones(0).getOperations().getOperations(0);
   }
 
   private Path write(String name, String text) throws IOException {
     return Files.writeString(directory.resolve(name), text);
   }
 
-  private FakeSwarm.Zone zone() {
-    return Objects.requireNonNull(swarm.zones.get("example.org."));
+  private FakeAdminService.Zone zone() {
+    return Objects.requireNonNull(cluster.zones.get("example.org."));
   }
 
   @Test
@@ -89,20 +89,20 @@ class EditTest {
     var set = onlyOperation().getSet();
     assertEquals(List.of("192.0.2.1", "192.0.2.2"), List.copyOf(set.getRecordsList()));
     assertEquals(300, set.getTtlSeconds());
-    Changeset changeset = swarm.changesets.getFirst();
+    Changeset changeset = cluster.changesets.getFirst();
     assertEquals("why", changeset.getComment());
     assertEquals(7, changeset.getPreconditions(0).getSerialIs());
     assertEquals(16, changeset.getRequestId().size());
   }
 
   @Test
-  void anArgumentThatBeginsWithAtIsWhatItIs() throws Exception {
+  void anArgumentStartingWithAtIsNotExpandedAsAFile() throws Exception {
     var secret = "@" + write("secret", "example.org\n--yes\n");
     assertEquals(0, cli.run("record", "set", "example.org", "@", "TXT", secret).code());
     assertEquals(
         List.of("\"" + secret + "\""), List.copyOf(onlyOperation().getSet().getRecordsList()));
     assertNotEquals(0, cli.run("zone", "delete", secret).code());
-    assertEquals(1, swarm.changesets.size());
+    assertEquals(1, cluster.changesets.size());
   }
 
   @Test
@@ -110,19 +110,19 @@ class EditTest {
     cli.run("record", "add", "example.org.", "@", "TXT", "\"a b\"");
     assertEquals("\"a b\"", onlyOperation().getAdd().getRecords(0));
     assertFalse(onlyOperation().getAdd().hasTtlSeconds());
-    swarm.changesets.clear();
+    cluster.changesets.clear();
     cli.run("record", "delete", "example.org", "www", "A", "192.0.2.1");
     assertEquals("192.0.2.1", onlyOperation().getRemoveRecords().getRecords(0));
-    swarm.changesets.clear();
+    cluster.changesets.clear();
     cli.run("record", "delete", "example.org", "www", "A");
     assertEquals("A", onlyOperation().getRemoveRrset().getType());
-    swarm.changesets.clear();
+    cluster.changesets.clear();
     cli.run("record", "delete", "example.org", "www");
     assertEquals("www", onlyOperation().getRemoveName());
   }
 
   @Test
-  void anEditForPrograms() {
+  void anEditResultIsWrittenAsJson() {
     var run =
         cli.run(
             "record",
@@ -164,13 +164,13 @@ class EditTest {
     var run = cli.run(words.toArray(String[]::new));
     assertEquals(0, run.code(), run.err());
     assertTrue(run.out().contains("example"), run.out());
-    assertEquals(0, swarm.edits.get());
-    assertEquals(List.of(), swarm.changesets);
+    assertEquals(0, cluster.edits.get());
+    assertEquals(List.of(), cluster.changesets);
   }
 
   @Test
-  void liveEverywhereIsWaitedForAndToldNodeByNode() {
-    swarm.liveNodes =
+  void waitLiveReportsEachNode() {
+    cluster.liveNodes =
         List.of(
             NodeLive.newBuilder().setNode("ns1").setLive(true).build(),
             NodeLive.newBuilder().setNode("ns2").setLive(true).build());
@@ -180,8 +180,8 @@ class EditTest {
   }
 
   @Test
-  void committedButNotLiveIsAnExitCodeOfItsOwn() {
-    swarm.liveNodes =
+  void committedButNotLiveHasItsOwnExitCode() {
+    cluster.liveNodes =
         List.of(
             NodeLive.newBuilder().setNode("ns1").setLive(true).build(),
             NodeLive.newBuilder().setNode("ns2").setReason("lags by 40").build());
@@ -191,8 +191,8 @@ class EditTest {
   }
 
   @Test
-  void aRefusalIsToldWithPlaceAndAdvice() {
-    swarm.refusals.add(
+  void aRefusalIsReportedWithZoneAndAdvice() {
+    cluster.refusals.add(
         Refused.newBuilder()
             .setKind(Refused.Kind.MALFORMED)
             .setOrigin("example.org.")
@@ -209,24 +209,24 @@ class EditTest {
   }
 
   @Test
-  void whatPassesByItselfIsTriedAgain() {
-    swarm.refusals.add(Refused.newBuilder().setKind(Refused.Kind.NO_LEADER).build());
+  void aTransientRefusalIsRetried() {
+    cluster.refusals.add(Refused.newBuilder().setKind(Refused.Kind.NO_LEADER).build());
     var run = cli.run("record", "add", "example.org", "a", "A", "192.0.2.9");
     assertTrue(run.err().contains("no leader at present"), run.err());
     assertEquals(0, run.code());
-    assertEquals(1, swarm.edits.get());
+    assertEquals(1, cluster.edits.get());
   }
 
   /// The first node makes the edit and dies before it tells: the second one knows the request.
   @Test
-  void anEditWhoseAnswerIsLostIsAskedForAgainByItsIdAndDoneOnce() throws Exception {
-    var authority = new TestAuthority();
+  void anEditWithALostResponseIsRetriedAndAppliedOnce() throws Exception {
+    var authority = new TestCertificateAuthority();
     Path identity = authority.identity(directory.resolve("alice.pem"));
-    try (var first = FakeNode.overTls(authority, authority.node("ns1"), swarm);
-        var second = FakeNode.overTls(authority, authority.node("ns2"), swarm)) {
-      swarm.beforeAnswer =
+    try (var first = FakeNode.overTls(authority, authority.node("ns1"), cluster);
+        var second = FakeNode.overTls(authority, authority.node("ns2"), cluster)) {
+      cluster.beforeResponse =
           () -> {
-            swarm.beforeAnswer = () -> {};
+            cluster.beforeResponse = () -> {};
             first.kill();
           };
       var run =
@@ -234,9 +234,9 @@ class EditTest {
               .run("record", "add", "example.org", "a", "A", "192.0.2.9");
       assertEquals(0, run.code(), run.err());
       assertTrue(run.out().contains("it had been done already"), run.out());
-      assertEquals(1, swarm.edits.get());
-      assertEquals(2, swarm.changesets.size());
-      assertEquals(swarm.changesets.get(0).getRequestId(), swarm.changesets.get(1).getRequestId());
+      assertEquals(1, cluster.edits.get());
+      assertEquals(2, cluster.changesets.size());
+      assertEquals(cluster.changesets.get(0).getRequestId(), cluster.changesets.get(1).getRequestId());
     }
   }
 
@@ -249,14 +249,14 @@ class EditTest {
   }
 
   @Test
-  void aClockThatIsWrongIsPutRightByTheSwarms() {
+  void clockSkewIsCorrectedFromTheClusterTime() {
     long swarmMillis = 1_000_000_000_000L;
-    swarm.refusals.add(expired(swarmMillis));
+    cluster.refusals.add(expired(swarmMillis));
     var run = cli.run("record", "add", "example.org", "a", "A", "192.0.2.9");
     assertEquals(0, run.code(), run.err());
     assertTrue(run.err().contains("ahead of the swarm's"), run.err());
-    var first = swarm.changesets.get(0);
-    var second = swarm.changesets.get(1);
+    var first = cluster.changesets.get(0);
+    var second = cluster.changesets.get(1);
     assertEquals(first.getRequestId(), second.getRequestId());
     assertTrue(Math.abs(System.currentTimeMillis() - first.getMadeMillis()) < 60_000);
     long age = swarmMillis - second.getMadeMillis();
@@ -264,17 +264,17 @@ class EditTest {
   }
 
   @Test
-  void aClockIsPutRightOnce() {
-    swarm.refusals.addAll(List.of(expired(1), expired(2)));
+  void clockSkewIsCorrectedOnlyOnce() {
+    cluster.refusals.addAll(List.of(expired(1), expired(2)));
     var run = cli.run("record", "add", "example.org", "a", "A", "192.0.2.9");
     assertEquals(3, run.code(), run.err());
-    assertEquals(2, swarm.changesets.size());
+    assertEquals(2, cluster.changesets.size());
   }
 
   /// Nobody knows how old it is: it may have been done, and newer edits after it.
   @Test
-  void whatIsAskedAgainByItsIdIsAsOldAsItIs() {
-    swarm.refusals.add(expired(1_900_000_000_000L));
+  void anExpiredUserRequestIdIsNotRetried() {
+    cluster.refusals.add(expired(1_900_000_000_000L));
     var run =
         cli.run(
             "record",
@@ -287,13 +287,13 @@ class EditTest {
             "0199b5a0c0007123a23456789abcdef0");
     assertEquals(3, run.code());
     assertTrue(run.err().contains("may have been done before"), run.err());
-    assertEquals(1, swarm.changesets.size());
-    assertEquals(0x0199b5a0c000L, swarm.changesets.getFirst().getMadeMillis());
+    assertEquals(1, cluster.changesets.size());
+    assertEquals(0x0199b5a0c000L, cluster.changesets.getFirst().getMadeMillis());
   }
 
   @Test
-  void anOutcomeThatNobodyKnowsIsNeitherSuccessNorFailure() {
-    swarm.beforeAnswer =
+  void anUnknownOutcomeIsNeitherSuccessNorFailure() {
+    cluster.beforeResponse =
         () -> {
           throw Status.UNAVAILABLE.withDescription("going down").asRuntimeException();
         };
@@ -301,27 +301,27 @@ class EditTest {
     assertTrue(run.err().contains("it is not known whether the edit was made"), run.err());
     assertTrue(run.err().contains("--request-id "), run.err());
     assertEquals(4, run.code());
-    assertEquals(1, swarm.edits.get());
+    assertEquals(1, cluster.edits.get());
   }
 
   /// Backup nodes and witnesses name a primary to ask.
   @Test
-  void aNodeOfTheWrongRoleIsPassedOver() throws Exception {
-    var authority = new TestAuthority();
+  void aNodeOfTheWrongRoleIsSkipped() throws Exception {
+    var authority = new TestCertificateAuthority();
     Path identity = authority.identity(directory.resolve("alice.pem"));
-    var backup = new FakeSwarm();
+    var backup = new FakeAdminService();
     var trailers = new Metadata();
     trailers.put(Metadata.Key.of("swarmdns-ask-another", Metadata.ASCII_STRING_MARSHALLER), "ns1");
-    backup.beforeAnswer =
+    backup.beforeResponse =
         () -> {
           throw Status.PERMISSION_DENIED.withDescription("ask n2").asRuntimeException(trailers);
         };
     String[] edit = {"record", "add", "example.org", "a", "A", "192.0.2.9"};
     try (var first = FakeNode.overTls(authority, authority.node("ns1"), backup);
-        var second = FakeNode.overTls(authority, authority.node("ns2"), swarm)) {
+        var second = FakeNode.overTls(authority, authority.node("ns2"), cluster)) {
       var both = cli.server(first.address() + "," + second.address(), identity);
       assertEquals(0, both.run(edit).code());
-      assertEquals(1, swarm.edits.get());
+      assertEquals(1, cluster.edits.get());
       assertEquals(0, both.run("token", "create").code());
       for (var command : List.of(edit, new String[] {"token", "create"})) {
         var alone = cli.server(first.address(), identity).run(command);
@@ -332,10 +332,10 @@ class EditTest {
   }
 
   @Test
-  void aNodeThatTakesNoEditsDoesNotTellWhatAnotherHasDone() {
-    swarm.beforeAnswer =
+  void aDenialAfterALostResponseLeavesTheOutcomeUnknown() {
+    cluster.beforeResponse =
         () -> {
-          swarm.beforeAnswer =
+          cluster.beforeResponse =
               () -> {
                 throw Status.PERMISSION_DENIED
                     .withDescription("ask a primary")
@@ -352,8 +352,8 @@ class EditTest {
   }
 
   @Test
-  void aNodeThatSaysItDoesNotKnowIsAskedAgain() throws Exception {
-    var unsure = new Unsure();
+  void anUnknownOutcomeIsRetried() throws Exception {
+    var unsure = new UnknownOutcomeService();
     Path other = directory.resolve("unsure.sock");
     try (var _ = FakeNode.onSocket(other, unsure)) {
       var run =
@@ -362,32 +362,32 @@ class EditTest {
               .run("record", "add", "example.org", "a", "A", "192.0.2.9", "--timeout", "3s");
       assertTrue(run.err().contains("leadership was lost"), run.err());
       assertEquals(4, run.code());
-      assertTrue(unsure.asked > 1, "asked once only");
+      assertTrue(unsure.editCalls > 1, "asked once only");
     }
   }
 
   /// Never knows.
-  private static final class Unsure extends AdminGrpc.AdminImplBase {
-    private int asked;
+  private static final class UnknownOutcomeService extends AdminGrpc.AdminImplBase {
+    private int editCalls;
 
     @Override
     public void edit(EditRequest request, StreamObserver<EditProgress> to) {
-      asked++;
-      FakeSwarm.one(to, EditProgress.newBuilder().setUnknown("leadership was lost").build());
+      editCalls++;
+      FakeAdminService.respond(to, EditProgress.newBuilder().setUnknown("leadership was lost").build());
     }
   }
 
   /// A token must not be made twice because an answer was lost.
   @Test
-  void whatHasNoRequestIdIsNotRepeated() {
-    swarm.beforeAnswer =
+  void aNonIdempotentCallIsNotRetried() {
+    cluster.beforeResponse =
         () -> {
           throw Status.UNAVAILABLE.asRuntimeException();
         };
     var run = cli.run("token", "create");
     assertTrue(run.err().contains("it is not known whether this was done"), run.err());
     assertEquals(4, run.code());
-    assertEquals(1, swarm.calls.get());
+    assertEquals(1, cluster.calls.get());
   }
 
   @Test
@@ -402,35 +402,35 @@ class EditTest {
         ns1 A 192.0.2.1
         ns1 AAAA 2001:db8::1
         """,
-        swarm.changesets.getFirst().getZones(0).getCreate().getText());
+        cluster.changesets.getFirst().getZones(0).getCreate().getText());
     assertEquals(2, cli.run("zone", "create", "example.com").code());
   }
 
   @Test
   void aNewZoneIsPutIntoTheGroupThatIsNamed() throws Exception {
     cli.run("zone", "create", "example.com", "--ns", "ns.example.net.", "--group", "3");
-    assertEquals(3, swarm.changesets.getFirst().getZones(0).getGroup());
+    assertEquals(3, cluster.changesets.getFirst().getZones(0).getGroup());
     Path file = write("example.net.zone", "@ SOA\n");
     cli.run("zone", "import", "example.net", file.toString(), "--group", "0");
-    assertTrue(swarm.imports.getLast().hasGroup());
+    assertTrue(cluster.imports.getLast().hasGroup());
     write("example.net.zone", "@ SOA\nwww A 192.0.2.1\n");
     cli.run("apply", file.toString(), "--yes");
-    assertFalse(swarm.imports.getLast().hasGroup());
+    assertFalse(cluster.imports.getLast().hasGroup());
   }
 
   @Test
   void aZoneIsMoved() {
     var run = cli.run("zone", "move", "example.org", "2");
     assertEquals("example.org. is in placement group 2\n", run.out());
-    assertEquals("example.org.", swarm.moves.getFirst().getOrigin());
-    assertEquals(2, swarm.moves.getFirst().getGroup());
+    assertEquals("example.org.", cluster.moves.getFirst().getOrigin());
+    assertEquals(2, cluster.moves.getFirst().getGroup());
     assertEquals(2, cli.run("zone", "move", "example.org").code());
   }
 
   @Test
-  void deletingAsksAndNobodyToAskIsAnError() {
+  void deletingAZoneRequiresConfirmation() {
     assertEquals(1, cli.typing("n\n").run("zone", "delete", "example.org").code());
-    assertTrue(swarm.changesets.isEmpty());
+    assertTrue(cluster.changesets.isEmpty());
     var deleted = cli.typing("y\n").run("zone", "delete", "example.org");
     assertEquals(
         """
@@ -439,40 +439,40 @@ class EditTest {
         """,
         deleted.out());
     assertTrue(deleted.err().startsWith("Delete example.org. with 2 records, serial 7?"));
-    swarm.zone("example.org.", 7, "@ SOA");
+    cluster.zone("example.org.", 7, "@ SOA");
     var alone = new Cli(directory).socket(socket).run("zone", "delete", "example.org");
     assertTrue(alone.err().contains("say --yes"), alone.err());
     assertEquals(2, alone.code());
   }
 
   @Test
-  void aRollbackShowsWhatItDoesAndHoldsTheSerialItHasSeen() {
+  void aRollbackShowsItsPlanAndRequiresThePlannedSerial() {
     var run = cli.typing("y\n").run("zone", "rollback", "example.org", "5");
     assertTrue(run.out().contains("example.org. serial 7 -> 8"), run.out());
     assertEquals(0, run.code());
-    Changeset changeset = swarm.changesets.getFirst();
+    Changeset changeset = cluster.changesets.getFirst();
     assertEquals(5, changeset.getZones(0).getRollBackTo());
     assertEquals(7, changeset.getPreconditions(0).getSerialIs());
   }
 
   @Test
-  void theLastChangeIsTakenBackWithoutItsSerial() {
+  void aRollbackWithoutASerialUndoesTheLastChange() {
     var run = cli.run("zone", "rollback", "example.org", "--yes");
     assertEquals(0, run.code(), run.err());
-    Changeset changeset = swarm.changesets.getFirst();
+    Changeset changeset = cluster.changesets.getFirst();
     assertEquals(4, changeset.getZones(0).getRollBackTo());
     assertEquals(5, changeset.getPreconditions(0).getSerialIs());
   }
 
   @Test
-  void aNameThatCanBeTwoIsAskedForAndNoAnswerIsNone() {
+  void anAmbiguousNameRequiresAnExplicitChoice() {
     String[] command = {"record", "set", "example.org", "@", "MX", "1", "smtp.example.net"};
     for (String typed : List.of("\n", "", "what?\n")) {
       var run = cli.typing(typed).run(command);
       assertEquals(1, run.code(), run.err());
       assertTrue(run.err().contains("nothing was changed"), run.err());
     }
-    assertEquals(0, swarm.edits.get());
+    assertEquals(0, cluster.edits.get());
     assertEquals(0, cli.typing("1\n").run(command).code());
     assertEquals(List.of("1 smtp.example.net."), onlyOperation().getSet().getRecordsList());
   }
@@ -490,7 +490,7 @@ class EditTest {
         """,
         run.out());
     assertEquals(List.of("@ SOA", "www A 192.0.2.2"), zone().lines());
-    assertEquals(7, swarm.imports.getFirst().getExpectedSerial());
+    assertEquals(7, cluster.imports.getFirst().getExpectedSerial());
   }
 
   @Test
@@ -523,7 +523,7 @@ class EditTest {
   @Test
   void applyIsRefusedWhenTheZoneChangesMeanwhile() throws Exception {
     Path file = write("example.org.zone", "@ SOA\n");
-    swarm.afterPlan = each -> each.zone("example.org.", 9, "@ SOA", "new");
+    cluster.afterPlan = each -> each.zone("example.org.", 9, "@ SOA", "new");
     var run = cli.run("apply", file.toString(), "--yes");
     assertTrue(run.err().contains("its serial is another one"), run.err());
     assertEquals(3, run.code());
@@ -539,11 +539,11 @@ class EditTest {
     Path file = write("big.zone", text.toString());
     var run = cli.run("zone", "import", "big", file.toString(), "--new");
     assertEquals("big. serial 1 committed\n", run.out(), run.err());
-    assertEquals(200_000, Objects.requireNonNull(swarm.zones.get("big.")).lines().size());
+    assertEquals(200_000, Objects.requireNonNull(cluster.zones.get("big.")).lines().size());
   }
 
   @Test
-  void aDeletedZoneIsHadBackWhereItWas() {
+  void aDeletedZoneIsRestoredInItsPlacementGroup() {
     cli.run("zone", "delete", "example.org", "--yes");
     assertEquals(
         """
@@ -559,8 +559,8 @@ class EditTest {
 
     var run = cli.run("zone", "undelete", "example.org", "--if-serial", "7");
     assertEquals("example.org. serial 8 committed\n", run.out(), run.err());
-    assertEquals(3, swarm.changesets.getLast().getZones(0).getGroup());
-    assertEquals(0, swarm.changesets.getLast().getPreconditionsCount());
+    assertEquals(3, cluster.changesets.getLast().getZones(0).getGroup());
+    assertEquals(0, cluster.changesets.getLast().getPreconditionsCount());
     assertEquals("no deleted zones\n", cli.run("zone", "list", "--deleted").out());
   }
 
@@ -596,7 +596,7 @@ class EditTest {
   }
 
   @Test
-  void textThatIsGivenUpIsKept() throws Exception {
+  void quittingTheEditorKeepsTheEditedFile() throws Exception {
     var run =
         withEditor("echo 'x BAD 1' >> \"$1\"\n").typing("q\n").run("zone", "edit", "example.org");
     assertEquals(3, run.code());
@@ -609,7 +609,7 @@ class EditTest {
 
   @Test
   void editingAZoneThatChangesMeanwhileKeepsTheText() throws Exception {
-    swarm.afterPlan = each -> each.zone("example.org.", 9, "@ SOA", "new");
+    cluster.afterPlan = each -> each.zone("example.org.", 9, "@ SOA", "new");
     var run =
         withEditor("echo 'y A 1' >> \"$1\"\n").typing("y\n").run("zone", "edit", "example.org");
     assertTrue(run.err().contains("was changed by somebody else meanwhile"), run.err());
@@ -619,7 +619,7 @@ class EditTest {
   }
 
   @Test
-  void nothingEditedIsNothingDone() throws Exception {
+  void anUnchangedFileCommitsNothing() throws Exception {
     var run = withEditor("true\n").run("zone", "edit", "example.org");
     assertEquals("nothing was changed\n", run.out());
     assertEquals(0, run.code());
@@ -636,7 +636,7 @@ class EditTest {
     assertEquals(3, run.code(), run.err());
     assertTrue(run.err().contains("10001 operations; at most 10000"), run.err());
     assertTrue(run.out().contains("TOO_LARGE"), run.out());
-    assertEquals(List.of(), swarm.changesets);
+    assertEquals(List.of(), cluster.changesets);
   }
 
   @Test
@@ -646,7 +646,7 @@ class EditTest {
             + "set www A 192.0.2.3\n".repeat(9_997);
     var run = cli.run("record", "batch", "example.org", write("batch", text).toString());
     assertEquals(0, run.code(), run.err());
-    var operations = swarm.changesets.getFirst().getZones(0).getOperations().getOperationsList();
+    var operations = cluster.changesets.getFirst().getZones(0).getOperations().getOperationsList();
     assertEquals(10_000, operations.size());
     assertEquals(300, operations.getFirst().getSet().getTtlSeconds());
     assertTrue(operations.get(2).hasRemoveName());
@@ -662,7 +662,7 @@ class EditTest {
           @Override
           public void undrainNode(NodeRequest request, StreamObserver<Done> to) {
             if (calls.incrementAndGet() > refusals) {
-              swarm.undrainNode(request, to);
+              cluster.undrainNode(request, to);
             } else {
               to.onError(
                   Status.UNAVAILABLE

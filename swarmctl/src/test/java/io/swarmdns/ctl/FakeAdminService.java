@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The admin service of a swarm that keeps zones as lines of text. As the real one it does each
 /// request id once. Nodes share it; what tests want to happen to one request they put into a hook.
-final class FakeSwarm extends AdminGrpc.AdminImplBase {
+final class FakeAdminService extends AdminGrpc.AdminImplBase {
   static final long TIME_MILLIS = 1_790_000_000_000L;
 
   /// A zone's text and its serial.
@@ -92,7 +92,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
   List<NodeLive> liveNodes = List.of();
 
   /// Runs after an edit was made and before it is answered; what it throws is the answer.
-  volatile Runnable beforeAnswer = () -> {};
+  volatile Runnable beforeResponse = () -> {};
 
   /// Of the newest step of every history.
   String comment = "new mail server";
@@ -101,9 +101,9 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
   final List<Refused> refusals = new ArrayList<>();
 
   /// Why a draining node must not be stopped yet, each time that is asked; the last one for good.
-  final List<String> needed = new ArrayList<>();
+  final List<String> drainBlockers = new ArrayList<>();
 
-  Consumer<FakeSwarm> afterPlan = swarm -> {};
+  Consumer<FakeAdminService> afterPlan = swarm -> {};
 
   void zone(String origin, int serial, String... lines) {
     zones.put(origin, new Zone(serial, List.of(lines)));
@@ -112,7 +112,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
   @Override
   public void getStatus(StatusRequest request, StreamObserver<SwarmStatus> to) {
     calls.incrementAndGet();
-    one(to, status);
+    respond(to, status);
   }
 
   @Override
@@ -125,7 +125,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
   @Override
   public void moveZone(MoveZoneRequest request, StreamObserver<Done> to) {
     moves.add(request);
-    one(to, Done.getDefaultInstance());
+    respond(to, Done.getDefaultInstance());
   }
 
   @Override
@@ -136,7 +136,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
           Status.NOT_FOUND.withDescription(request.getOrigin() + ": no such zone").asException());
       return;
     }
-    one(
+    respond(
         to,
         info(request.getOrigin(), zone).toBuilder()
             .setDigest(ByteString.fromHex("ab".repeat(32)))
@@ -167,7 +167,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
         reply.addZones(info(zone.getKey(), zone.getValue()));
       }
     }
-    one(to, reply.build());
+    respond(to, reply.build());
   }
 
   @Override
@@ -187,7 +187,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
                 .setRecords(zone.lines().size()));
       }
     });
-    one(to, reply.build());
+    respond(to, reply.build());
   }
 
   @Override
@@ -252,12 +252,12 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
     return EditProgress.newBuilder().setCommitted(committed).build();
   }
 
-  private interface Making {
-    EditProgress make();
+  private interface EditAction {
+    EditProgress apply();
   }
 
   private synchronized void answer(
-      ByteString id, Wait wait, StreamObserver<EditProgress> to, Making making) {
+      ByteString id, Wait wait, StreamObserver<EditProgress> to, EditAction making) {
     EditProgress before = done.get(id);
     EditProgress answer;
     if (before != null) {
@@ -268,14 +268,14 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
                   .build()
               : before;
     } else if (!refusals.isEmpty()) {
-      one(to, EditProgress.newBuilder().setRefused(refusals.removeFirst()).build());
+      respond(to, EditProgress.newBuilder().setRefused(refusals.removeFirst()).build());
       return;
     } else {
-      answer = making.make();
+      answer = making.apply();
       done.put(id, answer);
     }
     try {
-      beforeAnswer.run();
+      beforeResponse.run();
     } catch (RuntimeException e) {
       to.onError(e);
       return;
@@ -344,7 +344,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
       @Override
       void complete(ImportHeader header, List<String> lines) {
         plan(header, lines, to);
-        afterPlan.accept(FakeSwarm.this);
+        afterPlan.accept(FakeAdminService.this);
       }
     };
   }
@@ -353,7 +353,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
     Zone before = zones.get(header.getOrigin());
     Refused refused = refusal(header, before, lines);
     if (refused != null) {
-      one(to, PlanPiece.newBuilder().setRefused(refused).build());
+      respond(to, PlanPiece.newBuilder().setRefused(refused).build());
       return;
     }
     List<String> old = before == null ? List.of() : before.lines();
@@ -413,13 +413,13 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
               .setRrsetsChanged(serial)
               .setCreated(serial == 1));
     }
-    one(to, reply.setMore(serial > 0).build());
+    respond(to, reply.setMore(serial > 0).build());
   }
 
   @Override
   public void getAudit(AuditRequest request, StreamObserver<AuditReply> to) {
     audits.add(request);
-    one(
+    respond(
         to,
         AuditReply.newBuilder()
             .setMore(true)
@@ -445,29 +445,29 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
       to.onError(Status.FAILED_PRECONDITION.withDescription("ns1 is the last voter").asException());
       return;
     }
-    String why = needed.size() == 1 ? needed.getFirst() : needed.removeFirst();
-    one(to, Done.newBuilder().setNeeded(why).build());
+    String why = drainBlockers.size() == 1 ? drainBlockers.getFirst() : drainBlockers.removeFirst();
+    respond(to, Done.newBuilder().setNeeded(why).build());
   }
 
   @Override
   public void undrainNode(NodeRequest request, StreamObserver<Done> to) {
-    one(to, Done.getDefaultInstance());
+    respond(to, Done.getDefaultInstance());
   }
 
   @Override
   public void getSockets(GetSocketsRequest request, StreamObserver<Sockets> to) {
-    one(to, sockets);
+    respond(to, sockets);
   }
 
   @Override
   public void setSockets(Sockets request, StreamObserver<Done> to) {
     sockets = request;
-    one(to, Done.getDefaultInstance());
+    respond(to, Done.getDefaultInstance());
   }
 
   @Override
   public void showIssuer(ShowIssuerRequest request, StreamObserver<IssuerStatus> to) {
-    one(to, issuer);
+    respond(to, issuer);
   }
 
   @Override
@@ -482,19 +482,19 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
     } catch (CertificateException e) {
       throw new AssertionError(e);
     }
-    one(to, issuer);
+    respond(to, issuer);
   }
 
   @Override
   public void createToken(CreateTokenRequest request, StreamObserver<CreateTokenReply> to) {
     calls.incrementAndGet();
     try {
-      beforeAnswer.run();
+      beforeResponse.run();
     } catch (RuntimeException e) {
       to.onError(e);
       return;
     }
-    one(
+    respond(
         to,
         CreateTokenReply.newBuilder()
             .setToken("swarm1-secret")
@@ -503,7 +503,7 @@ final class FakeSwarm extends AdminGrpc.AdminImplBase {
             .build());
   }
 
-  static <T> void one(StreamObserver<T> to, T message) {
+  static <T> void respond(StreamObserver<T> to, T message) {
     to.onNext(message);
     to.onCompleted();
   }

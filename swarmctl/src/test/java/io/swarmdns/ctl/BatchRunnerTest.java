@@ -25,15 +25,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Work on many zones that does not go well.
-final class BatchesTest {
+final class BatchRunnerTest {
   private static final int ZONES = 600;
-  private static final EditProgress MADE =
+  private static final EditProgress COMMITTED =
       EditProgress.newBuilder().setCommitted(Committed.newBuilder().setIndex(1)).build();
 
   @TempDir Path directory;
 
   @Test
-  void whatABrokenBatchLeftOpenIsAskedForUnderTheSameIds() throws Exception {
+  void unansweredBatchItemsAreRetriedWithTheSameRequestIds() throws Exception {
     var ids = ConcurrentHashMap.<ByteString>newKeySet();
     var alone = new AtomicInteger();
     var first = new AtomicBoolean(true);
@@ -53,10 +53,10 @@ final class BatchesTest {
                         .getOrigin()
                         .equals("z0.test.")
                     && first.getAndSet(false)) {
-                  answer(results, request.getItemsCount() - 3, MADE);
+                  answer(results, request.getItemsCount() - 3, COMMITTED);
                   results.onError(Status.UNAVAILABLE.asException());
                 } else {
-                  answer(results, request.getItemsCount(), MADE);
+                  answer(results, request.getItemsCount(), COMMITTED);
                   results.onCompleted();
                 }
               }
@@ -65,7 +65,7 @@ final class BatchesTest {
               public void edit(EditRequest request, StreamObserver<EditProgress> progress) {
                 ids.add(request.getChangeset().getRequestId());
                 alone.incrementAndGet();
-                progress.onNext(MADE);
+                progress.onNext(COMMITTED);
                 progress.onCompleted();
               }
             });
@@ -76,7 +76,7 @@ final class BatchesTest {
   }
 
   @Test
-  void aFullSwarmIsToldOfOnce() throws Exception {
+  void aFullDiskAbortsTheBatchAfterOneError() throws Exception {
     var full =
         EditProgress.newBuilder()
             .setRefused(Refused.newBuilder().setKind(Refused.Kind.DISK_FULL))
