@@ -41,14 +41,14 @@ import picocli.CommandLine.Parameters;
     })
 final class AdminCreateCommand extends SwarmCommand {
   /// What an administrator may do.
-  enum Rights {
+  enum AccessLevel {
     reader(AdminPolicy.Level.READER),
     editor(AdminPolicy.Level.EDITOR),
     owner(AdminPolicy.Level.OWNER);
 
     private final AdminPolicy.Level level;
 
-    Rights(AdminPolicy.Level level) {
+    AccessLevel(AdminPolicy.Level level) {
       this.level = level;
     }
   }
@@ -66,7 +66,7 @@ final class AdminCreateCommand extends SwarmCommand {
         "reader: sees everything but secrets; editor: and edits zones (default);",
         "owner: and nodes, tokens, administrators."
       })
-  private Rights rights = Rights.editor;
+  private AccessLevel accessLevel = AccessLevel.editor;
 
   @Option(
       names = "--zone",
@@ -79,7 +79,7 @@ final class AdminCreateCommand extends SwarmCommand {
 
   @Override
   protected void checkArguments() {
-    if (!zones.isEmpty() && rights != Rights.editor) {
+    if (!zones.isEmpty() && accessLevel != AccessLevel.editor) {
       throw Failure.usage("--zone is for editors");
     }
     if (out == null && !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
@@ -101,12 +101,12 @@ final class AdminCreateCommand extends SwarmCommand {
     var request =
         CreateAdminRequest.newBuilder()
             .setName(name)
-            .setLevel(rights.level)
+            .setLevel(accessLevel.level)
             .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
             .setSigningRequest(ByteString.copyFrom(SigningRequest.of(keys, name)))
             .build();
     CreateAdminReply reply = session.swarm().askOnce(admin -> admin.createAdmin(request));
-    IdentityFile.write(file(), keys.getPrivate(), checked(reply, keys));
+    IdentityFile.write(file(), keys.getPrivate(), validateChain(reply, keys));
     if (session.isJson()) {
       session.json().object().field("name", name).field("file", file()).endObject().end();
     } else {
@@ -116,7 +116,7 @@ final class AdminCreateCommand extends SwarmCommand {
   }
 
   /// What comes back must be for our key, and end with the swarm's root.
-  private List<X509Certificate> checked(CreateAdminReply reply, KeyPair keys)
+  private List<X509Certificate> validateChain(CreateAdminReply reply, KeyPair keys)
       throws GeneralSecurityException {
     var certificates = new ArrayList<X509Certificate>();
     for (ByteString bytes :

@@ -44,11 +44,11 @@ final class AdminSocketsCommand extends SwarmCommand {
         "guarded: these nodes change nothing beyond themselves, whoever asks there;",
         "open: who may open the socket of any node is an owner. Default: only show it."
       })
-  private @Nullable State wanted;
+  private @Nullable State newState;
 
   @Override
   protected ExitCode run(Session session) throws InterruptedException {
-    var next = wanted;
+    var next = newState;
     if (next != null) {
       var request = Sockets.newBuilder().setGuarded(next == State.guarded).build();
       session.swarm().ask(admin -> admin.setSockets(request));
