@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
     })
 final class BackupDrillCommand extends SwarmCommand {
   /// It reads everything, at the lowest priority.
-  private static final long HOURS_MAX = 24;
+  private static final long TIMEOUT_HOURS = 24;
 
   static final Columns<BackupDrill> COLUMNS =
       Columns.<BackupDrill>none()
@@ -44,28 +44,28 @@ final class BackupDrillCommand extends SwarmCommand {
           .with("EDITS UNTIL", "editsUntil", drill -> Values.time(drill.getUntilMillis()))
           .with("OUTCOME", "outcome", BackupDrillCommand::outcome);
 
-  @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final BackupKeyOption key = new BackupKeyOption();
 
   @Override
   protected ExitCode run(Session session) throws InterruptedException, IOException {
-    var vault = new SwarmVault(session.swarm());
+    var vault = new AdminApiVault(session.swarm());
     var keys = EpochKeys.of(vault, vault.identity(key, session.surroundings()));
     var newest = SavedZoneRequest.getDefaultInstance();
     var request = DrillRequest.newBuilder();
     for (var epoch :
         session.swarm().ask(admin -> admin.getSavedZoneEpochs(newest)).getEpochsList()) {
-      request.addKeys(BackupRestoreCommand.opened(keys, epoch));
+      request.addKeys(BackupRestoreCommand.openEpochKey(keys, epoch));
     }
     var drill =
         session
             .swarm()
             .ask(admin ->
-                admin.withDeadlineAfter(HOURS_MAX, TimeUnit.HOURS).drillBackups(request.build()));
+                admin.withDeadlineAfter(TIMEOUT_HOURS, TimeUnit.HOURS).drillBackups(request.build()));
     session.show(COLUMNS, drill);
-    return isGood(drill) ? ExitCode.DONE : ExitCode.FAILED;
+    return succeeded(drill) ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private static boolean isGood(BackupDrill drill) {
+  private static boolean succeeded(BackupDrill drill) {
     return drill.getFailure().isEmpty() && drill.getDifferingCount() == 0;
   }
 
@@ -74,7 +74,7 @@ final class BackupDrillCommand extends SwarmCommand {
     if (!drill.getFailure().isEmpty()) {
       return "failed: " + drill.getFailure();
     }
-    return isGood(drill)
+    return succeeded(drill)
         ? "good"
         : "another state came back of the groups " + drill.getDifferingList();
   }

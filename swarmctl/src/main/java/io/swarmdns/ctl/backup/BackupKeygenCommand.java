@@ -71,10 +71,10 @@ final class BackupKeygenCommand extends SwarmCommand {
     char[] passphrase;
     BackupIdentity identity;
     if (from == null) {
-      passphrase = Passphrase.chosen(session.surroundings());
+      passphrase = BackupPassphrase.readNew(session.surroundings());
       identity = BackupIdentity.create(reply.getSigner(), random);
     } else {
-      passphrase = Passphrase.known(session.surroundings());
+      passphrase = BackupPassphrase.readExisting(session.surroundings());
       identity = IdentityFile.read(Files.readString(from), passphrase).believing(reply.getSigner());
     }
     write(name + ".key", IdentityFile.write(identity, passphrase, random));

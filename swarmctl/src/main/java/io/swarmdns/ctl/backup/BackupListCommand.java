@@ -85,7 +85,7 @@ final class BackupListCommand extends SwarmCommand {
   }
 
   /// That a group is not saved, and why, as far as somebody knows.
-  static String late(SavedGroupInfo group) {
+  static String describeOverdue(SavedGroupInfo group) {
     var late = group.getUnsaved();
     return "placement group "
         + group.getGroup()
@@ -133,7 +133,7 @@ final class BackupListCommand extends SwarmCommand {
     listing.end();
     reply.getGroupsList().stream()
         .filter(SavedGroupInfo::hasUnsaved)
-        .forEach(group -> session.say(Printable.of(late(group))));
+        .forEach(group -> session.say(Printable.of(describeOverdue(group))));
     if (reply.hasDrill()) {
       var drill = reply.getDrill();
       session.say(

@@ -34,9 +34,9 @@ import picocli.CommandLine.Spec;
       "  swarmctl backup now"
     })
 final class BackupNowCommand extends SwarmCommand {
-  private static final long LOOK_MILLIS = 300;
-  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final long POLL_MILLIS = 300;
+  private static final long CALL_TIMEOUT_MIN_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -47,26 +47,26 @@ final class BackupNowCommand extends SwarmCommand {
       description = "How long to wait. Default: as long as --timeout says, else 10m.")
   private @Nullable Duration wait;
 
-  private Duration patience() {
-    return wait != null ? wait : Program.of(spec).connection().givenTimeout().orElse(PATIENCE);
+  private Duration timeout() {
+    return wait != null ? wait : Program.of(spec).connection().givenTimeout().orElse(DEFAULT_TIMEOUT);
   }
 
   @Override
   protected ExitCode run(Session session) throws InterruptedException {
     var request = BackupsRequest.getDefaultInstance();
-    var patience = patience();
-    long deadline = System.nanoTime() + patience.toNanos();
+    var timeout = timeout();
+    long deadline = System.nanoTime() + timeout.toNanos();
     session.swarm().askOnce(admin -> admin.backUpNow(request));
     var reply = session.swarm().ask(admin -> admin.getBackups(request));
-    int asked = reply.getAsked();
-    while (!isSaved(reply, asked)) {
+    int requestNumber = reply.getAsked();
+    while (!isSaved(reply, requestNumber)) {
       long left = deadline - System.nanoTime();
       if (left <= 0) {
-        throw new Failure(ExitCode.FAILED, unsaved(reply, asked, patience));
+        throw new Failure(ExitCode.FAILED, describeUnsaved(reply, requestNumber, timeout));
       }
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
       // A node that has fallen silent must not make it much longer.
-      long nanos = Math.min(session.swarm().timeout().toNanos(), Math.max(left, ANSWER_NANOS));
+      long nanos = Math.min(session.swarm().timeout().toNanos(), Math.max(left, CALL_TIMEOUT_MIN_NANOS));
       reply =
           session
               .swarm()
@@ -77,20 +77,20 @@ final class BackupNowCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  private static boolean isSaved(BackupsReply reply, int asked) {
-    return reply.getGroupsList().stream().allMatch(group -> isSaved(group, asked));
+  private static boolean isSaved(BackupsReply reply, int requestNumber) {
+    return reply.getGroupsList().stream().allMatch(group -> isSaved(group, requestNumber));
   }
 
-  private static boolean isSaved(SavedGroupInfo group, int asked) {
-    return group.hasSaved() && group.getSaved().getAsked() >= asked;
+  private static boolean isSaved(SavedGroupInfo group, int requestNumber) {
+    return group.hasSaved() && group.getSaved().getAsked() >= requestNumber;
   }
 
-  private static List<String> unsaved(BackupsReply reply, int asked, Duration patience) {
+  private static List<String> describeUnsaved(BackupsReply reply, int requestNumber, Duration timeout) {
     var lines = new ArrayList<String>();
-    lines.add("not all is saved after " + patience.toSeconds() + " s, and it is still tried:");
+    lines.add("not all is saved after " + timeout.toSeconds() + " s, and it is still tried:");
     reply.getGroupsList().stream()
-        .filter(group -> !isSaved(group, asked))
-        .forEach(group -> lines.add("  " + BackupListCommand.late(group)));
+        .filter(group -> !isSaved(group, requestNumber))
+        .forEach(group -> lines.add("  " + BackupListCommand.describeOverdue(group)));
     return lines;
   }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 final class BackupRecipientsCommand extends CommandGroup {
   @Override
   public List<Class<?>> commands() {
-    return List.of(Add.class, Remove.class, Listed.class);
+    return List.of(Add.class, Remove.class, ListRecipients.class);
   }
 
   /// `swarmctl backup recipients add`.
@@ -96,7 +96,7 @@ final class BackupRecipientsCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       versionProvider = Version.class,
       footer = {"", "Example:", "  swarmctl backup recipients list"})
-  static final class Listed extends SwarmCommand {
+  static final class ListRecipients extends SwarmCommand {
     private static final Columns<RecipientInfo> COLUMNS =
         Columns.<RecipientInfo>none()
             .with("NAME", "name", RecipientInfo::getName)
@@ -111,7 +111,7 @@ final class BackupRecipientsCommand extends CommandGroup {
       reply.getRecipientsList().forEach(listing::add);
       listing.end();
       if (!session.isJson()) {
-        for (var former : BackupReportCommand.ask(session).getFormerRecipientsList()) {
+        for (var former : BackupReportCommand.fetchHistory(session).getFormerRecipientsList()) {
           session.say(
               "formerly "
                   + Printable.of(former.getName())

@@ -37,7 +37,7 @@ import picocli.CommandLine.Command;
     })
 final class BackupReportCommand extends SwarmCommand {
   /// All vaults are asked for all that they have.
-  private static final long MINUTES_MAX = 10;
+  private static final long TIMEOUT_MINUTES = 10;
 
   private static final Columns<KeptBackup> BACKUPS =
       Columns.<KeptBackup>none()
@@ -64,18 +64,18 @@ final class BackupReportCommand extends SwarmCommand {
         : "files of " + backup.getNode();
   }
 
-  static BackupHistory ask(Session session) throws InterruptedException {
+  static BackupHistory fetchHistory(Session session) throws InterruptedException {
     return session
         .swarm()
         .ask(admin ->
             admin
-                .withDeadlineAfter(MINUTES_MAX, TimeUnit.MINUTES)
+                .withDeadlineAfter(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .getBackupHistory(BackupsRequest.getDefaultInstance()));
   }
 
   @Override
   protected ExitCode run(Session session) throws InterruptedException {
-    var history = ask(session);
+    var history = fetchHistory(session);
     if (session.isJson()) {
       var json = session.json().object();
       fields(json, "backups", BACKUPS, history.getBackupsList());
@@ -99,20 +99,20 @@ final class BackupReportCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  private static <T> void fields(Json json, String key, Columns<T> columns, List<T> things) {
+  private static <T> void fields(Json json, String key, Columns<T> columns, List<T> rows) {
     json.array(key);
-    for (var thing : things) {
+    for (var row : rows) {
       json.object();
-      columns.fields(json, thing);
+      columns.fields(json, row);
       json.endObject();
     }
     json.endArray();
   }
 
   private static <T> void list(
-      Session session, Columns<T> columns, List<T> things, String nothing) {
-    Listing<T> listing = session.listing(columns, "", nothing);
-    things.forEach(listing::add);
+      Session session, Columns<T> columns, List<T> rows, String emptyText) {
+    Listing<T> listing = session.listing(columns, "", emptyText);
+    rows.forEach(listing::add);
     listing.end();
   }
 }

@@ -61,7 +61,7 @@ final class BackupRestoreCommand extends SwarmCommand {
               + "data lay below the old name lies below this one then. Without DNSSEC: sign it anew.")
   private @Nullable String as;
 
-  @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final BackupKeyOption key = new BackupKeyOption();
 
   @Option(
       names = "--until",
@@ -75,7 +75,7 @@ final class BackupRestoreCommand extends SwarmCommand {
     Path text = Files.createTempFile("swarmctl", ".zone"); // for its owner alone
     try {
       var origin = ZoneNames.absolute(zone);
-      new SavedZoneTexts(session, key, origin, until).download(origin, restoredName(), text);
+      new BackupZoneDownloader(session, key, origin, until).download(origin, restoredName(), text);
       return restore(session, ZoneTextSource.of(text, "the backup"));
     } finally {
       Files.deleteIfExists(text);
@@ -87,7 +87,7 @@ final class BackupRestoreCommand extends SwarmCommand {
   }
 
   /// What a node needs to read what was sealed in an epoch.
-  static OpenedKey opened(EpochKeys keys, ByteString epoch) throws IOException {
+  static OpenedKey openEpochKey(EpochKeys keys, ByteString epoch) throws IOException {
     return OpenedKey.newBuilder().setEpoch(epoch).setKey(keys.open(epoch).key()).build();
   }
 

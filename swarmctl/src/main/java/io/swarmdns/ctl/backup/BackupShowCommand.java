@@ -38,14 +38,14 @@ import picocli.CommandLine.Option;
 final class BackupShowCommand extends SwarmCommand {
   private static final String ZONE = "zone ";
 
-  private static final Columns<Saved> COLUMNS =
-      Columns.<Saved>none()
+  private static final Columns<BackedUpZone> COLUMNS =
+      Columns.<BackedUpZone>none()
           .with("ZONE", "zone", saved -> saved.stream().getName().substring(ZONE.length()))
           .with("BYTES", "bytes", saved -> saved.stream().getSize())
           .with("GROUP", "group", saved -> saved.point().getGroup())
           .with("SAVED", "saved", saved -> Values.time(saved.point().getTimeMillis()));
 
-  @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final BackupKeyOption key = new BackupKeyOption();
 
   @Option(
       names = "--until",
@@ -55,11 +55,11 @@ final class BackupShowCommand extends SwarmCommand {
   private @Nullable Instant until;
 
   /// A zone in a backup.
-  private record Saved(BackupPoint point, ArchivedStream stream) {}
+  private record BackedUpZone(BackupPoint point, ArchivedStream stream) {}
 
   @Override
   protected ExitCode run(Session session) throws IOException {
-    var vault = new SwarmVault(session.swarm());
+    var vault = new AdminApiVault(session.swarm());
     var identity = vault.identity(key, session.surroundings());
     var refused = new ArrayList<String>();
     var newest = new TreeMap<Integer, BackupPoint>();
@@ -74,7 +74,7 @@ final class BackupShowCommand extends SwarmCommand {
       try (var archive = Points.open(vault, point, keys)) {
         archive.streams().stream()
             .filter(stream -> stream.getName().startsWith(ZONE))
-            .forEach(stream -> listing.add(new Saved(point, stream)));
+            .forEach(stream -> listing.add(new BackedUpZone(point, stream)));
       }
     }
     listing.end();

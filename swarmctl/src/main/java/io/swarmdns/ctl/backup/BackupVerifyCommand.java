@@ -47,13 +47,13 @@ import picocli.CommandLine.Spec;
       "  swarmctl backup verify 's3://backups/dns?region=eu-central-1' --key alice.key"
     })
 final class BackupVerifyCommand implements Callable<Integer> {
-  private static final Columns<Verdict> COLUMNS =
-      Columns.<Verdict>none()
+  private static final Columns<PointResult> COLUMNS =
+      Columns.<PointResult>none()
           .with("GROUP", "group", verdict -> verdict.point().getGroup())
           .with("SAVED", "saved", verdict -> Values.time(verdict.point().getTimeMillis()))
-          .with("ZONES", "zones", Verdict::zones)
-          .with("BYTES", "bytes", Verdict::bytes)
-          .with("STATE", "state", Verdict::state)
+          .with("ZONES", "zones", PointResult::zones)
+          .with("BYTES", "bytes", PointResult::bytes)
+          .with("STATE", "state", PointResult::state)
           .with("EDITS UNTIL", "editsUntil", verdict -> Values.time(verdict.editsMillis()));
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -61,11 +61,11 @@ final class BackupVerifyCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "VAULT",
       arity = "1..*",
-      converter = VaultPlaces.class,
+      converter = VaultArgumentConverter.class,
       description = "A node's directory, a copy of one, or s3://BUCKET/PREFIX.")
   private List<VaultPlace> places = List.of();
 
-  @Mixin private final KeyOption key = new KeyOption();
+  @Mixin private final BackupKeyOption key = new BackupKeyOption();
 
   /// What came of a backup.
   ///
@@ -73,19 +73,19 @@ final class BackupVerifyCommand implements Callable<Integer> {
   /// @param state `good`, or what is wrong
   /// @param editsMillis of the last edit behind it; 0: there is none, or it is not the newest
   ///   backup
-  private record Verdict(
+  private record PointResult(
       BackupPoint point, long zones, long bytes, String state, long editsMillis) {
-    boolean isGood() {
+    boolean isValid() {
       return state.equals("good");
     }
 
-    Verdict with(Behind edits) {
-      return new Verdict(point, zones, bytes, isGood() ? edits.state() : state, edits.lastMillis());
+    PointResult with(JournalResult edits) {
+      return new PointResult(point, zones, bytes, isValid() ? edits.state() : state, edits.lastMillis());
     }
   }
 
   /// The edits behind a backup.
-  private record Behind(String state, long lastMillis) {}
+  private record JournalResult(String state, long lastMillis) {}
 
   @Override
   public Integer call() throws IOException {
@@ -97,8 +97,8 @@ final class BackupVerifyCommand implements Callable<Integer> {
         main.output().format(Defaults.read(surroundings.environment(), surroundings.home()));
     var listing = Listing.begin(format, surroundings.terminal(), COLUMNS, "backups", "no backups");
     boolean good = true;
-    for (var swarm : SavedSwarm.in(places, identity)) {
-      good &= verify(swarm, listing, refused);
+    for (var cluster : SavedSwarm.in(places, identity)) {
+      good &= verify(cluster, listing, refused);
     }
     listing.end();
     if (!refused.isEmpty()) {
@@ -107,11 +107,11 @@ final class BackupVerifyCommand implements Callable<Integer> {
     return (good ? ExitCode.DONE : ExitCode.FAILED).number();
   }
 
-  private boolean verify(SavedSwarm swarm, Listing<Verdict> listing, List<String> refused)
+  private boolean verify(SavedSwarm cluster, Listing<PointResult> listing, List<String> refused)
       throws IOException {
-    var keys = EpochKeys.of(swarm.vault(), swarm.identity());
-    var signer = swarm.identity().signer();
-    var points = Points.signedBy(signer, swarm.vault(), refused);
+    var keys = EpochKeys.of(cluster.vault(), cluster.identity());
+    var signer = cluster.identity().signer();
+    var points = Points.signedBy(signer, cluster.vault(), refused);
     var newest = new TreeMap<Integer, BackupPoint>();
     var saved = new TreeSet<Integer>();
     for (var point : points) { // they come in order
@@ -120,12 +120,12 @@ final class BackupVerifyCommand implements Callable<Integer> {
     }
     boolean good = true;
     for (var point : points) {
-      var verdict = verify(swarm.vault(), point, keys);
+      var verdict = verify(cluster.vault(), point, keys);
       if (point.equals(newest.get(point.getGroup()))) {
-        verdict = verdict.with(behind(swarm, point, keys, refused));
+        verdict = verdict.with(verifyJournal(cluster, point, keys, refused));
       }
       listing.add(verdict);
-      good &= verdict.isGood();
+      good &= verdict.isValid();
     }
     saved.removeAll(newest.keySet());
     if (!saved.isEmpty()) {
@@ -138,32 +138,32 @@ final class BackupVerifyCommand implements Callable<Integer> {
     return good;
   }
 
-  private static Behind behind(
-      SavedSwarm swarm, BackupPoint point, EpochKeys keys, List<String> refused)
+  private static JournalResult verifyJournal(
+      SavedSwarm cluster, BackupPoint point, EpochKeys keys, List<String> refused)
       throws IOException {
-    var signer = swarm.identity().signer();
+    var signer = cluster.identity().signer();
     var last = new AtomicLong();
     long reached =
         Journal.verify(
-            swarm.vault(),
+            cluster.vault(),
             point.getGroup(),
             point.getIndex(),
             signer,
             keys,
             entry -> last.set(entry.getTimeMillis()),
             refused);
-    boolean isWhole = Journal.newest(swarm.vault(), point.getGroup(), reached, signer) == reached;
-    return new Behind(isWhole ? "good" : "later edits are missing", last.get());
+    boolean isWhole = Journal.newest(cluster.vault(), point.getGroup(), reached, signer) == reached;
+    return new JournalResult(isWhole ? "good" : "later edits are missing", last.get());
   }
 
-  private static Verdict verify(Vault vault, BackupPoint point, EpochKeys keys) {
+  private static PointResult verify(Vault vault, BackupPoint point, EpochKeys keys) {
     try (var archive = Points.open(vault, point, keys)) {
       long bytes = archive.openAll().transferTo(OutputStream.nullOutputStream());
       long zones =
           archive.streams().stream().filter(stream -> stream.getName().startsWith("zone ")).count();
-      return new Verdict(point, zones, bytes, bytes == archive.size() ? "good" : "too short", 0);
+      return new PointResult(point, zones, bytes, bytes == archive.size() ? "good" : "too short", 0);
     } catch (IOException e) {
-      return new Verdict(point, 0, 0, String.valueOf(e.getMessage()), 0);
+      return new PointResult(point, 0, 0, String.valueOf(e.getMessage()), 0);
     }
   }
 }

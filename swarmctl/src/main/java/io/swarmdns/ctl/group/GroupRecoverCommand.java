@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.group;
 
-import io.swarmdns.ctl.backup.SavedZoneTexts;
+import io.swarmdns.ctl.backup.BackupZoneDownloader;
 import io.swarmdns.ctl.bulk.Tally;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Session;
@@ -113,7 +113,7 @@ final class GroupRecoverCommand extends SwarmCommand {
       zones.forEach(zone -> session.warn("zone " + zone + " is given up"));
       return files;
     }
-    var backups = SavedZoneTexts.newest(session, key, zones.getFirst());
+    var backups = BackupZoneDownloader.newest(session, key, zones.getFirst());
     for (var zone : zones) {
       var file = Files.createTempFile("swarmctl", ".zone"); // readable by its owner only
       try {

@@ -15,17 +15,17 @@ import java.util.List;
 
 /// The backups that a swarm keeps, by way of whichever node answers: as they are stored, and to be
 /// opened here.
-record SwarmVault(Swarm swarm) implements Vault {
+record AdminApiVault(Swarm cluster) implements Vault {
   /// Somebody's identity, who believes the backups that this swarm makes now: also where it was
   /// restored from those of the swarm that the identity was made for.
-  BackupIdentity identity(KeyOption key, Surroundings surroundings) throws IOException {
-    return Heirs.of(List.of(this), key.read(surroundings)).getLast();
+  BackupIdentity identity(BackupKeyOption key, Surroundings context) throws IOException {
+    return Heirs.of(List.of(this), key.read(context)).getLast();
   }
 
   @Override
   public List<ObjectName> list(String start) throws IOException {
     var names = new ArrayList<ObjectName>();
-    try (var some = swarm.stream(admin -> admin.listObjects(message(start)))) {
+    try (var some = cluster.stream(admin -> admin.listObjects(message(start)))) {
       for (var next = some.next(); next != null; next = some.next()) {
         next.getNamesList().stream()
             .flatMap(name -> ObjectName.parse(name).stream())
@@ -54,7 +54,7 @@ record SwarmVault(Swarm swarm) implements Vault {
   @Override
   public byte[] read(ObjectName name, int bytesMax) throws IOException {
     var bytes = new ByteArrayOutputStream();
-    try (var pieces = swarm.stream(admin -> admin.getObject(message(name.text())))) {
+    try (var pieces = cluster.stream(admin -> admin.getObject(message(name.text())))) {
       for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
         if (bytes.size() + piece.getBytes().size() > bytesMax) {
           throw new IOException(name + " has more than " + bytesMax + " bytes");

@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Downloads zones from the cluster's backups as zone files. The identity stays on this machine;
 /// the node receives only the keys of the epochs that it has to open.
-public final class SavedZoneTexts {
+public final class BackupZoneDownloader {
   /// The node reads a backup before it sends the first line.
-  private static final Duration SILENCE_MAX = Duration.ofMinutes(10);
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
   private final Session session;
   private final SavedZoneRequest request;
 
   /// @param until the time whose state is wanted; null for the newest
-  SavedZoneTexts(Session session, KeyOption key, String zone, @Nullable Instant until)
+  BackupZoneDownloader(Session session, BackupKeyOption key, String zone, @Nullable Instant until)
       throws InterruptedException, IOException {
     this.session = session;
-    var vault = new SwarmVault(session.swarm());
+    var vault = new AdminApiVault(session.swarm());
     var keys = EpochKeys.of(vault, vault.identity(key, session.surroundings()));
     var opened = SavedZoneRequest.newBuilder().setOrigin(zone);
     if (until != null) {
@@ -33,7 +33,7 @@ public final class SavedZoneTexts {
     var asked = opened.build();
     for (var epoch :
         session.swarm().ask(admin -> admin.getSavedZoneEpochs(asked)).getEpochsList()) {
-      opened.addKeys(BackupRestoreCommand.opened(keys, epoch));
+      opened.addKeys(BackupRestoreCommand.openEpochKey(keys, epoch));
     }
     request = opened.build();
   }
@@ -41,16 +41,16 @@ public final class SavedZoneTexts {
   /// Opens the newest backups.
   ///
   /// @param zone any of the zones that will be downloaded
-  public static SavedZoneTexts newest(Session session, Path keyFile, String zone)
+  public static BackupZoneDownloader newest(Session session, Path keyFile, String zone)
       throws InterruptedException, IOException {
-    return new SavedZoneTexts(session, KeyOption.of(keyFile), zone, null);
+    return new BackupZoneDownloader(session, BackupKeyOption.of(keyFile), zone, null);
   }
 
   /// @param as the name that the zone gets in the file
   public void download(String zone, String as, Path file) throws InterruptedException, IOException {
     var wanted = request.toBuilder().setOrigin(zone).setAs(as).build();
     try (var out = Files.newBufferedWriter(file);
-        var pieces = session.swarm().stream(admin -> admin.exportSavedZone(wanted), SILENCE_MAX)) {
+        var pieces = session.swarm().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
       for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
         out.write(piece.getText());
       }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /// Who opens backups.
-final class KeyOption {
+final class BackupKeyOption {
   @Option(
       names = "--key",
       required = true,
@@ -17,14 +17,14 @@ final class KeyOption {
       description = "Of a recipient, from swarmctl backup keygen.")
   private Path key = Path.of("");
 
-  static KeyOption of(Path file) {
-    var option = new KeyOption();
+  static BackupKeyOption of(Path file) {
+    var option = new BackupKeyOption();
     option.key = file;
     return option;
   }
 
   /// Reads it, with its passphrase.
   BackupIdentity read(Surroundings surroundings) throws IOException {
-    return IdentityFile.read(Files.readString(key), Passphrase.known(surroundings));
+    return IdentityFile.read(Files.readString(key), BackupPassphrase.readExisting(surroundings));
   }
 }

@@ -4,24 +4,24 @@ import io.swarmdns.ctl.command.Surroundings;
 import io.swarmdns.ctl.outcome.Failure;
 
 /// The passphrase of an identity that opens backups.
-final class Passphrase {
+final class BackupPassphrase {
   private static final String VARIABLE = "SWARMDNS_PASSPHRASE";
   private static final int LENGTH_MIN = 8;
 
-  private Passphrase() {}
+  private BackupPassphrase() {}
 
   /// One that is there already.
-  static char[] known(Surroundings surroundings) {
-    String given = surroundings.environment().get(VARIABLE);
-    return (given == null ? typed(surroundings, "passphrase: ") : given).toCharArray();
+  static char[] readExisting(Surroundings context) {
+    String given = context.environment().get(VARIABLE);
+    return (given == null ? prompt(context, "passphrase: ") : given).toCharArray();
   }
 
   /// A new one, typed twice.
-  static char[] chosen(Surroundings surroundings) {
-    String chosen = surroundings.environment().get(VARIABLE);
+  static char[] readNew(Surroundings context) {
+    String chosen = context.environment().get(VARIABLE);
     if (chosen == null) {
-      chosen = typed(surroundings, "passphrase for the identity: ");
-      if (!chosen.equals(typed(surroundings, "once more: "))) {
+      chosen = prompt(context, "passphrase for the identity: ");
+      if (!chosen.equals(prompt(context, "once more: "))) {
         throw Failure.usage("these were two passphrases");
       }
     }
@@ -31,10 +31,10 @@ final class Passphrase {
     return chosen.toCharArray();
   }
 
-  private static String typed(Surroundings surroundings, String question) {
-    if (!surroundings.terminal().asksPeople()) {
+  private static String prompt(Surroundings context, String question) {
+    if (!context.terminal().asksPeople()) {
       throw Failure.usage("there is no terminal to ask on: set " + VARIABLE);
     }
-    return surroundings.terminal().secret(question);
+    return context.terminal().secret(question);
   }
 }
