@@ -34,10 +34,10 @@ public final class ZonesOption {
       paramLabel = "FILE|PATTERN",
       description =
           "In the place of ZONE: those of a file with a name on each line (-: standard input), or of a pattern such as '*.example' or '*'.")
-  private @Nullable String wanted;
+  private @Nullable String fileOrPattern;
 
   /// Fills the place of ZONE, so that the arguments behind it keep theirs.
-  public static final class InPlaceOfZone implements IParameterPreprocessor {
+  public static final class ZonePlaceholder implements IParameterPreprocessor {
     @Override
     @SuppressWarnings("JdkObsolete") // picocli's signature
     public boolean preprocess(
@@ -55,18 +55,18 @@ public final class ZonesOption {
   }
 
   public boolean isGiven() {
-    return wanted != null;
+    return fileOrPattern != null;
   }
 
   /// Absolute, each once; without the option all that there are.
   public List<String> zones(Session session) throws InterruptedException, IOException {
-    if (wanted == null) {
+    if (fileOrPattern == null) {
       return matching(session, "*");
     }
-    boolean isPattern = wanted.contains("*") || wanted.contains("?");
-    var zones = isPattern ? matching(session, wanted) : listed(wanted);
+    boolean isPattern = fileOrPattern.contains("*") || fileOrPattern.contains("?");
+    var zones = isPattern ? matching(session, fileOrPattern) : readList(fileOrPattern);
     if (zones.isEmpty()) {
-      throw Failure.refused(isPattern ? "no zone matches " + wanted : wanted + " names no zone");
+      throw Failure.refused(isPattern ? "no zone matches " + fileOrPattern : fileOrPattern + " names no zone");
     }
     return zones;
   }
@@ -91,7 +91,7 @@ public final class ZonesOption {
     return zones;
   }
 
-  private static List<String> listed(String file) throws IOException {
+  private static List<String> readList(String file) throws IOException {
     var zones = new LinkedHashSet<String>();
     var lines = text(file).lines().toList();
     for (int i = 0; i < lines.size(); i++) {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.group;
 
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
-import io.swarmdns.ctl.bulk.Tally;
+import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.SwarmCommand;
@@ -160,7 +160,7 @@ final class GroupRecoverCommand extends SwarmCommand {
   }
 
   private ExitCode restore(Session session, Map<String, Path> files) throws InterruptedException {
-    var tally = new Tally(session);
+    var tally = new BulkReport(session);
     var options = new EditOptions();
     for (var entry : files.entrySet()) {
       var zone = entry.getKey();
@@ -185,9 +185,9 @@ final class GroupRecoverCommand extends SwarmCommand {
                       + group);
             }
             Files.delete(file);
-            return Tally.End.DONE;
+            return BulkReport.ZoneResult.DONE;
           });
     }
-    return tally.end("restored");
+    return tally.finish("restored");
   }
 }

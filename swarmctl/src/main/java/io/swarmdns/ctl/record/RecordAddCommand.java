@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "add",
     description = "Adds records to a name. Those that are there stay.",
-    preprocessor = ZonesOption.InPlaceOfZone.class,
+    preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     name = "delete",
     aliases = "rm",
     description = "Deletes records: some, all of a type, or all of a name.",
-    preprocessor = ZonesOption.InPlaceOfZone.class,
+    preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {

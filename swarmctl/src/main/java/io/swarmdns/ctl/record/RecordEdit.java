@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.record;
 
-import io.swarmdns.ctl.bulk.ManyEdits;
+import io.swarmdns.ctl.bulk.BulkEdit;
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Session;
@@ -129,7 +129,7 @@ abstract class RecordEdit extends SwarmCommand {
   @Override
   protected final ExitCode run(Session session) throws InterruptedException, IOException {
     if (many.isGiven()) {
-      return new ManyEdits(session, edit, yes).make("Change", changesets(session));
+      return new BulkEdit(session, edit, yes).run("Change", changesets(session));
     }
     var there = there(session, edit.changeset(zone.origin()));
     var report = new EditReport(session, edit, "");

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "set",
     description = "Makes the records of a name and type exactly these, or changes their TTL alone.",
-    preprocessor = ZonesOption.InPlaceOfZone.class,
+    preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.bulk.Batches;
-import io.swarmdns.ctl.bulk.Tally;
+import io.swarmdns.ctl.bulk.BatchRunner;
+import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Serials;
 import io.swarmdns.ctl.command.Session;
@@ -131,7 +131,7 @@ public final class ApplyCommand extends SwarmCommand {
             .map(file ->
                 new ImportCall(
                     placement.on(edit.header(file.origin(), file.name())).build(), file.text()));
-    Batches.run(
+    BatchRunner.run(
         session,
         "planned",
         files.size(),
@@ -166,7 +166,7 @@ public final class ApplyCommand extends SwarmCommand {
   private ExitCode commit(Session session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
       throws InterruptedException {
     var results = new ArrayList<Result>();
-    Batches.run(
+    BatchRunner.run(
         session,
         "committed",
         wanted.size(),
@@ -194,7 +194,7 @@ public final class ApplyCommand extends SwarmCommand {
         });
     write(session, plans, results);
     long made = results.stream().filter(result -> result.code().isMade()).count();
-    sumUp(session, plans, Tally.sum("committed", made, wanted.size() - made));
+    sumUp(session, plans, BulkReport.summary("committed", made, wanted.size() - made));
     return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::orWorse);
   }
 

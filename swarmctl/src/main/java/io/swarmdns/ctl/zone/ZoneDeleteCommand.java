@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.bulk.ManyEdits;
+import io.swarmdns.ctl.bulk.BulkEdit;
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Confirmation;
 import io.swarmdns.ctl.command.Serials;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
     name = "delete",
     aliases = "rm",
     description = "Deletes a zone at every node; asks before.",
-    preprocessor = ZonesOption.InPlaceOfZone.class,
+    preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {
@@ -54,7 +54,7 @@ final class ZoneDeleteCommand extends SwarmCommand {
             "only the last %,d deleted zones can be undeleted; the others need a backup"
                 .formatted(KEPT_MAX));
       }
-      return new ManyEdits(session, edit, yes).make("Delete", deletions);
+      return new BulkEdit(session, edit, yes).run("Delete", deletions);
     }
     if (!yes.given() && !edit.dryRun() && !session.confirmed(question(session), yes)) {
       return ExitCode.FAILED;

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.bulk.Batches;
-import io.swarmdns.ctl.bulk.Tally;
+import io.swarmdns.ctl.bulk.BatchRunner;
+import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.connect.Swarm;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -56,9 +56,9 @@ final class ZoneExport {
     }
     Path partial = Files.createTempFile(Files.createDirectories(directory), ".swarmctl", ".part");
     Files.delete(partial); // the name alone is wanted, without the narrow permissions
-    var tally = new Tally(session);
+    var tally = new BulkReport(session);
     try {
-      Batches.run(
+      BatchRunner.run(
           session,
           "written",
           zones.size(),
@@ -78,12 +78,12 @@ final class ZoneExport {
                       }
                     }
                     rename(partial, directory.resolve(ZoneFiles.nameFor(request.getOrigin())));
-                    return Tally.End.DONE;
+                    return BulkReport.ZoneResult.DONE;
                   }));
     } finally {
       Files.deleteIfExists(partial);
     }
-    return tally.end("written to " + directory);
+    return tally.finish("written to " + directory);
   }
 
   /// A name that is too long for a file, or is a directory's, concerns one zone alone.

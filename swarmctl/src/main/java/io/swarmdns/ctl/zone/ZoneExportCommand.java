@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "export",
     description = "Writes a zone as text of a zone file, in canonical order.",
-    preprocessor = ZonesOption.InPlaceOfZone.class,
+    preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.bulk.Batches;
-import io.swarmdns.ctl.bulk.Tally;
+import io.swarmdns.ctl.bulk.BatchRunner;
+import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.Session;
 import io.swarmdns.ctl.command.SwarmCommand;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "move",
     description = "Brings a zone to another placement group.",
-    preprocessor = ZonesOption.InPlaceOfZone.class,
+    preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     footer = {
@@ -60,8 +60,8 @@ final class ZoneMoveCommand extends SwarmCommand {
     }
     var zones = many.zones(session);
     requireGroup(session);
-    var tally = new Tally(session);
-    Batches.run(
+    var tally = new BulkReport(session);
+    BatchRunner.run(
         session,
         "moved",
         zones.size(),
@@ -74,9 +74,9 @@ final class ZoneMoveCommand extends SwarmCommand {
                   if (result.isEmpty()) {
                     move(session, origin);
                   }
-                  return Tally.End.DONE;
+                  return BulkReport.ZoneResult.DONE;
                 }));
-    return tally.end(there);
+    return tally.finish(there);
   }
 
   /// Else each zone would be refused for it.

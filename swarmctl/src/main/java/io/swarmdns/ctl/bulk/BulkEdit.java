@@ -16,28 +16,28 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// An edit for each of many zones, each made by itself.
-public record ManyEdits(Session session, EditOptions options, Confirmation yes) {
-  private static final int NAMED_MAX = 5;
+public record BulkEdit(Session session, EditOptions options, Confirmation yes) {
+  private static final int LISTED_ZONES_MAX = 5;
 
   /// Asks, and makes them; with `--dry-run` tells what they would change.
   ///
   /// @param verb of the question
   /// @param edits of one zone each
-  public ExitCode make(String verb, List<Changeset> edits) throws InterruptedException {
+  public ExitCode run(String verb, List<Changeset> edits) throws InterruptedException {
     if (options.ifSerial() != null || !options.requestId().isEmpty()) {
       throw Failure.usage("--if-serial and --request-id are for one zone");
     }
     var first =
-        edits.stream().limit(NAMED_MAX).map(ManyEdits::zone).collect(Collectors.joining(" "));
+        edits.stream().limit(LISTED_ZONES_MAX).map(BulkEdit::zone).collect(Collectors.joining(" "));
     var question =
         "%s %,d zones: %s%s?"
-            .formatted(verb, edits.size(), first, edits.size() > NAMED_MAX ? " and others" : "");
+            .formatted(verb, edits.size(), first, edits.size() > LISTED_ZONES_MAX ? " and others" : "");
     if (!options.dryRun() && !session.confirmed(question, yes)) {
       return ExitCode.FAILED;
     }
-    var tally = new Tally(session);
+    var tally = new BulkReport(session);
     var done = options.dryRun() ? "planned" : "done";
-    Batches.run(
+    BatchRunner.run(
         session,
         done,
         edits.size(),
@@ -47,7 +47,7 @@ public record ManyEdits(Session session, EditOptions options, Confirmation yes) 
             tally.add(
                 zone(call.changeset()),
                 () -> options.dryRun() ? plan(call, result) : commit(call, result)));
-    return tally.end(done);
+    return tally.finish(done);
   }
 
   private static String zone(Changeset edit) {
@@ -61,18 +61,18 @@ public record ManyEdits(Session session, EditOptions options, Confirmation yes) 
     return (options.dryRun() ? item.setPlanEdit(request) : item.setEdit(request)).build();
   }
 
-  private Tally.End plan(ChangesetCall call, Optional<BatchResult> result)
+  private BulkReport.ZoneResult plan(ChangesetCall call, Optional<BatchResult> result)
       throws InterruptedException {
     var plan = result.isPresent() ? Plan.show(session, result.get(), "") : call.plan(session);
     plan.complain(session, "");
-    return new Tally.End(plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED, plan::fields);
+    return new BulkReport.ZoneResult(plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED, plan::fields);
   }
 
-  private Tally.End commit(ChangesetCall call, Optional<BatchResult> result)
+  private BulkReport.ZoneResult commit(ChangesetCall call, Optional<BatchResult> result)
       throws InterruptedException {
     var report = new EditReport(session, options, "");
     var outcome = report.submit(call, zone(call.changeset()), result);
-    return new Tally.End(
+    return new BulkReport.ZoneResult(
         report.conclude(outcome, call.requestId()),
         json -> EditReport.fields(json, outcome, call.requestId()),
         outcome.lacksRoom());

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /// How the work on many zones has ended, zone by zone and in all. The worst end is the command's.
-public final class Tally {
+public final class BulkReport {
   private final Session session;
   private final Json json;
   private ExitCode worst = ExitCode.DONE;
@@ -21,20 +21,20 @@ public final class Tally {
   public interface Work {
     /// @return what programs are told, and how it has ended
     /// @throws IOException when this machine's disk fails, as it would for the next zone
-    End run() throws InterruptedException, IOException;
+    ZoneResult run() throws InterruptedException, IOException;
   }
 
   /// @param fields of the zone's object, beside its name
-  /// @param last whether no other zone would fare better
-  public record End(ExitCode code, Consumer<Json> fields, boolean last) {
-    public static final End DONE = new End(ExitCode.DONE, json -> json.field("outcome", "done"));
+  /// @param abortsRest whether no other zone would fare better
+  public record ZoneResult(ExitCode code, Consumer<Json> fields, boolean abortsRest) {
+    public static final ZoneResult DONE = new ZoneResult(ExitCode.DONE, json -> json.field("outcome", "done"));
 
-    public End(ExitCode code, Consumer<Json> fields) {
+    public ZoneResult(ExitCode code, Consumer<Json> fields) {
       this(code, fields, false);
     }
   }
 
-  public Tally(Session session) {
+  public BulkReport(Session session) {
     this.session = session;
     json = session.json();
     if (session.isJson()) {
@@ -46,13 +46,13 @@ public final class Tally {
   ///
   /// @return whether others are worth trying
   public boolean add(String zone, Work work) throws InterruptedException {
-    End end;
+    ZoneResult end;
     try {
       end = work.run();
     } catch (Failure e) {
-      end = new End(e.exitCode(), failure(zone, String.join(" ", e.lines())));
+      end = new ZoneResult(e.exitCode(), failure(zone, String.join(" ", e.lines())));
     } catch (IOException e) {
-      end = new End(ExitCode.FAILED, failure(zone, String.valueOf(e.getMessage())), true);
+      end = new ZoneResult(ExitCode.FAILED, failure(zone, String.valueOf(e.getMessage())), true);
     }
     if (session.isJson()) {
       json.object().field("zone", zone);
@@ -65,7 +65,7 @@ public final class Tally {
       failed++;
     }
     worst = worst.orWorse(end.code);
-    return end.code != ExitCode.UNREACHABLE && !end.last;
+    return end.code != ExitCode.UNREACHABLE && !end.abortsRest;
   }
 
   private Consumer<Json> failure(String zone, String why) {
@@ -74,16 +74,16 @@ public final class Tally {
   }
 
   /// @param what has become of the zones
-  public ExitCode end(String what) {
+  public ExitCode finish(String what) {
     if (session.isJson()) {
       json.endArray().endObject().end();
     }
-    session.say(sum(what, done, failed));
+    session.say(summary(what, done, failed));
     return worst;
   }
 
   /// Such as "9 zones done, 1 not".
-  public static String sum(String what, long done, long others) {
+  public static String summary(String what, long done, long others) {
     return "%,d %s %s".formatted(done, done == 1 ? "zone" : "zones", what)
         + (others == 0 ? "" : ", %,d not".formatted(others));
   }

@@ -21,25 +21,25 @@ import org.jspecify.annotations.Nullable;
 /// Makes many calls in batches, the next on its way while one is answered. What gets no answer so
 /// is left to its own call, which knows how to try again and what to say: large zones, failures,
 /// and everything at a node that knows no batches.
-public final class Batches<T> {
+public final class BatchRunner<T> {
   private static final int ITEMS_MAX = 256;
   private static final int BYTES_MAX = 512 << 10;
-  private static final int AHEAD = 2;
+  private static final int IN_FLIGHT_MAX = 2;
 
-  private final Swarm swarm;
-  private final Deque<Batch> underWay = new ArrayDeque<>();
+  private final Swarm cluster;
+  private final Deque<Batch> inFlight = new ArrayDeque<>();
   private int node;
 
   /// Takes results, in the order of the jobs.
   @FunctionalInterface
-  public interface Receiver<T> {
+  public interface ResultHandler<T> {
     /// @param result empty: the job has to be done by a call of its own
     /// @return whether to go on
-    boolean take(T job, Optional<BatchResult> result) throws InterruptedException;
+    boolean accept(T job, Optional<BatchResult> result) throws InterruptedException;
   }
 
-  private Batches(Swarm swarm) {
-    this.swarm = swarm;
+  private BatchRunner(Swarm cluster) {
+    this.cluster = cluster;
   }
 
   /// @param done what has become of a job, for the line of progress
@@ -51,36 +51,36 @@ public final class Batches<T> {
       int count,
       Iterator<T> jobs,
       Function<T, BatchItem> items,
-      Receiver<T> receiver)
+      ResultHandler<T> receiver)
       throws InterruptedException {
     if (count == 1) {
-      receiver.take(jobs.next(), Optional.empty());
+      receiver.accept(jobs.next(), Optional.empty());
       return;
     }
-    var progress = new Progress(session.terminal(), done, count);
-    var batches = new Batches<T>(session.swarm());
+    var progress = new ProgressReporter(session.terminal(), done, count);
+    var batches = new BatchRunner<T>(session.swarm());
     try {
       batches.run(jobs, items, receiver, progress);
     } finally {
-      batches.underWay.forEach(Batches<T>.Batch::cancel);
+      batches.inFlight.forEach(BatchRunner<T>.Batch::cancel);
     }
   }
 
   private void run(
-      Iterator<T> jobs, Function<T, BatchItem> items, Receiver<T> receiver, Progress progress)
+      Iterator<T> jobs, Function<T, BatchItem> items, ResultHandler<T> receiver, ProgressReporter progress)
       throws InterruptedException {
-    while (jobs.hasNext() || !underWay.isEmpty()) {
-      while (jobs.hasNext() && underWay.size() < AHEAD) {
-        underWay.addLast(new Batch(jobs, items));
-        underWay.getLast().send();
+    while (jobs.hasNext() || !inFlight.isEmpty()) {
+      while (jobs.hasNext() && inFlight.size() < IN_FLIGHT_MAX) {
+        inFlight.addLast(new Batch(jobs, items));
+        inFlight.getLast().send();
       }
-      var batch = underWay.removeFirst();
+      var batch = inFlight.removeFirst();
       var results = batch.results().iterator();
       for (T job : batch.jobs) {
         var result =
             results.hasNext() ? Optional.of(results.next()) : Optional.<BatchResult>empty();
-        if (!receiver.take(job, result.filter(each -> each.getAskAlone().isEmpty()))) {
-          progress.cutOff();
+        if (!receiver.accept(job, result.filter(each -> each.getAskAlone().isEmpty()))) {
+          progress.reportAborted();
           return;
         }
         progress.step();
@@ -106,7 +106,7 @@ public final class Batches<T> {
     void send() {
       sentTo = node;
       try {
-        call = swarm.nodes().get(node).admin().batch(request.build());
+        call = cluster.nodes().get(node).admin().batch(request.build());
       } catch (StatusException e) {
         call = null; // its socket is not there
       }
@@ -117,12 +117,12 @@ public final class Batches<T> {
       if (call == null) {
         send();
       }
-      for (int left = swarm.nodes().size(); ; left--) {
+      for (int left = cluster.nodes().size(); ; left--) {
         var results = read();
         if (results.size() == jobs.size() || left == 1) {
           return results;
         }
-        node = (sentTo + 1) % swarm.nodes().size();
+        node = (sentTo + 1) % cluster.nodes().size();
         send();
       }
     }
@@ -134,8 +134,8 @@ public final class Batches<T> {
           results.add(next);
         }
       } catch (StatusException e) {
-        var _ = swarm.nodes().get(sentTo).judge(e);
-        underWay.forEach(Batch::cancel); // their connection may be closed with this: they go again
+        var _ = cluster.nodes().get(sentTo).judge(e);
+        inFlight.forEach(Batch::cancel); // their connection may be closed with this: they go again
       } catch (TimeoutException e) {
         cancel();
       }
@@ -144,7 +144,7 @@ public final class Batches<T> {
 
     private @Nullable BatchResult next()
         throws InterruptedException, StatusException, TimeoutException {
-      return call == null ? null : call.read(swarm.timeout().toMillis(), TimeUnit.MILLISECONDS);
+      return call == null ? null : call.read(cluster.timeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void cancel() {

@@ -5,35 +5,35 @@ import java.util.concurrent.TimeUnit;
 
 /// Tells every few seconds how far long work is. In whole lines, which also stand well in a log and
 /// between the lines of results.
-final class Progress {
-  private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(3);
+final class ProgressReporter {
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Terminal terminal;
   private final String done;
-  private final int all;
+  private final int total;
   private int count;
-  private long toldNanos = System.nanoTime();
+  private long lastReportNanos = System.nanoTime();
 
-  Progress(Terminal terminal, String done, int all) {
+  ProgressReporter(Terminal terminal, String done, int total) {
     this.terminal = terminal;
     this.done = done;
-    this.all = all;
+    this.total = total;
   }
 
   void step() {
     count++;
-    if (System.nanoTime() - toldNanos > EVERY_NANOS) {
-      toldNanos = System.nanoTime();
+    if (System.nanoTime() - lastReportNanos > INTERVAL_NANOS) {
+      lastReportNanos = System.nanoTime();
       terminal.out().flush();
-      terminal.err().printf("swarmctl: %,d of %,d zones %s%n", count, all, done);
+      terminal.err().printf("swarmctl: %,d of %,d zones %s%n", count, total, done);
     }
   }
 
-  void cutOff() {
+  void reportAborted() {
     terminal
         .err()
         .printf(
             "swarmctl: cut off after %,d of %,d zones, and some more may be done; the same command does what is left%n",
-            count, all);
+            count, total);
   }
 }
