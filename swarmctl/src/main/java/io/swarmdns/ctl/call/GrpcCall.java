@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// One call. Whoever calls hears of the answer in the threads of the call's executor, one event
 /// after another.
-final class GrpcCall<Q, R> extends ClientCall<Q, R> implements Stream.Answer {
-  private record End(Status status, Metadata trailers) {}
+final class GrpcCall<Q, R> extends ClientCall<Q, R> implements Http2Stream.ResponseListener {
+  private record CallEnd(Status status, Metadata trailers) {}
 
   private final NodeChannel channel;
   private final MethodDescriptor<Q, R> method;
@@ -30,15 +30,15 @@ final class GrpcCall<Q, R> extends ClientCall<Q, R> implements Stream.Answer {
   private final Executor executor;
   private final SynchronizationContext events =
       new SynchronizationContext((_, e) -> cancel("failed", e));
-  private final Messages messages = new Messages();
-  private final Queue<byte[]> arrived = new ArrayDeque<>();
+  private final GrpcMessageFramer messages = new GrpcMessageFramer();
+  private final Queue<byte[]> received = new ArrayDeque<>();
   private Listener<R> listener = new Listener<>() {};
-  private @Nullable Connection connection;
-  private @Nullable Stream stream;
+  private @Nullable Http2Connection connection;
+  private @Nullable Http2Stream stream;
   private @Nullable Future<?> timer;
-  private int wanted;
-  private int untaken;
-  private @Nullable End end;
+  private int requested;
+  private int unconsumedBytes;
+  private @Nullable CallEnd end;
   private boolean isClosed;
 
   GrpcCall(NodeChannel channel, MethodDescriptor<Q, R> method, CallOptions options) {
@@ -55,27 +55,27 @@ final class GrpcCall<Q, R> extends ClientCall<Q, R> implements Stream.Answer {
     try {
       var connected = channel.connection();
       var request =
-          Headers.ofRequest(
+          GrpcHeaders.ofRequest(
               connected.scheme(), channel.authority(), method.getFullMethodName(), deadline);
       connection = connected;
       stream = connected.open(request, this);
     } catch (IOException e) {
-      broken(Status.UNAVAILABLE.withDescription(e.getMessage()).withCause(e));
+      failed(Status.UNAVAILABLE.withDescription(e.getMessage()).withCause(e));
       return;
     }
     if (deadline != null) {
-      timer = deadline.runOnExpiration(this::late, channel.deadlines());
+      timer = deadline.runOnExpiration(this::onDeadline, channel.deadlines());
     }
   }
 
-  private void late() {
-    give(Status.DEADLINE_EXCEEDED.withDescription("no answer in time"));
+  private void onDeadline() {
+    abort(Status.DEADLINE_EXCEEDED.withDescription("no answer in time"));
   }
 
   @Override
   public void sendMessage(Q message) {
     try (InputStream bytes = method.streamRequest(message)) {
-      send(Messages.framed(bytes.readAllBytes()), false);
+      send(GrpcMessageFramer.frame(bytes.readAllBytes()), false);
     } catch (IOException e) {
       throw new IllegalArgumentException(e);
     }
@@ -102,56 +102,56 @@ final class GrpcCall<Q, R> extends ClientCall<Q, R> implements Stream.Answer {
 
   @Override
   public void cancel(@Nullable String message, @Nullable Throwable cause) {
-    give(Status.CANCELLED.withDescription(message).withCause(cause));
+    abort(Status.CANCELLED.withDescription(message).withCause(cause));
   }
 
   /// Waits for the answer no longer.
-  private void give(Status status) {
+  private void abort(Status status) {
     if (connection != null && stream != null) {
       connection.cancel(stream);
     }
     synchronized (this) {
-      arrived.clear();
+      received.clear();
     }
-    broken(status);
+    failed(status);
   }
 
   @Override
   public synchronized void request(int count) {
-    wanted += count;
+    requested += count;
     deliver();
   }
 
   @Override
   public void headers(List<Header> headers, boolean isEnd) {
     if (isEnd) {
-      end(new End(Headers.status(headers), Headers.metadata(headers)));
+      end(new CallEnd(GrpcHeaders.status(headers), GrpcHeaders.metadata(headers)));
     }
   }
 
   @Override
   public void data(ByteBuffer data, boolean isEnd) {
     synchronized (this) {
-      untaken += data.remaining();
+      unconsumedBytes += data.remaining();
       try {
-        messages.read(data, arrived::add);
+        messages.read(data, received::add);
       } catch (IllegalArgumentException e) {
-        give(Status.INTERNAL.withDescription(e.getMessage()));
+        abort(Status.INTERNAL.withDescription(e.getMessage()));
         return;
       }
       deliver();
     }
     if (isEnd) {
-      broken(Status.INTERNAL.withDescription("the answer ended without a status"));
+      failed(Status.INTERNAL.withDescription("the answer ended without a status"));
     }
   }
 
   @Override
-  public void broken(Status why) {
-    end(new End(why, new Metadata()));
+  public void failed(Status why) {
+    end(new CallEnd(why, new Metadata()));
   }
 
-  private synchronized void end(End with) {
+  private synchronized void end(CallEnd with) {
     if (end == null) {
       end = with;
       if (timer != null) {
@@ -163,25 +163,25 @@ final class GrpcCall<Q, R> extends ClientCall<Q, R> implements Stream.Answer {
 
   /// Hands on what was asked for; the end after all messages.
   private synchronized void deliver() {
-    while (wanted > 0 && !arrived.isEmpty()) {
-      wanted--;
-      var message = new ByteArrayInputStream(arrived.remove());
-      tell(() -> listener.onMessage(method.parseResponse(message)));
+    while (requested > 0 && !received.isEmpty()) {
+      requested--;
+      var message = new ByteArrayInputStream(received.remove());
+      dispatch(() -> listener.onMessage(method.parseResponse(message)));
     }
-    if (!arrived.isEmpty()) {
+    if (!received.isEmpty()) {
       return;
     }
     if (end != null && !isClosed) {
       isClosed = true;
       var last = end;
-      tell(() -> listener.onClose(last.status, last.trailers));
-    } else if (untaken >= Connection.ANSWER_WINDOW / 2 && connection != null && stream != null) {
-      connection.taken(stream, untaken);
-      untaken = 0;
+      dispatch(() -> listener.onClose(last.status, last.trailers));
+    } else if (unconsumedBytes >= Http2Connection.RESPONSE_WINDOW / 2 && connection != null && stream != null) {
+      connection.sendWindowUpdate(stream, unconsumedBytes);
+      unconsumedBytes = 0;
     }
   }
 
-  private void tell(Runnable event) {
+  private void dispatch(Runnable event) {
     events.executeLater(event);
     executor.execute(events::drain);
   }

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /// ended.
 public final class NodeChannel extends Channel implements AutoCloseable {
   private final String authority;
-  private final Wire.Dialer dialer;
-  private @Nullable Connection connection;
+  private final ConnectedSocket.Dialer dialer;
+  private @Nullable Http2Connection connection;
   private @Nullable ScheduledExecutorService deadlines;
 
   /// @param authority what requests call the node
-  public NodeChannel(String authority, Wire.Dialer dialer) {
+  public NodeChannel(String authority, ConnectedSocket.Dialer dialer) {
     this.authority = authority;
     this.dialer = dialer;
   }
@@ -33,9 +33,9 @@ public final class NodeChannel extends Channel implements AutoCloseable {
     return authority;
   }
 
-  synchronized Connection connection() throws IOException {
-    if (connection == null || !connection.takesCalls()) {
-      connection = Connection.over(dialer.dial());
+  synchronized Http2Connection connection() throws IOException {
+    if (connection == null || !connection.acceptsCalls()) {
+      connection = Http2Connection.over(dialer.dial());
     }
     return connection;
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.connect;
 
 import io.swarmdns.ctl.call.NodeChannel;
-import io.swarmdns.ctl.call.Wire;
+import io.swarmdns.ctl.call.ConnectedSocket;
 import io.swarmdns.ctl.outcome.Failure;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -52,13 +52,13 @@ final class Link {
     };
   }
 
-  private static Wire dial(Path path) throws IOException {
+  private static ConnectedSocket dial(Path path) throws IOException {
     var socket = SocketChannel.open(UnixDomainSocketAddress.of(path));
-    return new Wire(
+    return new ConnectedSocket(
         "http", Channels.newInputStream(socket), Channels.newOutputStream(socket), socket);
   }
 
-  private Wire dial(Endpoint.Tcp to, SSLSocketFactory sockets) throws IOException {
+  private ConnectedSocket dial(Endpoint.Tcp to, SSLSocketFactory sockets) throws IOException {
     var plain = connected(to);
     try {
       var socket = (SSLSocket) sockets.createSocket(plain, to.host(), to.port(), true);
@@ -69,7 +69,7 @@ final class Link {
       socket.setSoTimeout(patienceMillis);
       socket.startHandshake();
       socket.setSoTimeout(0);
-      return new Wire("https", socket.getInputStream(), socket.getOutputStream(), socket);
+      return new ConnectedSocket("https", socket.getInputStream(), socket.getOutputStream(), socket);
     } catch (SocketTimeoutException e) {
       plain.close();
       throw new SSLHandshakeException("the handshake timed out", e);

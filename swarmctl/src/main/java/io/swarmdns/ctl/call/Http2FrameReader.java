@@ -20,20 +20,20 @@ import org.apache.hc.core5.http2.impl.io.FrameInputBuffer;
 import org.apache.hc.core5.util.ByteArrayBuffer;
 
 /// Reads frames and tells the connection what they say.
-final class FrameReader {
+final class Http2FrameReader {
   private static final int FRAME_BYTES_MAX = 16_384;
   private static final int HEADERS_BYTES_MAX = 64 * 1024;
 
   /// The stream that a stream depends on, and its weight (RFC 9113 §6.2).
   private static final int PRIORITY_BYTES = 5;
 
-  private final Connection connection;
+  private final Http2Connection connection;
   private final HPackDecoder decoder =
-      new HPackDecoder(Connection.TABLE_BYTES, StandardCharsets.US_ASCII);
+      new HPackDecoder(Http2Connection.HPACK_TABLE_BYTES, StandardCharsets.US_ASCII);
   private final ByteArrayBuffer headers = new ByteArrayBuffer(512);
   private boolean headersEndStream;
 
-  FrameReader(Connection connection) {
+  Http2FrameReader(Http2Connection connection) {
     this.connection = connection;
   }
 

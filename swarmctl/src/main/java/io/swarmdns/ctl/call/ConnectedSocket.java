@@ -9,9 +9,9 @@ import java.io.OutputStream;
 ///
 /// @param scheme `http` or `https`
 /// @param socket is closed to end it
-public record Wire(String scheme, InputStream in, OutputStream out, Closeable socket) {
+public record ConnectedSocket(String scheme, InputStream in, OutputStream out, Closeable socket) {
   /// Connects.
   public interface Dialer {
-    Wire dial() throws IOException;
+    ConnectedSocket dial() throws IOException;
   }
 }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The headers of gRPC's requests and answers
 /// (<https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md>).
-final class Headers {
+final class GrpcHeaders {
   private static final String BINARY = "-bin";
 
-  private Headers() {}
+  private GrpcHeaders() {}
 
   static List<Header> ofRequest(
       String scheme, String authority, String method, @Nullable Deadline deadline) {

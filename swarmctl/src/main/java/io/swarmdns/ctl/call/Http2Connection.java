@@ -29,66 +29,66 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Writing holds the lock that the reading thread needs now and then. That cannot stand still:
 /// nodes read whatever arrives, and are never sent more than they have allowed.
-final class Connection implements Closeable {
+final class Http2Connection implements Closeable {
   /// How much of an answer may be on its way before somebody takes it.
-  static final int ANSWER_WINDOW = 1 << 20;
+  static final int RESPONSE_WINDOW = 1 << 20;
 
   private static final int CONNECTION_WINDOW = 16 << 20;
 
   /// RFC 9113 §6.5.2 and §6.9.2: until the other side says something else.
-  private static final int FIRST_WINDOW = 65_535;
+  private static final int INITIAL_WINDOW = 65_535;
 
   private static final int FRAME_BYTES = 16_384;
 
   /// Of headers that both sides remember (RFC 7541 §4.2).
-  static final int TABLE_BYTES = 4096;
+  static final int HPACK_TABLE_BYTES = 4096;
 
   private static final byte[] PREFACE =
       "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
   private static final FrameFactory FRAMES = DefaultFrameFactory.INSTANCE;
 
-  private final Wire wire;
+  private final ConnectedSocket transport;
   private final OutputStream out;
   private final FrameOutputBuffer frames = new FrameOutputBuffer(FRAME_BYTES);
-  private final HPackEncoder encoder = new HPackEncoder(TABLE_BYTES, StandardCharsets.US_ASCII);
-  private final Map<Integer, Stream> streams = new HashMap<>();
+  private final HPackEncoder encoder = new HPackEncoder(HPACK_TABLE_BYTES, StandardCharsets.US_ASCII);
+  private final Map<Integer, Http2Stream> streams = new HashMap<>();
   private int nextId = 1;
-  private long window = FIRST_WINDOW;
-  private int streamWindow = FIRST_WINDOW;
+  private long window = INITIAL_WINDOW;
+  private int streamWindow = INITIAL_WINDOW;
   private int unacknowledged;
-  private boolean takesCalls = true;
+  private boolean acceptsCalls = true;
 
-  private Connection(Wire wire) {
-    this.wire = wire;
-    this.out = new BufferedOutputStream(wire.out(), FRAME_BYTES);
+  private Http2Connection(ConnectedSocket transport) {
+    this.transport = transport;
+    this.out = new BufferedOutputStream(transport.out(), FRAME_BYTES);
   }
 
-  static Connection over(Wire wire) throws IOException {
-    var connection = new Connection(wire);
+  static Http2Connection over(ConnectedSocket wire) throws IOException {
+    var connection = new Http2Connection(wire);
     connection.out.write(PREFACE);
     connection.write(
         FRAMES.createSettings(
             new H2Setting(H2Param.ENABLE_PUSH, 0),
-            new H2Setting(H2Param.INITIAL_WINDOW_SIZE, ANSWER_WINDOW)));
-    connection.write(FRAMES.createWindowUpdate(0, CONNECTION_WINDOW - FIRST_WINDOW));
+            new H2Setting(H2Param.INITIAL_WINDOW_SIZE, RESPONSE_WINDOW)));
+    connection.write(FRAMES.createWindowUpdate(0, CONNECTION_WINDOW - INITIAL_WINDOW));
     Thread.ofPlatform().name("answers").daemon().start(connection::read);
     return connection;
   }
 
-  synchronized boolean takesCalls() {
-    return takesCalls;
+  synchronized boolean acceptsCalls() {
+    return acceptsCalls;
   }
 
   String scheme() {
-    return wire.scheme();
+    return transport.scheme();
   }
 
   /// Begins a request; what it says is sent with what follows.
-  synchronized Stream open(List<Header> headers, Stream.Answer answer) throws IOException {
-    if (!takesCalls) {
+  synchronized Http2Stream open(List<Header> headers, Http2Stream.ResponseListener listener) throws IOException {
+    if (!acceptsCalls) {
       throw new ConnectException("the connection has ended");
     }
-    var stream = new Stream(nextId, answer, streamWindow);
+    var stream = new Http2Stream(nextId, listener, streamWindow);
     nextId += 2;
     var block = new ByteArrayBuffer(256);
     for (var header : headers) {
@@ -105,7 +105,7 @@ final class Connection implements Closeable {
   }
 
   /// Sends a part of a request, as fast as the node takes it; nothing when it has ended meanwhile.
-  synchronized void send(Stream stream, ByteBuffer data, boolean isEnd)
+  synchronized void send(Http2Stream stream, ByteBuffer data, boolean isEnd)
       throws IOException, InterruptedException {
     do {
       if (!stream.isOpen) {
@@ -128,21 +128,21 @@ final class Connection implements Closeable {
   }
 
   /// Lets the node send more of an answer.
-  synchronized void taken(Stream stream, int bytes) {
+  synchronized void sendWindowUpdate(Http2Stream stream, int bytes) {
     if (stream.isOpen) {
       tryToSend(FRAMES.createWindowUpdate(stream.id, bytes));
     }
   }
 
   /// Tells the node that nobody waits for the answer.
-  synchronized void cancel(Stream stream) {
+  synchronized void cancel(Http2Stream stream) {
     if (stream.isOpen) {
-      forget(stream);
+      removeStream(stream);
       tryToSend(FRAMES.createResetStream(stream.id, H2Error.CANCEL));
     }
   }
 
-  private synchronized void forget(Stream stream) {
+  private synchronized void removeStream(Http2Stream stream) {
     stream.isOpen = false;
     streams.remove(stream.id);
     notifyAll();
@@ -163,32 +163,32 @@ final class Connection implements Closeable {
 
   private void read() {
     try {
-      new FrameReader(this).readAll(wire.in());
+      new Http2FrameReader(this).readAll(transport.in());
       throw new EOFException("the node has closed the connection");
     } catch (IOException e) {
       String why = e.getMessage() == null ? e.toString() : e.getMessage();
-      end(_ -> true, Status.UNAVAILABLE.withDescription(why).withCause(e));
+      failStreams(_ -> true, Status.UNAVAILABLE.withDescription(why).withCause(e));
     } catch (RuntimeException e) {
-      end(_ -> true, Status.INTERNAL.withDescription("not HTTP/2: " + e).withCause(e));
+      failStreams(_ -> true, Status.INTERNAL.withDescription("not HTTP/2: " + e).withCause(e));
     }
     close();
   }
 
   /// Takes no more calls, and ends some that are there.
-  private void end(Predicate<Stream> which, Status why) {
-    List<Stream> ended;
+  private void failStreams(Predicate<Http2Stream> which, Status why) {
+    List<Http2Stream> ended;
     synchronized (this) {
-      takesCalls = false;
+      acceptsCalls = false;
       ended = streams.values().stream().filter(which).toList();
-      ended.forEach(this::forget);
+      ended.forEach(this::removeStream);
     }
-    ended.forEach(stream -> stream.answer.broken(why));
+    ended.forEach(stream -> stream.listener.failed(why));
   }
 
   @Override
   public void close() {
     try {
-      wire.socket().close();
+      transport.socket().close();
     } catch (IOException _) {
       // It is of no use any more.
     }
@@ -199,7 +199,7 @@ final class Connection implements Closeable {
   void headers(int id, List<Header> headers, boolean isEnd) {
     var stream = stream(id, isEnd);
     if (stream != null) {
-      stream.answer.headers(headers, isEnd);
+      stream.listener.headers(headers, isEnd);
     }
   }
 
@@ -214,14 +214,14 @@ final class Connection implements Closeable {
     }
     var stream = stream(id, isEnd);
     if (stream != null) {
-      stream.answer.data(data, isEnd);
+      stream.listener.data(data, isEnd);
     }
   }
 
-  private synchronized @Nullable Stream stream(int id, boolean isEnd) {
+  private synchronized @Nullable Http2Stream stream(int id, boolean isEnd) {
     var stream = streams.get(id);
     if (stream != null && isEnd) {
-      forget(stream);
+      removeStream(stream);
     }
     return stream;
   }
@@ -230,7 +230,7 @@ final class Connection implements Closeable {
     var stream = stream(id, true);
     if (stream != null) {
       var status = why == H2Error.REFUSED_STREAM ? Status.UNAVAILABLE : Status.CANCELLED;
-      stream.answer.broken(status.withDescription("the node has ended the call: " + why));
+      stream.listener.failed(status.withDescription("the node has ended the call: " + why));
     }
   }
 
@@ -258,7 +258,7 @@ final class Connection implements Closeable {
 
   /// The node goes. Later calls than this one it has not looked at.
   void goAway(int lastId) {
-    end(
+    failStreams(
         stream -> stream.id > lastId,
         Status.UNAVAILABLE.withCause(new ConnectException("the node is stopping")));
   }

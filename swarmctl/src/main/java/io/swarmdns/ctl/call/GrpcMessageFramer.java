@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Messages as gRPC puts them into a stream of bytes: a flag, the length, the message.
-final class Messages {
+final class GrpcMessageFramer {
   static final int HEADER_BYTES = 5;
   private static final int BYTES_MAX = 16 << 20;
 
@@ -15,7 +15,7 @@ final class Messages {
   /// Takes in what has arrived, and hands on each message that is complete.
   ///
   /// @throws IllegalArgumentException when it is nothing that this side can read
-  void read(ByteBuffer data, Consumer<byte[]> taker) {
+  void read(ByteBuffer data, Consumer<byte[]> consumer) {
     while (data.hasRemaining()) {
       if (message == null) {
         fill(header, data);
@@ -27,7 +27,7 @@ final class Messages {
       }
       fill(message, data);
       if (!message.hasRemaining()) {
-        taker.accept(message.array());
+        consumer.accept(message.array());
         message = null;
       }
     }
@@ -50,7 +50,7 @@ final class Messages {
     from.position(from.position() + length);
   }
 
-  static ByteBuffer framed(byte[] message) {
+  static ByteBuffer frame(byte[] message) {
     return ByteBuffer.allocate(HEADER_BYTES + message.length)
         .put((byte) 0)
         .putInt(message.length)

@@ -6,9 +6,9 @@ import java.util.List;
 import org.apache.hc.core5.http.Header;
 
 /// One request on a connection, and the way of its answer.
-final class Stream {
+final class Http2Stream {
   /// Hears of the answer, from the thread that reads the connection.
-  interface Answer {
+  interface ResponseListener {
     /// The headers at its beginning, or the trailers at its end.
     void headers(List<Header> headers, boolean isEnd);
 
@@ -16,20 +16,20 @@ final class Stream {
     void data(ByteBuffer data, boolean isEnd);
 
     /// There will be nothing more.
-    void broken(Status why);
+    void failed(Status why);
   }
 
   final int id;
-  final Answer answer;
+  final ResponseListener listener;
 
   /// How much may be sent. Guarded by the connection, as is the next.
   long window;
 
   boolean isOpen = true;
 
-  Stream(int id, Answer answer, long window) {
+  Http2Stream(int id, ResponseListener listener, long window) {
     this.id = id;
-    this.answer = answer;
+    this.listener = listener;
     this.window = window;
   }
 }
