@@ -27,7 +27,7 @@ final class CatalogListCommand extends SwarmCommand {
   protected ExitCode run(Session session) throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
     var reply = session.swarm().ask(admin -> admin.listCatalogs(request));
-    var listing = session.listing(Catalogs.COLUMNS, "catalogs", "no catalogs");
+    var listing = session.listing(CatalogColumns.COLUMNS, "catalogs", "no catalogs");
     reply.getCatalogsList().forEach(listing::add);
     listing.end();
     return ExitCode.DONE;

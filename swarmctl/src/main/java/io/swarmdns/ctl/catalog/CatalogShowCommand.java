@@ -32,7 +32,7 @@ final class CatalogShowCommand extends SwarmCommand {
                 new Failure(
                     ExitCode.FAILED,
                     List.of("no catalog " + zone.origin() + " here; see swarmctl catalog list")));
-    session.show(Catalogs.COLUMNS, catalog);
+    session.show(CatalogColumns.COLUMNS, catalog);
     return ExitCode.DONE;
   }
 }

@@ -8,22 +8,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// How catalogs are shown.
-final class Catalogs {
+final class CatalogColumns {
   static final Columns<CatalogInfo> COLUMNS =
       Columns.<CatalogInfo>none()
           .with("CATALOG", "catalog", CatalogInfo::getOrigin)
           .with("LISTS", "lists", info -> info.hasOffered() ? "zones from here" : "zones for here")
           .with("FROM", "from", info -> orNull(info.getSource().getAddressesList()))
-          .with("ZONES", "zones", Catalogs::zones)
-          .with("WAITING", "removals_waiting", Catalogs::waiting)
-          .with("PROBLEM", "problem", Catalogs::problem)
+          .with("ZONES", "zones", CatalogColumns::zones)
+          .with("WAITING", "removals_waiting", CatalogColumns::waiting)
+          .with("PROBLEM", "problem", CatalogColumns::problem)
           .withDetail("KEY", "key", info -> Values.orNull(info.getSource().getKey()))
           .withDetail("ONLY BELOW", "only_below", info -> orNull(info.getOffered().getZonesList()))
-          .withDetail("BY SERIAL", "serial", Catalogs::serial)
+          .withDetail("BY SERIAL", "serial", CatalogColumns::serial)
           .withDetail("NOT HAD", "warnings", info -> orNull(info.getStanding().getWarningsList()))
-          .withDetail("NOT HAD IN ALL", "warning_count", Catalogs::warningCount);
+          .withDetail("NOT HAD IN ALL", "warning_count", CatalogColumns::warningCount);
 
-  private Catalogs() {}
+  private CatalogColumns() {}
 
   private static @Nullable Object orNull(List<?> list) {
     return list.isEmpty() ? null : list;
