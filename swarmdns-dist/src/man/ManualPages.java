@@ -23,7 +23,7 @@ final class ManualPages {
 
   /// Their packages keep their commands to themselves.
   private static CommandLine swarmctl() throws Exception {
-    var surroundings = Class.forName("io.swarmdns.ctl.command.Surroundings");
+    var surroundings = Class.forName("io.swarmdns.ctl.command.ProcessContext");
     var ofProcess = surroundings.getDeclaredMethod("ofProcess");
     ofProcess.setAccessible(true);
     var commandLine =

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl;
 
-import io.swarmdns.ctl.command.Program;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.RootCommand;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
     name = "completion",
     description = "Prints a script that lets a shell complete commands and options.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -44,7 +44,7 @@ final class CompletionCommand implements Callable<Integer> {
     }
     out.print(
         AutoComplete.bash(
-            "swarmctl", Main.commandLine(Program.of(spec).surroundings(), List.of())));
+            "swarmctl", Main.commandLine(RootCommand.of(spec).context(), List.of())));
     return 0;
   }
 }

@@ -6,9 +6,9 @@ import io.swarmdns.ctl.catalog.CatalogCommand;
 import io.swarmdns.ctl.command.CommandGroup;
 import io.swarmdns.ctl.command.ConnectionOptions;
 import io.swarmdns.ctl.command.OutputOptions;
-import io.swarmdns.ctl.command.Program;
-import io.swarmdns.ctl.command.Surroundings;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.RootCommand;
+import io.swarmdns.ctl.command.ProcessContext;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.config.plan.ImportConfigCommand;
 import io.swarmdns.ctl.dnssec.DnssecCommand;
 import io.swarmdns.ctl.grant.GrantCommand;
@@ -51,7 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = "swarmctl",
     description = "Edits zones of a SwarmDNS swarm, and looks after its nodes.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -78,12 +78,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "reached, or it is not known whether an edit was made; 5 committed, but not live everywhere.",
       "Help on a command: swarmctl COMMAND --help"
     })
-public final class Main extends CommandGroup implements Program {
-  private final Surroundings context;
+public final class Main extends CommandGroup implements RootCommand {
+  private final ProcessContext context;
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
-  private Main(Surroundings context) {
+  private Main(ProcessContext context) {
     this.context = context;
   }
 
@@ -121,18 +121,18 @@ public final class Main extends CommandGroup implements Program {
   /// Runs one command and exits with its code: at once, because an orderly exit first looks for
   /// somebody who logs it, in every library.
   public static void main(String[] args) {
-    Runtime.getRuntime().halt(run(Surroundings.ofProcess(), args));
+    Runtime.getRuntime().halt(run(ProcessContext.ofProcess(), args));
   }
 
   /// Runs one command; returns its exit code.
-  public static int run(Surroundings context, String... args) {
+  public static int run(ProcessContext context, String... args) {
     int code = commandLine(context, List.of(args)).execute(args);
     context.terminal().flush();
     return code;
   }
 
   /// @param arguments none: with all commands
-  static CommandLine commandLine(Surroundings context, List<String> arguments) {
+  static CommandLine commandLine(ProcessContext context, List<String> arguments) {
     var root = new CommandLine(new Main(context));
     boolean isPart = CommandTree.add(root, arguments);
     return root.setOut(context.terminal().out())
@@ -148,7 +148,7 @@ public final class Main extends CommandGroup implements Program {
   }
 
   @Override
-  public Surroundings context() {
+  public ProcessContext context() {
     return context;
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl;
 
-import io.swarmdns.ctl.command.Surroundings;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.ProcessContext;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Terminal;
 import java.io.BufferedReader;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
     name = "prepare",
     description = "Makes swarmctl start faster; once after installing, and after Java was updated.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Writes what the JVM has learned to cache/swarmctl.aot beside bin and lib. swarmdnsd prepare",
@@ -88,7 +88,7 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
     var nowhere = new PrintWriter(Writer.nullWriter());
     var nothing = new BufferedReader(Reader.nullReader());
     var terminal = new Terminal(nowhere, nowhere, nothing, 0, false, false);
-    int code = Main.run(new Surroundings(terminal, environment, home, home, home), command);
+    int code = Main.run(new ProcessContext(terminal, environment, home, home, home), command);
     if (code != 0) {
       throw Failure.failed("swarmctl " + String.join(" ", command) + " ended with code " + code);
     }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl;
 
-import io.swarmdns.ctl.command.Surroundings;
+import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.output.Terminal;
 import java.io.BufferedReader;
 import java.io.StringReader;
@@ -69,7 +69,7 @@ final class Cli {
             columns,
             colour,
             isInteractive);
-    var context = new Surroundings(terminal, environment, home, home, home);
+    var context = new ProcessContext(terminal, environment, home, home, home);
     var all = new ArrayList<>(List.of(args));
     all.addAll(connection);
     int code = Main.run(context, all.toArray(new String[0]));

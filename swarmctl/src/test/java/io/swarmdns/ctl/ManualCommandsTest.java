@@ -3,7 +3,7 @@ package io.swarmdns.ctl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.ctl.command.Surroundings;
+import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.ctl.typed.ShellWords;
 import java.io.BufferedReader;
@@ -63,7 +63,7 @@ class ManualCommandsTest {
             false,
             false);
     var here = Path.of("");
-    Main.commandLine(new Surroundings(terminal, Map.of(), here, here, here), List.of(words))
+    Main.commandLine(new ProcessContext(terminal, Map.of(), here, here, here), List.of(words))
         .parseArgs(words);
   }
 

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.admin;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.IdentityFile;
 import io.swarmdns.ctl.connect.SigningRequest;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     name = "create",
     description = "Creates an administrator, and writes the identity file for swarmctl -i.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The file holds a private key: nobody else can read it, and nobody else has it.",
@@ -95,7 +95,7 @@ final class AdminCreateCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session)
+  protected ExitCode run(CommandSession session)
       throws InterruptedException, IOException, GeneralSecurityException {
     KeyPair keys = SigningRequest.newKeys();
     var request =
@@ -105,12 +105,12 @@ final class AdminCreateCommand extends SwarmCommand {
             .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
             .setSigningRequest(ByteString.copyFrom(SigningRequest.of(keys, name)))
             .build();
-    CreateAdminReply reply = session.swarm().askOnce(admin -> admin.createAdmin(request));
+    CreateAdminReply reply = session.cluster().askOnce(admin -> admin.createAdmin(request));
     IdentityFile.write(file(), keys.getPrivate(), validateChain(reply, keys));
     if (session.isJson()) {
       session.json().object().field("name", name).field("file", file()).endObject().end();
     } else {
-      session.say(name + " is an administrator by " + file());
+      session.print(name + " is an administrator by " + file());
     }
     return ExitCode.DONE;
   }

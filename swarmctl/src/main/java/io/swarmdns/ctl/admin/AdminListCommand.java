@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.admin;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists who may ask the swarm, and for what.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl admin list"})
 final class AdminListCommand extends SwarmCommand {
   private static final Columns<AdminInfo> COLUMNS =
@@ -28,9 +28,9 @@ final class AdminListCommand extends SwarmCommand {
           .with("ZONES", "zones", admin -> List.copyOf(admin.getZonesList()));
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListAdminsRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listAdmins(request));
+    var reply = session.cluster().ask(admin -> admin.listAdmins(request));
     var listing = session.listing(COLUMNS, "admins", "no administrators");
     reply.getAdminsList().forEach(listing::add);
     listing.end();

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.admin;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.RevokeAdminRequest;
 import picocli.CommandLine.Command;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "revoke",
     description = "Lets every node refuse an administrator from now on.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl admin revoke alice"})
 final class AdminRevokeCommand extends SwarmCommand {
   @Parameters(paramLabel = "NAME", description = "Of admin list.")
@@ -24,9 +24,9 @@ final class AdminRevokeCommand extends SwarmCommand {
   private boolean force;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = RevokeAdminRequest.newBuilder().setName(name).setForce(force).build();
-    session.swarm().ask(admin -> admin.revokeAdmin(request));
+    session.cluster().ask(admin -> admin.revokeAdmin(request));
     session.done(name + " is revoked");
     return ExitCode.DONE;
   }

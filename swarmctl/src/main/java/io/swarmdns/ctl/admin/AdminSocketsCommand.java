@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.admin;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.GetSocketsRequest;
 import io.swarmdns.proto.Sockets;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "Whoever may open the socket of a primary is always an owner of the swarm."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Examples:", "  swarmctl admin sockets", "  swarmctl admin sockets guarded"})
 final class AdminSocketsCommand extends SwarmCommand {
   /// What the sockets of witnesses and backup nodes are.
@@ -47,20 +47,20 @@ final class AdminSocketsCommand extends SwarmCommand {
   private @Nullable State newState;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var next = newState;
     if (next != null) {
       var request = Sockets.newBuilder().setGuarded(next == State.guarded).build();
-      session.swarm().ask(admin -> admin.setSockets(request));
+      session.cluster().ask(admin -> admin.setSockets(request));
       session.done(next + ": " + next.meaning);
       return ExitCode.DONE;
     }
     var request = GetSocketsRequest.getDefaultInstance();
-    var now = State.of(session.swarm().ask(admin -> admin.getSockets(request)));
+    var now = State.of(session.cluster().ask(admin -> admin.getSockets(request)));
     if (session.isJson()) {
       session.json().object().field("sockets", now.name()).endObject().end();
     } else {
-      session.say(now + ": " + now.meaning);
+      session.print(now + ": " + now.meaning);
     }
     return ExitCode.DONE;
   }

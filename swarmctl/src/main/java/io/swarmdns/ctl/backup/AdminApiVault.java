@@ -4,7 +4,7 @@ import io.swarmdns.backup.archive.Heirs;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
-import io.swarmdns.ctl.command.Surroundings;
+import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.connect.Swarm;
 import io.swarmdns.ctl.outcome.Failure;
 import java.io.ByteArrayOutputStream;
@@ -18,7 +18,7 @@ import java.util.List;
 record AdminApiVault(Swarm cluster) implements Vault {
   /// Somebody's identity, who believes the backups that this swarm makes now: also where it was
   /// restored from those of the swarm that the identity was made for.
-  BackupIdentity identity(BackupKeyOption key, Surroundings context) throws IOException {
+  BackupIdentity identity(BackupKeyOption key, ProcessContext context) throws IOException {
     return Heirs.of(List.of(this), key.read(context)).getLast();
   }
 

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
     name = "drill",
     description = "Tries whether the backups can be restored, and compares what comes out.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The asked node restores all groups in a process beside itself, which writes nothing: from its",
@@ -47,18 +47,18 @@ final class BackupDrillCommand extends SwarmCommand {
   @Mixin private final BackupKeyOption key = new BackupKeyOption();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
-    var vault = new AdminApiVault(session.swarm());
-    var keys = EpochKeys.of(vault, vault.identity(key, session.surroundings()));
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
+    var vault = new AdminApiVault(session.cluster());
+    var keys = EpochKeys.of(vault, vault.identity(key, session.context()));
     var newest = SavedZoneRequest.getDefaultInstance();
     var request = DrillRequest.newBuilder();
     for (var epoch :
-        session.swarm().ask(admin -> admin.getSavedZoneEpochs(newest)).getEpochsList()) {
+        session.cluster().ask(admin -> admin.getSavedZoneEpochs(newest)).getEpochsList()) {
       request.addKeys(BackupRestoreCommand.openEpochKey(keys, epoch));
     }
     var drill =
         session
-            .swarm()
+            .cluster()
             .ask(admin ->
                 admin.withDeadlineAfter(TIMEOUT_HOURS, TimeUnit.HOURS).drillBackups(request.build()));
     session.show(COLUMNS, drill);

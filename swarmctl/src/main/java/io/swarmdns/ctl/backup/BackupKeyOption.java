@@ -2,7 +2,7 @@ package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
-import io.swarmdns.ctl.command.Surroundings;
+import io.swarmdns.ctl.command.ProcessContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class BackupKeyOption {
   }
 
   /// Reads it, with its passphrase.
-  BackupIdentity read(Surroundings surroundings) throws IOException {
+  BackupIdentity read(ProcessContext surroundings) throws IOException {
     return IdentityFile.read(Files.readString(key), BackupPassphrase.readExisting(surroundings));
   }
 }

@@ -2,9 +2,9 @@ package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.keys.IdentityFile;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.BackupsRequest;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "keygen",
     description = "Makes the identity of somebody who can open backups of this swarm.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "NAME.key is what opens backups: under a passphrase, which is asked for or taken from",
@@ -62,8 +62,8 @@ final class BackupKeygenCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
-    var reply = session.swarm().ask(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
+    var reply = session.cluster().ask(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
     if (!reply.hasSigner()) {
       throw Failure.failed("the asked node makes no backups: ask a primary, with --server");
     }
@@ -71,10 +71,10 @@ final class BackupKeygenCommand extends SwarmCommand {
     char[] passphrase;
     BackupIdentity identity;
     if (from == null) {
-      passphrase = BackupPassphrase.readNew(session.surroundings());
+      passphrase = BackupPassphrase.readNew(session.context());
       identity = BackupIdentity.create(reply.getSigner(), random);
     } else {
-      passphrase = BackupPassphrase.readExisting(session.surroundings());
+      passphrase = BackupPassphrase.readExisting(session.context());
       identity = IdentityFile.read(Files.readString(from), passphrase).believing(reply.getSigner());
     }
     write(name + ".key", IdentityFile.write(identity, passphrase, random));
@@ -89,9 +89,9 @@ final class BackupKeygenCommand extends SwarmCommand {
           .endObject()
           .end();
     } else {
-      session.say(name + ".key opens backups: keep it where it survives the swarm");
+      session.print(name + ".key opens backups: keep it where it survives the swarm");
       if (from == null) { // else the swarm has the recipient from the backup
-        session.say(
+        session.print(
             "next: swarmctl backup recipients add "
                 + Path.of(name).getFileName()
                 + " "

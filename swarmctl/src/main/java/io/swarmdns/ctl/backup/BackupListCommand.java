@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.backup;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
       "What was edited since is saved, too: up to which edit, and on which nodes."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "full: on as many nodes as there should be, in two regions. durable: in two regions.",
@@ -94,13 +94,13 @@ final class BackupListCommand extends SwarmCommand {
             : " cannot be saved at " + late.getNode() + ": " + late.getWhy());
   }
 
-  private static void showFiles(Session session, BackupsReply reply) {
+  private static void showFiles(CommandSession session, BackupsReply reply) {
     var listing = session.listing(FILES, "files", "no node has saved any files yet");
     reply.getFilesList().forEach(listing::add);
     listing.end();
     for (var node : reply.getFilesList()) {
       for (var file : node.getSaved().getUnsavedList()) {
-        session.say(
+        session.print(
             Printable.of(
                 node.getNode()
                     + " has not saved "
@@ -113,9 +113,9 @@ final class BackupListCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = BackupsRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.getBackups(request));
+    var reply = session.cluster().ask(admin -> admin.getBackups(request));
     if (files) {
       showFiles(session, reply);
     } else {
@@ -124,19 +124,19 @@ final class BackupListCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  static void show(Session session, BackupsReply reply) {
+  static void show(CommandSession session, BackupsReply reply) {
     if (reply.getRecipientsCount() == 0) {
-      session.say("no backups are made: nobody could open them (see swarmctl backup --help)");
+      session.print("no backups are made: nobody could open them (see swarmctl backup --help)");
     }
     var listing = session.listing(COLUMNS, "groups", "no groups");
     reply.getGroupsList().forEach(listing::add);
     listing.end();
     reply.getGroupsList().stream()
         .filter(SavedGroupInfo::hasUnsaved)
-        .forEach(group -> session.say(Printable.of(describeOverdue(group))));
+        .forEach(group -> session.print(Printable.of(describeOverdue(group))));
     if (reply.hasDrill()) {
       var drill = reply.getDrill();
-      session.say(
+      session.print(
           "last drill: "
               + Values.time(drill.getTimeMillis())
               + ", "

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.backup;
 
-import io.swarmdns.ctl.command.Durations;
-import io.swarmdns.ctl.command.Program;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.DurationConverter;
+import io.swarmdns.ctl.command.RootCommand;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.BackupsReply;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     name = "now",
     description = "Saves everything now, and waits until it is saved.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Exit code 1 when not all is saved by then: what is not, at which node, and why.",
@@ -43,21 +43,21 @@ final class BackupNowCommand extends SwarmCommand {
   @Option(
       names = "--wait",
       paramLabel = "TIME",
-      converter = Durations.class,
+      converter = DurationConverter.class,
       description = "How long to wait. Default: as long as --timeout says, else 10m.")
   private @Nullable Duration wait;
 
   private Duration timeout() {
-    return wait != null ? wait : Program.of(spec).connection().givenTimeout().orElse(DEFAULT_TIMEOUT);
+    return wait != null ? wait : RootCommand.of(spec).connection().givenTimeout().orElse(DEFAULT_TIMEOUT);
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = BackupsRequest.getDefaultInstance();
     var timeout = timeout();
     long deadline = System.nanoTime() + timeout.toNanos();
-    session.swarm().askOnce(admin -> admin.backUpNow(request));
-    var reply = session.swarm().ask(admin -> admin.getBackups(request));
+    session.cluster().askOnce(admin -> admin.backUpNow(request));
+    var reply = session.cluster().ask(admin -> admin.getBackups(request));
     int requestNumber = reply.getAsked();
     while (!isSaved(reply, requestNumber)) {
       long left = deadline - System.nanoTime();
@@ -66,10 +66,10 @@ final class BackupNowCommand extends SwarmCommand {
       }
       Thread.sleep(POLL_MILLIS);
       // A node that has fallen silent must not make it much longer.
-      long nanos = Math.min(session.swarm().timeout().toNanos(), Math.max(left, CALL_TIMEOUT_MIN_NANOS));
+      long nanos = Math.min(session.cluster().timeout().toNanos(), Math.max(left, CALL_TIMEOUT_MIN_NANOS));
       reply =
           session
-              .swarm()
+              .cluster()
               .ask(admin ->
                   admin.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS).getBackups(request));
     }

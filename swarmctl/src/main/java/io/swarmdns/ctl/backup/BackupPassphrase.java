@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.backup;
 
-import io.swarmdns.ctl.command.Surroundings;
+import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.outcome.Failure;
 
 /// The passphrase of an identity that opens backups.
@@ -11,13 +11,13 @@ final class BackupPassphrase {
   private BackupPassphrase() {}
 
   /// One that is there already.
-  static char[] readExisting(Surroundings context) {
+  static char[] readExisting(ProcessContext context) {
     String given = context.environment().get(VARIABLE);
     return (given == null ? prompt(context, "passphrase: ") : given).toCharArray();
   }
 
   /// A new one, typed twice.
-  static char[] readNew(Surroundings context) {
+  static char[] readNew(ProcessContext context) {
     String chosen = context.environment().get(VARIABLE);
     if (chosen == null) {
       chosen = prompt(context, "passphrase for the identity: ");
@@ -31,7 +31,7 @@ final class BackupPassphrase {
     return chosen.toCharArray();
   }
 
-  private static String prompt(Surroundings context, String question) {
+  private static String prompt(ProcessContext context, String question) {
     if (!context.terminal().asksPeople()) {
       throw Failure.usage("there is no terminal to ask on: set " + VARIABLE);
     }

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.backup;
 
 import io.swarmdns.ctl.command.CommandGroup;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     name = "recipients",
     description = "Who can open backups.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  swarmctl backup recipients add alice alice.pub"})
 final class BackupRecipientsCommand extends CommandGroup {
@@ -39,7 +39,7 @@ final class BackupRecipientsCommand extends CommandGroup {
       name = "add",
       description = "Lets somebody open the backups that are made from now on.",
       mixinStandardHelpOptions = true,
-      versionProvider = Version.class,
+      versionProvider = SwarmctlVersion.class,
       footer = {"", "Example:", "  swarmctl backup recipients add alice alice.pub"})
   static final class Add extends SwarmCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "What to call them.")
@@ -52,7 +52,7 @@ final class BackupRecipientsCommand extends CommandGroup {
     private Path file = Path.of("");
 
     @Override
-    protected ExitCode run(Session session) throws InterruptedException, IOException {
+    protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
       String text;
       try {
         text = Files.readString(file).strip();
@@ -60,7 +60,7 @@ final class BackupRecipientsCommand extends CommandGroup {
         throw Failure.failed(file + ": cannot be read: " + e.getMessage());
       }
       var request = AddRecipientRequest.newBuilder().setName(name).setRecipient(text).build();
-      session.swarm().askOnce(admin -> admin.addRecipient(request));
+      session.cluster().askOnce(admin -> admin.addRecipient(request));
       session.done(name + " can open backups made from now on");
       return ExitCode.DONE;
     }
@@ -71,16 +71,16 @@ final class BackupRecipientsCommand extends CommandGroup {
       name = "remove",
       description = "Makes backups without somebody from now on; older ones stay open to them.",
       mixinStandardHelpOptions = true,
-      versionProvider = Version.class,
+      versionProvider = SwarmctlVersion.class,
       footer = {"", "Example:", "  swarmctl backup recipients remove alice"})
   static final class Remove extends SwarmCommand {
     @Parameters(paramLabel = "NAME")
     private String name = "";
 
     @Override
-    protected ExitCode run(Session session) throws InterruptedException {
+    protected ExitCode run(CommandSession session) throws InterruptedException {
       var request = RemoveRecipientRequest.newBuilder().setName(name).build();
-      session.swarm().askOnce(admin -> admin.removeRecipient(request));
+      session.cluster().askOnce(admin -> admin.removeRecipient(request));
       session.done(
           name
               + " cannot open backups that are made from now on. Older ones stay open, until they are"
@@ -94,7 +94,7 @@ final class BackupRecipientsCommand extends CommandGroup {
       name = "list",
       description = "Lists who can open backups.",
       mixinStandardHelpOptions = true,
-      versionProvider = Version.class,
+      versionProvider = SwarmctlVersion.class,
       footer = {"", "Example:", "  swarmctl backup recipients list"})
   static final class ListRecipients extends SwarmCommand {
     private static final Columns<RecipientInfo> COLUMNS =
@@ -103,16 +103,16 @@ final class BackupRecipientsCommand extends CommandGroup {
             .with("SINCE", "since", recipient -> Values.time(recipient.getAddedMillis()));
 
     @Override
-    protected ExitCode run(Session session) throws InterruptedException {
+    protected ExitCode run(CommandSession session) throws InterruptedException {
       var request = BackupsRequest.getDefaultInstance();
-      var reply = session.swarm().ask(admin -> admin.getBackups(request));
+      var reply = session.cluster().ask(admin -> admin.getBackups(request));
       var listing =
           session.listing(COLUMNS, "recipients", "nobody: no backups are made (keygen, then add)");
       reply.getRecipientsList().forEach(listing::add);
       listing.end();
       if (!session.isJson()) {
         for (var former : BackupReportCommand.fetchHistory(session).getFormerRecipientsList()) {
-          session.say(
+          session.print(
               "formerly "
                   + Printable.of(former.getName())
                   + ", who can still open the backups up to "

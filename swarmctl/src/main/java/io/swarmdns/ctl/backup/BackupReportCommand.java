@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.backup;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Json;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
       "And all drills, with what came of them."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "For whoever has to account for it. Copies are looked for on all nodes and in all vaults that",
@@ -64,9 +64,9 @@ final class BackupReportCommand extends SwarmCommand {
         : "files of " + backup.getNode();
   }
 
-  static BackupHistory fetchHistory(Session session) throws InterruptedException {
+  static BackupHistory fetchHistory(CommandSession session) throws InterruptedException {
     return session
-        .swarm()
+        .cluster()
         .ask(admin ->
             admin
                 .withDeadlineAfter(TIMEOUT_MINUTES, TimeUnit.MINUTES)
@@ -74,7 +74,7 @@ final class BackupReportCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var history = fetchHistory(session);
     if (session.isJson()) {
       var json = session.json().object();
@@ -87,13 +87,13 @@ final class BackupReportCommand extends SwarmCommand {
     }
     list(session, BACKUPS, history.getBackupsList(), "no backups");
     if (history.getDamagedCount() > 0) {
-      session.say("");
+      session.print("");
       list(session, DAMAGED, history.getDamagedList(), "");
     }
-    session.say("");
+    session.print("");
     list(session, BackupDrillCommand.COLUMNS, history.getDrillsList(), "no drills");
     if (history.getFormerRecipientsCount() > 0) {
-      session.say("");
+      session.print("");
       list(session, FORMER, history.getFormerRecipientsList(), "");
     }
     return ExitCode.DONE;
@@ -110,7 +110,7 @@ final class BackupReportCommand extends SwarmCommand {
   }
 
   private static <T> void list(
-      Session session, Columns<T> columns, List<T> rows, String emptyText) {
+      CommandSession session, Columns<T> columns, List<T> rows, String emptyText) {
     Listing<T> listing = session.listing(columns, "", emptyText);
     rows.forEach(listing::add);
     listing.end();

@@ -2,11 +2,11 @@ package io.swarmdns.ctl.backup;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.archive.EpochKeys;
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Moments;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.InstantConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditReport;
 import io.swarmdns.ctl.edit.PlacementOption;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
     name = "restore",
     description = "Brings a zone back out of the backups: shows the changes, asks, commits.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The zone gets a serial above all that it has had, and its history goes on, also where it was",
@@ -48,7 +48,7 @@ final class BackupRestoreCommand extends SwarmCommand {
 
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Option(names = "--zone", required = true, paramLabel = "ZONE", description = "The zone's name.")
   private String zone = "";
@@ -66,12 +66,12 @@ final class BackupRestoreCommand extends SwarmCommand {
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = InstantConverter.class,
       description = "As it was then, such as 2026-01-31T12:00:00Z. Default: as it was last.")
   private @Nullable Instant until;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     Path text = Files.createTempFile("swarmctl", ".zone"); // for its owner alone
     try {
       var origin = ZoneNames.absolute(zone);
@@ -91,7 +91,7 @@ final class BackupRestoreCommand extends SwarmCommand {
     return OpenedKey.newBuilder().setEpoch(epoch).setKey(keys.open(epoch).key()).build();
   }
 
-  private ExitCode restore(Session session, ZoneTextSource text) throws InterruptedException {
+  private ExitCode restore(CommandSession session, ZoneTextSource text) throws InterruptedException {
     var header = edit.header(restoredName(), text.name());
     // Where its history is: another group would begin a new one.
     DeletedZones.find(session, restoredName()).ifPresent(left -> header.setGroup(left.getGroup()));

@@ -2,10 +2,10 @@ package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.Points;
-import io.swarmdns.ctl.command.Moments;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.InstantConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "show",
     description = "Shows the zones that are in the newest backup of each placement group.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "What was edited since is in the journal, which this does not look into.",
@@ -50,7 +50,7 @@ final class BackupShowCommand extends SwarmCommand {
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = InstantConverter.class,
       description = "The newest that are as old as this, such as 2026-01-31T12:00:00Z.")
   private @Nullable Instant until;
 
@@ -58,9 +58,9 @@ final class BackupShowCommand extends SwarmCommand {
   private record BackedUpZone(BackupPoint point, ArchivedStream stream) {}
 
   @Override
-  protected ExitCode run(Session session) throws IOException {
-    var vault = new AdminApiVault(session.swarm());
-    var identity = vault.identity(key, session.surroundings());
+  protected ExitCode run(CommandSession session) throws IOException {
+    var vault = new AdminApiVault(session.cluster());
+    var identity = vault.identity(key, session.context());
     var refused = new ArrayList<String>();
     var newest = new TreeMap<Integer, BackupPoint>();
     for (var point : Points.signedBy(identity.signer(), vault, refused)) { // they come in order

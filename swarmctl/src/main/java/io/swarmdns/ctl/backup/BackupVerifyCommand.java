@@ -6,8 +6,8 @@ import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.archive.SavedSwarm;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
-import io.swarmdns.ctl.command.Program;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.RootCommand;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.Defaults;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
     name = "verify",
     description = "Opens each backup in a vault and reads all of it, and the edits behind it.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Checks signatures, hashes and seals, and tells what each backup holds, and up to when edits",
@@ -89,8 +89,8 @@ final class BackupVerifyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    var main = Program.of(spec);
-    var surroundings = main.surroundings();
+    var main = RootCommand.of(spec);
+    var surroundings = main.context();
     var identity = key.read(surroundings);
     var refused = new ArrayList<String>();
     var format =
@@ -129,8 +129,8 @@ final class BackupVerifyCommand implements Callable<Integer> {
     }
     saved.removeAll(newest.keySet());
     if (!saved.isEmpty()) {
-      Program.of(spec)
-          .surroundings()
+      RootCommand.of(spec)
+          .context()
           .terminal()
           .err()
           .println("not here: the placement groups " + saved + "; other nodes or vaults have them");

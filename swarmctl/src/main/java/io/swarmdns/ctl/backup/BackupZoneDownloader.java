@@ -2,7 +2,7 @@ package io.swarmdns.ctl.backup;
 
 import io.swarmdns.backup.archive.EpochKeys;
 import io.swarmdns.backup.archive.PointInTime;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.proto.SavedZoneRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,22 +17,22 @@ public final class BackupZoneDownloader {
   /// The node reads a backup before it sends the first line.
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
-  private final Session session;
+  private final CommandSession session;
   private final SavedZoneRequest request;
 
   /// @param until the time whose state is wanted; null for the newest
-  BackupZoneDownloader(Session session, BackupKeyOption key, String zone, @Nullable Instant until)
+  BackupZoneDownloader(CommandSession session, BackupKeyOption key, String zone, @Nullable Instant until)
       throws InterruptedException, IOException {
     this.session = session;
-    var vault = new AdminApiVault(session.swarm());
-    var keys = EpochKeys.of(vault, vault.identity(key, session.surroundings()));
+    var vault = new AdminApiVault(session.cluster());
+    var keys = EpochKeys.of(vault, vault.identity(key, session.context()));
     var opened = SavedZoneRequest.newBuilder().setOrigin(zone);
     if (until != null) {
       opened.setUntilMillis(PointInTime.lastMillis(until));
     }
     var asked = opened.build();
     for (var epoch :
-        session.swarm().ask(admin -> admin.getSavedZoneEpochs(asked)).getEpochsList()) {
+        session.cluster().ask(admin -> admin.getSavedZoneEpochs(asked)).getEpochsList()) {
       opened.addKeys(BackupRestoreCommand.openEpochKey(keys, epoch));
     }
     request = opened.build();
@@ -41,7 +41,7 @@ public final class BackupZoneDownloader {
   /// Opens the newest backups.
   ///
   /// @param zone any of the zones that will be downloaded
-  public static BackupZoneDownloader newest(Session session, Path keyFile, String zone)
+  public static BackupZoneDownloader newest(CommandSession session, Path keyFile, String zone)
       throws InterruptedException, IOException {
     return new BackupZoneDownloader(session, BackupKeyOption.of(keyFile), zone, null);
   }
@@ -50,7 +50,7 @@ public final class BackupZoneDownloader {
   public void download(String zone, String as, Path file) throws InterruptedException, IOException {
     var wanted = request.toBuilder().setOrigin(zone).setAs(as).build();
     try (var out = Files.newBufferedWriter(file);
-        var pieces = session.swarm().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
+        var pieces = session.cluster().stream(admin -> admin.exportSavedZone(wanted), IDLE_TIMEOUT)) {
       for (var piece = pieces.next(); piece != null; piece = pieces.next()) {
         out.write(piece.getText());
       }

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.bulk;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Swarm;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
@@ -46,7 +46,7 @@ public final class BatchRunner<T> {
   /// @param jobs are taken when their batch is made
   /// @param items a job as a part of a batch; the empty item where it cannot be one
   public static <T> void run(
-      Session session,
+      CommandSession session,
       String done,
       int count,
       Iterator<T> jobs,
@@ -58,7 +58,7 @@ public final class BatchRunner<T> {
       return;
     }
     var progress = new ProgressReporter(session.terminal(), done, count);
-    var batches = new BatchRunner<T>(session.swarm());
+    var batches = new BatchRunner<T>(session.cluster());
     try {
       batches.run(jobs, items, receiver, progress);
     } finally {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.bulk;
 
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditReport;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// An edit for each of many zones, each made by itself.
-public record BulkEdit(Session session, EditOptions options, Confirmation yes) {
+public record BulkEdit(CommandSession session, EditOptions options, YesOption yes) {
   private static final int LISTED_ZONES_MAX = 5;
 
   /// Asks, and makes them; with `--dry-run` tells what they would change.
@@ -56,7 +56,7 @@ public record BulkEdit(Session session, EditOptions options, Confirmation yes) {
 
   private BatchItem item(ChangesetCall call) {
     var request =
-        call.request(call.requestId().madeMillis(), session.swarm().timeout().dividedBy(2));
+        call.request(call.requestId().madeMillis(), session.cluster().timeout().dividedBy(2));
     var item = BatchItem.newBuilder();
     return (options.dryRun() ? item.setPlanEdit(request) : item.setEdit(request)).build();
   }

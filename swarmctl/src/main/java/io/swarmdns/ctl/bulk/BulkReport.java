@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.bulk;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Json;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /// How the work on many zones has ended, zone by zone and in all. The worst end is the command's.
 public final class BulkReport {
-  private final Session session;
+  private final CommandSession session;
   private final Json json;
   private ExitCode worst = ExitCode.DONE;
   private int done;
@@ -34,7 +34,7 @@ public final class BulkReport {
     }
   }
 
-  public BulkReport(Session session) {
+  public BulkReport(CommandSession session) {
     this.session = session;
     json = session.json();
     if (session.isJson()) {
@@ -78,7 +78,7 @@ public final class BulkReport {
     if (session.isJson()) {
       json.endArray().endObject().end();
     }
-    session.say(summary(what, done, failed));
+    session.print(summary(what, done, failed));
     return worst;
   }
 

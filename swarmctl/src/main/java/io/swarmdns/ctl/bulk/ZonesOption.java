@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.bulk;
 
-import io.swarmdns.ctl.command.SavedText;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.TextFileDecoder;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.connect.ZonePages;
 import io.swarmdns.ctl.outcome.Failure;
@@ -59,7 +59,7 @@ public final class ZonesOption {
   }
 
   /// Absolute, each once; without the option all that there are.
-  public List<String> zones(Session session) throws InterruptedException, IOException {
+  public List<String> zones(CommandSession session) throws InterruptedException, IOException {
     if (fileOrPattern == null) {
       return matching(session, "*");
     }
@@ -71,7 +71,7 @@ public final class ZonesOption {
     return zones;
   }
 
-  private static List<String> matching(Session session, String pattern)
+  private static List<String> matching(CommandSession session, String pattern)
       throws InterruptedException {
     var matches =
         Pattern.compile(
@@ -82,7 +82,7 @@ public final class ZonesOption {
             .asMatchPredicate();
     var zones = new ArrayList<String>();
     ZonePages.read(
-        session.swarm(),
+        session.cluster(),
         ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE),
         page -> {
           page.stream().map(ZoneInfo::getOrigin).filter(matches).forEach(zones::add);
@@ -109,15 +109,15 @@ public final class ZonesOption {
   }
 
   private static String text(String file) throws IOException {
-    if (!file.equals(StandardInput.SIGN)
+    if (!file.equals(StandardInput.ARGUMENT)
         && (!Files.exists(Path.of(file)) || Files.isDirectory(Path.of(file)))) {
       throw Failure.usage(
           "--zones " + file + ": no such file; a pattern has * or ?, and stands in quotes");
     }
     byte[] bytes =
-        file.equals(StandardInput.SIGN)
+        file.equals(StandardInput.ARGUMENT)
             ? System.in.readAllBytes()
             : Files.readAllBytes(Path.of(file));
-    return SavedText.of(bytes);
+    return TextFileDecoder.decode(bytes);
   }
 }

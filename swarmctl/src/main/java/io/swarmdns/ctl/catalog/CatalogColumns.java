@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.Serials;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.CatalogInfo;
@@ -44,7 +44,7 @@ final class CatalogColumns {
   }
 
   private static @Nullable Object serial(CatalogInfo info) {
-    return info.hasStanding() ? Serials.number(info.getStanding().getSerial()) : null;
+    return info.hasStanding() ? SerialConverter.unsigned(info.getStanding().getSerial()) : null;
   }
 
   private static @Nullable Object warningCount(CatalogInfo info) {

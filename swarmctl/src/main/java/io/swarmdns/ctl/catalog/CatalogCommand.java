@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.catalog;
 
 import io.swarmdns.ctl.command.CommandGroup;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
     name = "catalog",
     description = "Catalog zones: servers tell each other by them which zones there are.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",

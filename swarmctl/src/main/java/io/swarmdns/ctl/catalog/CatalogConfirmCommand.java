@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ZoneRequest;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
       "That is needed where they are more than ten, and more than a tenth of its zones."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "swarmctl zone undelete has the last 1,000 of them back. To keep all as they are, say",
@@ -30,9 +30,9 @@ final class CatalogConfirmCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    session.swarm().askOnce(admin -> admin.allowCatalogRemovals(request));
+    session.cluster().askOnce(admin -> admin.allowCatalogRemovals(request));
     session.done("the zones are being deleted that " + zone.origin() + " does not list any more");
     return ExitCode.DONE;
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
       "The swarm keeps it up to date as zones come and go."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The same name once more replaces what it lists.",
@@ -39,19 +39,19 @@ final class CatalogCreateCommand extends SwarmCommand {
   private List<String> zones = List.of();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request =
         OfferCatalogRequest.newBuilder()
             .setOrigin(zone.origin())
             .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
             .build();
-    session.swarm().ask(admin -> admin.offerCatalog(request));
+    session.cluster().ask(admin -> admin.offerCatalog(request));
     session.done(
         zone.origin()
             + " lists "
             + (zones.isEmpty() ? "every zone" : "the zones that you name")
             + " in a moment");
-    session.say("who may transfer it, may ask for it: swarmctl grant transfer ZONE --key KEY");
+    session.print("who may transfer it, may ask for it: swarmctl grant transfer ZONE --key KEY");
     return ExitCode.DONE;
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.zone.PrimaryOptions;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
           + " more."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Without --from the catalog comes from primaries already.",
@@ -40,14 +40,14 @@ final class CatalogFollowCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var source = primaries.request(zone.origin());
     var request = FollowCatalogRequest.newBuilder().setSource(source).build();
-    session.swarm().ask(admin -> admin.followCatalog(request));
+    session.cluster().ask(admin -> admin.followCatalog(request));
     var catalog = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var code =
-        new PrimaryWait(session).await(session.swarm().ask(admin -> admin.getPrimaries(catalog)));
-    session.say("the zones that it lists come now: swarmctl catalog show " + zone.origin());
+        new PrimaryWait(session).await(session.cluster().ask(admin -> admin.getPrimaries(catalog)));
+    session.print("the zones that it lists come now: swarmctl catalog show " + zone.origin());
     return code;
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ListCatalogsRequest;
 import picocli.CommandLine.Command;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists the catalogs that the swarm follows, and those that it makes.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "WAITING are zones that a catalog does not list any more. They stay until you confirm that:",
@@ -24,9 +24,9 @@ import picocli.CommandLine.Command;
     })
 final class CatalogListCommand extends SwarmCommand {
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listCatalogs(request));
+    var reply = session.cluster().ask(admin -> admin.listCatalogs(request));
     var listing = session.listing(CatalogColumns.COLUMNS, "catalogs", "no catalogs");
     reply.getCatalogsList().forEach(listing::add);
     listing.end();

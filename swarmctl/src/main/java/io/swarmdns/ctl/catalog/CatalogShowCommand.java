@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -16,16 +16,16 @@ import picocli.CommandLine.Mixin;
     name = "show",
     description = "Shows how a catalog stands, and which zones it lists that it does not get.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl catalog show catalog.example"})
 final class CatalogShowCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
     var catalog =
-        session.swarm().ask(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
+        session.cluster().ask(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
             .filter(info -> info.getOrigin().equalsIgnoreCase(zone.origin()))
             .findFirst()
             .orElseThrow(() ->

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.catalog;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Without a name it lists the templates."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The name is the value of the property group in the catalog (RFC 9432).",
@@ -81,7 +81,7 @@ final class CatalogTemplateCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     if (name.isEmpty()) {
       return list(session);
     }
@@ -98,14 +98,14 @@ final class CatalogTemplateCommand extends SwarmCommand {
       }
       request.setTemplate(group == null ? template : template.setGroup(group));
     }
-    session.swarm().askOnce(admin -> admin.setCatalogTemplate(request.build()));
+    session.cluster().askOnce(admin -> admin.setCatalogTemplate(request.build()));
     session.done("template " + name + (delete ? " is forgotten" : " is set"));
     return ExitCode.DONE;
   }
 
-  private static ExitCode list(Session session) throws InterruptedException {
+  private static ExitCode list(CommandSession session) throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listCatalogs(request));
+    var reply = session.cluster().ask(admin -> admin.listCatalogs(request));
     var listing = session.listing(COLUMNS, "templates", "no templates");
     reply.getTemplatesList().forEach(listing::add);
     listing.end();

@@ -49,15 +49,15 @@ public final class ConnectionOptions {
       names = "--timeout",
       scope = ScopeType.INHERIT,
       paramLabel = "TIME",
-      converter = Durations.class,
+      converter = DurationConverter.class,
       description = "How long to try, such as 10s or 2m. Default: 30s.")
   private @Nullable Duration timeout;
 
-  Swarm connect(Surroundings surroundings, Defaults defaults) {
-    return new Swarm(endpoints(surroundings, defaults), identity(defaults), timeout(defaults));
+  Swarm connect(ProcessContext context, Defaults defaults) {
+    return new Swarm(endpoints(context, defaults), identity(defaults), timeout(defaults));
   }
 
-  private List<Endpoint> endpoints(Surroundings surroundings, Defaults defaults) {
+  private List<Endpoint> endpoints(ProcessContext context, Defaults defaults) {
     if (!servers.isEmpty() && socket != null) {
       throw Failure.usage("say --server or --socket, not both");
     }
@@ -72,7 +72,7 @@ public final class ConnectionOptions {
             defaults.inEnvironment(Defaults.Key.SOCKET))
         .or(() ->
             configured(defaults.inFile(Defaults.Key.SERVER), defaults.inFile(Defaults.Key.SOCKET)))
-        .orElseGet(() -> searched(surroundings));
+        .orElseGet(() -> discoverSockets(context));
   }
 
   private static Optional<List<Endpoint>> configured(
@@ -89,10 +89,10 @@ public final class ConnectionOptions {
     return texts.stream().map(text -> Endpoint.parse(text.strip(), origin)).toList();
   }
 
-  private static List<Endpoint> searched(Surroundings surroundings) {
+  private static List<Endpoint> discoverSockets(ProcessContext context) {
     List<Path> found =
         SocketSearch.search(
-            surroundings.workingDirectory(), surroundings.root(), surroundings.environment());
+            context.workingDirectory(), context.root(), context.environment());
     if (found.isEmpty()) {
       throw Failure.unreachable(
           "no node was named, and none runs on this machine: name one with --server HOST:PORT and"

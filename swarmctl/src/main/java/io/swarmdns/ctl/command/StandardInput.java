@@ -10,7 +10,7 @@ import java.nio.file.StandardCopyOption;
 
 /// Standard input in a file: what may have to be sent again must be kept.
 public record StandardInput(Path file) implements AutoCloseable {
-  public static final String SIGN = "-";
+  public static final String ARGUMENT = "-";
   public static final String NAME = "standard input";
 
   public static StandardInput read() throws IOException {

@@ -12,18 +12,18 @@ public abstract class SwarmCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws Exception {
-    var main = Program.of(spec);
-    var surroundings = main.surroundings();
-    var defaults = Defaults.read(surroundings.environment(), surroundings.home());
+    var main = RootCommand.of(spec);
+    var context = main.context();
+    var defaults = Defaults.read(context.environment(), context.home());
     var format = main.output().format(defaults);
     checkArguments();
-    try (var swarm = main.connection().connect(surroundings, defaults)) {
-      return run(new Session(swarm, surroundings, format)).number();
+    try (var cluster = main.connection().connect(context, defaults)) {
+      return run(new CommandSession(cluster, context, format)).number();
     }
   }
 
   /// Refuses arguments that do not go together, before anything is connected.
   protected void checkArguments() {}
 
-  protected abstract ExitCode run(Session session) throws Exception;
+  protected abstract ExitCode run(CommandSession session) throws Exception;
 }

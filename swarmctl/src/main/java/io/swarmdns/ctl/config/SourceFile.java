@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config;
 
-import io.swarmdns.ctl.command.SavedText;
+import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.outcome.Failure;
 import java.io.FileDescriptor;
@@ -27,7 +27,7 @@ public record SourceFile(String name, Path directory, String text, int depth) {
 
   /// @param file `-`: standard input
   public static SourceFile read(String file) {
-    if (file.equals(StandardInput.SIGN)) {
+    if (file.equals(StandardInput.ARGUMENT)) {
       try (var in = new FileInputStream(FileDescriptor.in)) {
         return new SourceFile(StandardInput.NAME, Path.of(""), text(in, StandardInput.NAME), 0);
       } catch (IOException e) {
@@ -57,7 +57,7 @@ public record SourceFile(String name, Path directory, String text, int depth) {
     if (bytes.length > BYTES_MAX) {
       throw Failure.usage(name + ": more than " + (BYTES_MAX >> 20) + " MiB");
     }
-    return SavedText.of(bytes);
+    return TextFileDecoder.decode(bytes);
   }
 
   public Place at(int line) {

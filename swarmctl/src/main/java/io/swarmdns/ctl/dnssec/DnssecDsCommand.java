@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ZoneRequest;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
     name = "ds",
     description = "Prints the DS records that the parent zone is to have, and no others.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Copy them to your registrar. Once the parent has them (dig +short DS example.org), say so",
@@ -33,18 +33,18 @@ final class DnssecDsCommand extends SwarmCommand {
   private boolean published;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     if (published) {
-      SigningSheet.show(session, session.swarm().ask(admin -> admin.confirmDelegation(request)));
+      SigningSheet.show(session, session.cluster().ask(admin -> admin.confirmDelegation(request)));
       return ExitCode.DONE;
     }
-    var signing = session.swarm().ask(admin -> admin.getSigning(request));
+    var signing = session.cluster().ask(admin -> admin.getSigning(request));
     if (session.isJson()) {
       SigningSheet.show(session, signing);
       return ExitCode.DONE;
     }
-    signing.getDelegationList().forEach(data -> session.say(zone.origin() + " IN DS " + data));
+    signing.getDelegationList().forEach(data -> session.print(zone.origin() + " IN DS " + data));
     if (signing.getEnding()) {
       session.warn("the parent is to have no DS record any more");
     } else if (signing.getDelegationCount() == 0) {

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ZoneRequest;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "export",
     description = "Writes the keys of a zone into files as BIND has them (K*.key, K*.private).",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Whoever has these files can sign the zone.",
@@ -32,11 +32,11 @@ final class DnssecExportCommand extends SwarmCommand {
   private Path directory = Path.of(".");
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var pairs = session.swarm().ask(admin -> admin.exportZoneKeys(request));
+    var pairs = session.cluster().ask(admin -> admin.exportZoneKeys(request));
     for (var pair : pairs.getKeysList()) {
-      session.say(BindKeyFiles.write(zone.origin(), pair, directory).toString());
+      session.print(BindKeyFiles.write(zone.origin(), pair, directory).toString());
     }
     if (session.isJson()) {
       session.done("");

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = "Goes on signing a zone with the keys that it is signed with.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "First have the zone here with its signatures, and make it the swarm's own (zone release).",
@@ -77,7 +77,7 @@ final class DnssecImportCommand extends SwarmCommand {
   private List<String> parents = new ArrayList<>();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (files.isEmpty() && deviceKeys.isEmpty()) {
       throw Failure.usage("name the files of the private keys, or --device-key");
     }
@@ -95,7 +95,7 @@ final class DnssecImportCommand extends SwarmCommand {
     }
     deviceKeys.forEach(key -> request.addKeys(ZoneKeyPair.newBuilder().setDeviceKey(key)));
     var asked = request.build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.signZone(asked)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.signZone(asked)));
     return ExitCode.DONE;
   }
 }

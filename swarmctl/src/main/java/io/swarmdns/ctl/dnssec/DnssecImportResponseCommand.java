@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.SignatureText;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     name = "import-response",
     description = "Brings back what a KSK that is kept offline has signed.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Every signature is verified first. Where the KSK is new, it takes over from the zone's",
@@ -35,13 +35,13 @@ final class DnssecImportResponseCommand extends SwarmCommand {
   private Path file = Path.of("");
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var response =
         SignatureText.newBuilder()
             .setOrigin(zone.origin())
             .setText(Files.readString(file, StandardCharsets.UTF_8))
             .build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.takeSignatures(response)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.takeSignatures(response)));
     return ExitCode.DONE;
   }
 }

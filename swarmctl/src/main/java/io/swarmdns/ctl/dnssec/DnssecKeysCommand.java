@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ZoneRequest;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
     name = "keys",
     description = "Lists the keys of a zone.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "A key is early or coming before it does its work, active, replaced or late after it; the",
@@ -27,9 +27,9 @@ final class DnssecKeysCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var signing = session.swarm().ask(admin -> admin.getSigning(request));
+    var signing = session.cluster().ask(admin -> admin.getSigning(request));
     var listing = session.listing(SigningSheet.KEYS, "keys", "no keys");
     signing.getKeysList().forEach(listing::add);
     listing.end();

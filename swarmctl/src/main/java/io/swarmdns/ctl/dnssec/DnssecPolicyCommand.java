@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "policy",
     description = "Lists how zones are signed, or changes a policy for that.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The policy \"default\" counts for zones that name none. What is not said stays as it is.",
@@ -134,9 +134,9 @@ final class DnssecPolicyCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListSigningPoliciesRequest.getDefaultInstance();
-    var known = session.swarm().ask(admin -> admin.listSigningPolicies(request)).getPoliciesList();
+    var known = session.cluster().ask(admin -> admin.listSigningPolicies(request)).getPoliciesList();
     if (name.isEmpty()) {
       var listing = session.listing(COLUMNS, "policies", "all zones are signed in the usual way");
       known.forEach(listing::add);
@@ -154,7 +154,7 @@ final class DnssecPolicyCommand extends SwarmCommand {
       wanted.setPolicy(changed(before));
     }
     var asked = wanted.build();
-    session.swarm().ask(admin -> admin.setSigningPolicy(asked));
+    session.cluster().ask(admin -> admin.setSigningPolicy(asked));
     session.done("policy " + name + (remove ? " is forgotten" : " is set"));
     return ExitCode.DONE;
   }

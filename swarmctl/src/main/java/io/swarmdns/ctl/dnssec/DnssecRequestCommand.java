@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     name = "request",
     description = "Writes down what a KSK that is kept offline is to sign, for months ahead.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Carry FILE to the machine that has the KSK, sign it there (swarmctl dnssec sign-request),",
@@ -57,17 +57,17 @@ final class DnssecRequestCommand extends SwarmCommand {
   private boolean online;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var asked =
         SignatureRequest.newBuilder()
             .setOrigin(zone.origin())
             .setDays(days)
             .setOnline(online)
             .build();
-    var request = session.swarm().ask(admin -> admin.requestSignatures(asked));
+    var request = session.cluster().ask(admin -> admin.requestSignatures(asked));
     Files.writeString(file, request.getText());
     session.show(COLUMNS, request);
-    session.say("next: swarmctl dnssec sign-request " + file + ", where the KSK is");
+    session.print("next: swarmctl dnssec sign-request " + file + ", where the KSK is");
     return ExitCode.DONE;
   }
 }

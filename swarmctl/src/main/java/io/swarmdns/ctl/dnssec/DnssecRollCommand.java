@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.RollKeysRequest;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
     name = "roll",
     description = "Begins to replace the keys of a zone.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The swarm waits for what resolvers may have cached, and for the parent's DS record.",
@@ -53,7 +53,7 @@ final class DnssecRollCommand extends SwarmCommand {
   private boolean keep;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request =
         RollKeysRequest.newBuilder()
             .setOrigin(zone.origin())
@@ -64,7 +64,7 @@ final class DnssecRollCommand extends SwarmCommand {
                     ? RollKeysRequest.Which.ZONE
                     : which.ofEntry ? RollKeysRequest.Which.ENTRY : RollKeysRequest.Which.ALL)
             .build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.rollKeys(request)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.rollKeys(request)));
     return ExitCode.DONE;
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Program;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.RootCommand;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.zone.offline.KeyRequest;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     name = "sign-request",
     description = "Signs a request with the KSK, on a machine that needs no network.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Compare the sum with what swarmctl dnssec request has printed: then nobody has put other",
@@ -65,7 +65,7 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
       throw Failure.usage("say which KSK signs: --key FILE, or --new-key DIRECTORY to make one");
     }
     var request = read();
-    var out = Program.of(spec).surroundings().terminal().out();
+    var out = RootCommand.of(spec).context().terminal().out();
     show(out, request);
     var signer = new KskFile(request);
     var ksks = new ArrayList<ZoneKey>();

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.ListSigningRequest;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "status",
     description = "Says what happens next to the keys of a zone, or of all that are signed.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "VALID UNTIL is when resolvers would begin to refuse the zone if nobody signed it any more.",
@@ -30,10 +30,10 @@ final class DnssecStatusCommand extends SwarmCommand {
   private String zone = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     if (zone.isEmpty()) {
       var request = ListSigningRequest.getDefaultInstance();
-      var reply = session.swarm().ask(admin -> admin.listSigning(request));
+      var reply = session.cluster().ask(admin -> admin.listSigning(request));
       var listing =
           session.listing(SigningSheet.ZONES, "zones", "no zone is signed; see swarmctl zone sign");
       reply.getZonesList().forEach(listing::add);
@@ -49,7 +49,7 @@ final class DnssecStatusCommand extends SwarmCommand {
     }
     var request =
         ZoneRequest.newBuilder().setOrigin(ZoneNames.absolute(zone)).setNameServers(true).build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.getSigning(request)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.getSigning(request)));
     return ExitCode.DONE;
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ForeignKeysChange;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
     name = "add",
     description = "Shows keys of others beside the zone's own.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Bring all of them: what signs their records, and what signs their keys. They are to show",
@@ -28,10 +28,10 @@ final class ForeignAddCommand extends SwarmCommand {
   @Mixin private ForeignKeyArguments keys = new ForeignKeyArguments();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var change =
         ForeignKeysChange.newBuilder().setOrigin(keys.origin()).addAllAdd(keys.data()).build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.changeForeignKeys(change)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.changeForeignKeys(change)));
     return ExitCode.DONE;
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
     name = "list",
     description = "Lists the keys of others that a zone shows.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl dnssec foreign list example.org"})
 final class ForeignListCommand extends SwarmCommand {
   private static final Columns<ZoneKeyInfo> COLUMNS =
@@ -29,9 +29,9 @@ final class ForeignListCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var signing = session.swarm().ask(admin -> admin.getSigning(request));
+    var signing = session.cluster().ask(admin -> admin.getSigning(request));
     var listing = session.listing(COLUMNS, "keys", "nobody else signs the zone");
     signing.getForeignKeysList().forEach(listing::add);
     listing.end();

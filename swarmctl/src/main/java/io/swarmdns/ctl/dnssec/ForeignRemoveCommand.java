@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.ForeignKeysChange;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
     name = "remove",
     description = "Shows keys of others no more, at once.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "First, resolvers must have forgotten what these keys signed: the others answer for the zone",
@@ -34,23 +34,23 @@ final class ForeignRemoveCommand extends SwarmCommand {
   @Mixin private ForeignKeyArguments keys = new ForeignKeyArguments();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     boolean areTags = keys.words().stream().allMatch(word -> word.matches("\\d{1,5}"));
     var change =
         ForeignKeysChange.newBuilder()
             .setOrigin(keys.origin())
             .addAllRemove(areTags ? named(session) : keys.data())
             .build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.changeForeignKeys(change)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.changeForeignKeys(change)));
     session.warn(
         "resolvers refuse what they still have of these keys' signatures: put the keys back if others"
             + " have answered with them within the zone's longest TTL");
     return ExitCode.DONE;
   }
 
-  private List<ByteString> named(Session session) throws InterruptedException {
+  private List<ByteString> named(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(keys.origin()).build();
-    var shown = session.swarm().ask(admin -> admin.getSigning(request)).getForeignKeysList();
+    var shown = session.cluster().ask(admin -> admin.getSigning(request)).getForeignKeysList();
     var found = new ArrayList<ByteString>();
     for (var tag : keys.words()) {
       var key =

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.KeysAtServer;
@@ -97,14 +97,14 @@ public final class SigningSheet {
   }
 
   /// Shows a zone, and what its parent is to have.
-  public static void show(Session session, ZoneSigning zone) {
+  public static void show(CommandSession session, ZoneSigning zone) {
     session.show(ZONES, zone);
     warnOfKsk(session, zone);
     zone.getWarningsList().forEach(session::warn);
   }
 
   /// Says that a KSK outside the swarm has to sign soon.
-  static void warnOfKsk(Session session, ZoneSigning zone) {
+  static void warnOfKsk(CommandSession session, ZoneSigning zone) {
     var until = Instant.ofEpochMilli(zone.getOfflineUntilMillis());
     if (zone.getOfflineUntilMillis() > 0 && Instant.now().plus(NOTICE).isAfter(until)) {
       session.warn(

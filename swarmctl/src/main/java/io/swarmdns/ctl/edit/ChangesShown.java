@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.Committed;
@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Shows people what an edit has changed, on standard error, and how to take it back.
-record ChangesShown(Session session) {
+record ChangesShown(CommandSession session) {
   /// More lines are asked for with `zone diff`.
   private static final int LINES_MAX = 20;
 
@@ -40,7 +40,7 @@ record ChangesShown(Session session) {
         DiffRequest.newBuilder().setOrigin(zone.getOrigin()).setToSerial(zone.getSerial()).build();
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
-    try (var pieces = session.swarm().stream(admin -> admin.getDiff(request))) {
+    try (var pieces = session.cluster().stream(admin -> admin.getDiff(request))) {
       for (PlanPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
         summary = piece.hasSummary() ? piece.getSummary() : summary;
         piece.getLines().lines().forEach(lines::add);
@@ -62,7 +62,7 @@ record ChangesShown(Session session) {
       err.printf("... and %,d more: swarmctl zone diff %s%n", shown.size() - LINES_MAX, origin);
     }
     if (!shown.isEmpty()) {
-      long before = Serials.number(summary.getFromSerial());
+      long before = SerialConverter.unsigned(summary.getFromSerial());
       err.println("to undo: swarmctl zone rollback " + origin + " " + before);
     }
     session.warn(summary.getWarningsList(), "");

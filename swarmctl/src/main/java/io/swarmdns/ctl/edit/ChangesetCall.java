@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.edit;
 
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Incoming;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -29,14 +29,14 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
   }
 
   @Override
-  public Plan plan(Session session) throws InterruptedException {
+  public Plan plan(CommandSession session) throws InterruptedException {
     return Plan.show(session, pieces(session));
   }
 
   /// Has a node read it, and changes nothing.
   ///
   /// @throws Failure when it cannot be parsed, or no node is reached
-  public void requireWellFormed(Session session) throws InterruptedException {
+  public void requireWellFormed(CommandSession session) throws InterruptedException {
     var refused = Refused.getDefaultInstance();
     try (var pieces = pieces(session)) {
       var first = pieces.next();
@@ -51,12 +51,12 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
     }
   }
 
-  private Incoming<PlanPiece> pieces(Session session) throws InterruptedException {
+  private Incoming<PlanPiece> pieces(CommandSession session) throws InterruptedException {
     var request =
         EditRequest.newBuilder()
             .setChangeset(changeset.toBuilder().setRequestId(requestId.bytes()))
             .build();
-    return session.swarm().stream(admin -> admin.planEdit(request));
+    return session.cluster().stream(admin -> admin.planEdit(request));
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.edit;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.EditProgress;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public interface EditCall {
       throws StatusException, InterruptedException;
 
   /// Asks what it would change, and shows it to people. Nothing is changed.
-  Plan plan(Session session) throws InterruptedException;
+  Plan plan(CommandSession session) throws InterruptedException;
 
   /// The id that was given, or a new one.
   ///

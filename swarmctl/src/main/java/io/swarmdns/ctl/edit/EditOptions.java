@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.edit;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.command.Serials;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Precondition;
@@ -32,7 +32,7 @@ public final class EditOptions {
   @Option(
       names = "--if-serial",
       paramLabel = "SERIAL",
-      converter = Serials.class,
+      converter = SerialConverter.class,
       description = "Only when the zone still has this serial.")
   private @Nullable Integer ifSerial;
 

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Json;
 import io.swarmdns.ctl.output.Printable;
@@ -25,7 +25,7 @@ import java.util.Set;
 public final class EditReport implements EditListener {
   private static final int RETRIES_TOLD_MAX = 3;
 
-  private final Session session;
+  private final CommandSession session;
   private final EditOptions options;
   private final String file;
   private final Set<String> toldLive = new HashSet<>();
@@ -35,7 +35,7 @@ public final class EditReport implements EditListener {
   private String oneOfMany = "";
 
   /// @param file that the edit's text is from, for problems with lines; empty: none
-  public EditReport(Session session, EditOptions options, String file) {
+  public EditReport(CommandSession session, EditOptions options, String file) {
     this.session = session;
     this.options = options;
     this.file = file;
@@ -83,7 +83,7 @@ public final class EditReport implements EditListener {
     if (options.dryRun()) {
       throw new IllegalStateException("nothing is to be changed");
     }
-    return Submission.of(session.swarm(), call, this);
+    return Submission.of(session.cluster(), call, this);
   }
 
   /// The same for one edit of many, which a batch may have made.
@@ -120,20 +120,20 @@ public final class EditReport implements EditListener {
   public void committed(Committed committed) {
     for (ZoneSerial zone : committed.getZonesList()) {
       String name = Printable.of(zone.getOrigin());
-      session.say(
+      session.print(
           zone.getRemoved()
               ? name + " deleted, committed"
-              : name + " serial " + Serials.number(zone.getSerial()) + " committed");
+              : name + " serial " + SerialConverter.unsigned(zone.getSerial()) + " committed");
       if (zone.getRecoverable() && oneOfMany.isEmpty()) { // of many, the later push it out
-        session.say("to have it back: swarmctl zone undelete " + name);
+        session.print("to have it back: swarmctl zone undelete " + name);
       }
     }
     changedNothing = committed.getZonesCount() == 0;
     if (changedNothing) {
-      session.say((Printable.of(oneOfMany) + " nothing had to change").strip());
+      session.print((Printable.of(oneOfMany) + " nothing had to change").strip());
     }
     if (committed.getRepeated()) {
-      session.say("(it had been done already, by the same request before)");
+      session.print("(it had been done already, by the same request before)");
     }
     if (oneOfMany.isEmpty()) {
       session.terminal().flush();
@@ -151,7 +151,7 @@ public final class EditReport implements EditListener {
       return;
     }
     String name = "  " + Printable.of(node.getNode());
-    session.say(
+    session.print(
         node.getLive()
             ? name + " " + session.colours().good("live")
             : name + " " + session.colours().bad("not live") + ": " + reason(node));
@@ -265,7 +265,7 @@ public final class EditReport implements EditListener {
     json.array("zones");
     for (ZoneSerial zone : committed.getZonesList()) {
       json.object().field("origin", zone.getOrigin());
-      json.field("serial", zone.getRemoved() ? null : Serials.number(zone.getSerial()));
+      json.field("serial", zone.getRemoved() ? null : SerialConverter.unsigned(zone.getSerial()));
       json.field("removed", zone.getRemoved()).endObject();
     }
     json.endArray();

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.edit;
 
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.ImportHeader;
@@ -24,7 +24,7 @@ public record ImportCall(ImportHeader header, ZoneTextSource text, RequestId req
   }
 
   @Override
-  public Plan plan(Session session) throws InterruptedException {
+  public Plan plan(CommandSession session) throws InterruptedException {
     return ZoneFilePlan.ask(session, header, text).plan();
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Incoming;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -25,12 +25,12 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   private static final int LINES_MAX = 1_000_000;
 
   /// Reads a plan, and shows it to people.
-  public static Plan show(Session session, Incoming<PlanPiece> pieces) throws InterruptedException {
+  public static Plan show(CommandSession session, Incoming<PlanPiece> pieces) throws InterruptedException {
     return show(session, pieces, "");
   }
 
   /// @param file that the text is from, for warnings with lines; empty: none
-  public static Plan show(Session session, Incoming<PlanPiece> pieces, String file)
+  public static Plan show(CommandSession session, Incoming<PlanPiece> pieces, String file)
       throws InterruptedException {
     try (pieces) {
       return read(session, pieces::next, file);
@@ -38,7 +38,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   }
 
   /// The same for a plan that has come in a batch.
-  public static Plan show(Session session, BatchResult result, String file)
+  public static Plan show(CommandSession session, BatchResult result, String file)
       throws InterruptedException {
     return read(session, new ArrayDeque<>(result.getPlanList())::poll, file);
   }
@@ -49,7 +49,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
     @Nullable PlanPiece next() throws InterruptedException;
   }
 
-  private static Plan read(Session session, Pieces pieces, String file)
+  private static Plan read(CommandSession session, Pieces pieces, String file)
       throws InterruptedException {
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
@@ -57,7 +57,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
       switch (piece.getPieceCase()) {
         case SUMMARY -> {
           summary = piece.getSummary();
-          session.say(sentence(summary));
+          session.print(sentence(summary));
           session.warn(summary.getWarning());
           session.warn(summary.getWarningsList(), file);
         }
@@ -71,12 +71,12 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
       }
     }
     if (summary.getLinesLeftOut()) {
-      session.say("... and more lines, which are left out");
+      session.print("... and more lines, which are left out");
     }
     return new Plan(summary, null, lines);
   }
 
-  private static void add(Session session, String text, List<String> lines) {
+  private static void add(CommandSession session, String text, List<String> lines) {
     if (session.isJson()) {
       text.lines().limit(LINES_MAX - lines.size()).forEach(lines::add);
     } else {
@@ -93,7 +93,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
     String counts =
         ": %,d %s added, %,d removed"
             .formatted(added, added == 1 ? "record" : "records", summary.getRecordsRemoved());
-    long to = Serials.number(summary.getToSerial());
+    long to = SerialConverter.unsigned(summary.getToSerial());
     if (!summary.getZoneIsNew() && to == 0) {
       return "%s is deleted, with %,d records"
           .formatted(summary.getOrigin(), summary.getRecordsRemoved());
@@ -101,7 +101,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
     return summary.getZoneIsNew()
         ? summary.getOrigin() + " is new, serial " + to + counts
         : "%s serial %d -> %d%s"
-            .formatted(summary.getOrigin(), Serials.number(summary.getFromSerial()), to, counts);
+            .formatted(summary.getOrigin(), SerialConverter.unsigned(summary.getFromSerial()), to, counts);
   }
 
   private static boolean unchanged(PlanSummary summary) {
@@ -115,7 +115,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   }
 
   /// Prints why it cannot be done, if so.
-  public void complain(Session session, String file) {
+  public void complain(CommandSession session, String file) {
     if (refused != null) {
       session.terminal().out().flush();
       RefusalText.lines(refused, file).forEach(line -> session.terminal().err().println(line));
@@ -138,8 +138,8 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
     json.field("origin", summary.getOrigin())
         .field("is_new", summary.getZoneIsNew())
         .field(
-            "from_serial", summary.getZoneIsNew() ? null : Serials.number(summary.getFromSerial()))
-        .field("to_serial", Serials.number(summary.getToSerial()))
+            "from_serial", summary.getZoneIsNew() ? null : SerialConverter.unsigned(summary.getFromSerial()))
+        .field("to_serial", SerialConverter.unsigned(summary.getToSerial()))
         .field("records_added", summary.getRecordsAdded())
         .field("records_removed", summary.getRecordsRemoved())
         .field("changes", lines)

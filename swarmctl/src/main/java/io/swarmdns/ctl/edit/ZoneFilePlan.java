@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.PlanSummary;
 import java.time.Duration;
@@ -12,11 +12,11 @@ public record ZoneFilePlan(ImportHeader header, ZoneTextSource text, Plan plan) 
   private static final long BYTES_A_MILLI_MIN = 500;
 
   /// Asks the swarm, and shows the plan to people.
-  public static ZoneFilePlan ask(Session session, ImportHeader header, ZoneTextSource text)
+  public static ZoneFilePlan ask(CommandSession session, ImportHeader header, ZoneTextSource text)
       throws InterruptedException {
     Duration patience =
-        session.swarm().timeout().plus(Duration.ofMillis(text.bytes() / BYTES_A_MILLI_MIN));
-    var pieces = session.swarm().stream(admin -> text.plan(admin, header), patience);
+        session.cluster().timeout().plus(Duration.ofMillis(text.bytes() / BYTES_A_MILLI_MIN));
+    var pieces = session.cluster().stream(admin -> text.plan(admin, header), patience);
     return new ZoneFilePlan(header, text, Plan.show(session, pieces, text.name()));
   }
 

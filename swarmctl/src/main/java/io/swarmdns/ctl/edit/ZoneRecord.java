@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.edit;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.proto.ExportRequest;
@@ -33,10 +33,10 @@ public record ZoneRecord(String name, long ttlSeconds, String type, String data)
   /// Shows records as they arrive.
   ///
   /// @param request of any of them; an older node sends all
-  public static void each(Session session, ExportRequest request, Consumer<ZoneRecord> taker)
+  public static void each(CommandSession session, ExportRequest request, Consumer<ZoneRecord> taker)
       throws InterruptedException {
     String owner = TypedNames.absolute(request.getOwner(), request.getOrigin());
-    try (var pieces = session.swarm().stream(admin -> admin.exportZone(request))) {
+    try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
       for (TextPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
         piece
             .getText()
@@ -51,7 +51,7 @@ public record ZoneRecord(String name, long ttlSeconds, String type, String data)
   }
 
   /// The records of a name, and of a type if it is not empty.
-  public static List<ZoneRecord> at(Session session, String origin, String owner, String type)
+  public static List<ZoneRecord> at(CommandSession session, String origin, String owner, String type)
       throws InterruptedException {
     var found = new ArrayList<ZoneRecord>();
     var request = ExportRequest.newBuilder().setOrigin(origin).setOwner(owner).setType(type);

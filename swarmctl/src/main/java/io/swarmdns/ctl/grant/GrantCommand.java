@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.grant;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
       "transfer zones from here, notify this swarm of changes, or update records."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "With --key and --from both must be so. Each grant has a number: see swarmctl grants.",
@@ -88,7 +88,7 @@ public final class GrantCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var origins = zones.stream().map(ZoneNames::absolute).toList();
     var request =
         Grant.newBuilder()
@@ -98,7 +98,7 @@ public final class GrantCommand extends SwarmCommand {
             .addAllNetworks(networks)
             .setException(except);
     records.add(request, origins);
-    var made = session.swarm().ask(admin -> admin.addGrant(request.build()));
+    var made = session.cluster().ask(admin -> admin.addGrant(request.build()));
     session.show(GrantsCommand.COLUMNS, made);
     session.warn(made.getAdvice());
     return ExitCode.DONE;

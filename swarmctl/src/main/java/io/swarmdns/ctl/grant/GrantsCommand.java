@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.grant;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
     name = "grants",
     description = "Lists what others may do by DNS itself. Nobody may do anything else.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl grants"})
 public final class GrantsCommand extends SwarmCommand {
   static final Columns<GrantInfo> COLUMNS =
@@ -79,9 +79,9 @@ public final class GrantsCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListGrantsRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listGrants(request));
+    var reply = session.cluster().ask(admin -> admin.listGrants(request));
     var listing = session.listing(COLUMNS, "grants", "no grants: nobody may do anything");
     reply.getGrantsList().forEach(listing::add);
     listing.end();

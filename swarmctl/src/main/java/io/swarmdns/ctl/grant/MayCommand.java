@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.grant;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Printable;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     name = "may",
     description = "Tells whether somebody may do something by DNS, and why. Nothing is done.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Ends with 0 when they may, else with 3.",
@@ -59,7 +59,7 @@ public final class MayCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request =
         RightRequest.newBuilder()
             .setAddress(address)
@@ -71,7 +71,7 @@ public final class MayCommand extends SwarmCommand {
     } else {
       request.setZone(ZoneNames.absolute(name));
     }
-    var decision = session.swarm().ask(admin -> admin.decideRight(request.build()));
+    var decision = session.cluster().ask(admin -> admin.decideRight(request.build()));
     if (session.isJson()) {
       session
           .json()
@@ -82,8 +82,8 @@ public final class MayCommand extends SwarmCommand {
           .endObject()
           .end();
     } else {
-      session.say((decision.getAllowed() ? "yes: " : "no: ") + Printable.of(decision.getWhy()));
-      decision.getAlmostList().forEach(grant -> session.say("  " + Printable.of(grant)));
+      session.print((decision.getAllowed() ? "yes: " : "no: ") + Printable.of(decision.getWhy()));
+      decision.getAlmostList().forEach(grant -> session.print("  " + Printable.of(grant)));
     }
     return decision.getAllowed() ? ExitCode.DONE : ExitCode.REFUSED;
   }

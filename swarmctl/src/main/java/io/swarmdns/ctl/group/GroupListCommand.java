@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.group;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.proto.GroupInfo;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists the placement groups, with the nodes that hold them.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl group list"})
 final class GroupListCommand extends SwarmCommand {
   private static final Columns<GroupInfo> COLUMNS =
@@ -34,13 +34,13 @@ final class GroupListCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListGroupsRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listGroups(request));
+    var reply = session.cluster().ask(admin -> admin.listGroups(request));
     var listing = session.listing(COLUMNS, "groups", "no groups");
     reply.getGroupsList().forEach(listing::add);
     listing.end();
-    session.say(
+    session.print(
         reply.getGroupsForNewZones() == 0
             ? "new zones are on every node"
             : "new zones go into groups 1 to " + reply.getGroupsForNewZones());

@@ -2,10 +2,10 @@ package io.swarmdns.ctl.group;
 
 import io.swarmdns.ctl.backup.BackupZoneDownloader;
 import io.swarmdns.ctl.bulk.BulkReport;
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditOutcome;
 import io.swarmdns.ctl.edit.EditReport;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     name = "recover",
     description = "Makes a placement group writable again after its voters are lost for good.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The command shows what may be lost, and asks. The group then continues with a new log, and the",
@@ -74,10 +74,10 @@ final class GroupRecoverCommand extends SwarmCommand {
       description = "With --from-backup: give up zones that cannot be restored.")
   private boolean withoutMissing;
 
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (fromBackup != node.isEmpty() || (!fromBackup && (key != null || withoutMissing))) {
       throw Failure.usage("give either --from NODE, or --from-backup --key FILE");
     }
@@ -88,7 +88,7 @@ final class GroupRecoverCommand extends SwarmCommand {
     var request = RecoverGroupRequest.newBuilder().setGroup(group).setNode(node).build();
     var plan =
         session
-            .swarm()
+            .cluster()
             .ask(admin -> admin.recoverGroup(request.toBuilder().setDryRun(true).build()));
     plan.getConsequencesList().forEach(session::warn);
     // Before anything changes: the new, empty group will soon have a backup of its own.
@@ -97,7 +97,7 @@ final class GroupRecoverCommand extends SwarmCommand {
       delete(files.values());
       return ExitCode.FAILED;
     }
-    session.swarm().ask(admin -> admin.recoverGroup(request));
+    session.cluster().ask(admin -> admin.recoverGroup(request));
     awaitGroup(session);
     if (fromBackup) {
       return restore(session, files);
@@ -106,7 +106,7 @@ final class GroupRecoverCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  private Map<String, Path> download(Session session, List<String> zones)
+  private Map<String, Path> download(CommandSession session, List<String> zones)
       throws InterruptedException, IOException {
     var files = new LinkedHashMap<String, Path>();
     if (key == null || zones.isEmpty()) {
@@ -140,10 +140,10 @@ final class GroupRecoverCommand extends SwarmCommand {
     }
   }
 
-  private void awaitGroup(Session session) throws InterruptedException {
+  private void awaitGroup(CommandSession session) throws InterruptedException {
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (session
-        .swarm()
+        .cluster()
         .ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()))
         .getGroupsList()
         .stream()
@@ -159,7 +159,7 @@ final class GroupRecoverCommand extends SwarmCommand {
     }
   }
 
-  private ExitCode restore(Session session, Map<String, Path> files) throws InterruptedException {
+  private ExitCode restore(CommandSession session, Map<String, Path> files) throws InterruptedException {
     var tally = new BulkReport(session);
     var options = new EditOptions();
     for (var entry : files.entrySet()) {

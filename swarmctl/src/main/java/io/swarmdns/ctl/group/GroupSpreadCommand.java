@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.group;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.GroupInfo;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "node."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl group spread 8 --copies 3 && swarmctl group list"})
 final class GroupSpreadCommand extends SwarmCommand {
   private static final Duration WAIT_MAX = Duration.ofMinutes(3);
@@ -45,9 +45,9 @@ final class GroupSpreadCommand extends SwarmCommand {
   private boolean noWait;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = SpreadZonesRequest.newBuilder().setGroups(groups).setCopies(copies).build();
-    session.swarm().ask(admin -> admin.spreadZones(request));
+    session.cluster().ask(admin -> admin.spreadZones(request));
     if (!noWait) {
       awaitGroups(session);
     }
@@ -63,7 +63,7 @@ final class GroupSpreadCommand extends SwarmCommand {
   }
 
   /// Waits until all groups take edits, and tells of each when it does.
-  private void awaitGroups(Session session) throws InterruptedException {
+  private void awaitGroups(CommandSession session) throws InterruptedException {
     var told = new HashSet<Integer>();
     long end = System.nanoTime() + WAIT_MAX.toNanos();
     while (told.size() < groups) {
@@ -75,12 +75,12 @@ final class GroupSpreadCommand extends SwarmCommand {
                 + " minutes; see swarmctl group list, and swarmctl status");
       }
       var reply =
-          session.swarm().ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
+          session.cluster().ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
       reply.getGroupsList().stream()
           .filter(group -> group.getGroup() > 0 && group.getGroup() <= groups)
           .filter(GroupInfo::getFounded)
           .filter(group -> told.add(group.getGroup()))
-          .forEach(group -> session.say("group " + group.getGroup() + " is there"));
+          .forEach(group -> session.print("group " + group.getGroup() + " is there"));
       if (told.size() < groups) {
         Thread.sleep(LOOK_MILLIS);
       }

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.issuer;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.IdentityFile;
 import io.swarmdns.ctl.connect.SigningRequest;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
     name = "replace",
     description = "Makes a new issuing certificate and key with the swarm's root key.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "After a primary was removed that may have kept the former key, and before the former",
@@ -69,9 +69,9 @@ final class IssuerReplaceCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session)
+  protected ExitCode run(CommandSession session)
       throws InterruptedException, IOException, GeneralSecurityException {
-    var swarm = session.swarm();
+    var swarm = session.cluster();
     var before = swarm.ask(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
     X509Certificate root = IdentityFile.certificate(before.getRoot().toByteArray());
     PrivateKey signing = IdentityFile.readKey(rootKey, root);

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.issuer;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
     name = "show",
     description = "Shows until when certificates can be issued, and whom another issuer concerns.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "FORMER AT: nodes whose own certificate is of a former issuer, or that are silent.",
@@ -35,9 +35,9 @@ final class IssuerShowCommand extends SwarmCommand {
           .with("UNKNOWN", "unknown", issuer -> List.copyOf(issuer.getUnknownList()));
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ShowIssuerRequest.getDefaultInstance();
-    session.show(COLUMNS, session.swarm().ask(admin -> admin.showIssuer(request)));
+    session.show(COLUMNS, session.cluster().ask(admin -> admin.showIssuer(request)));
     return ExitCode.DONE;
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.key;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "create",
     description = "Makes a key, and prints it for the configuration of the other server.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -38,13 +38,13 @@ final class KeyCreateCommand extends SwarmCommand {
   @Mixin private KeyFormat.Choice format = new KeyFormat.Choice();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var key =
         PutKeysRequest.NewKey.newBuilder()
             .setName(ZoneNames.absolute(name))
             .setAlgorithm(algorithm);
     var request = PutKeysRequest.newBuilder().addKeys(key).build();
-    var made = session.swarm().askOnce(admin -> admin.putKeys(request)).getOutcomes(0);
+    var made = session.cluster().askOnce(admin -> admin.putKeys(request)).getOutcomes(0);
     if (!made.getRefused().isEmpty()) {
       throw Failure.refused(made.getKey().getName() + ": " + made.getRefused());
     }

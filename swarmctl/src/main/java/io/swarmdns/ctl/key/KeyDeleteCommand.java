@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.key;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.KeyRequest;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     aliases = "rm",
     description = "Deletes a key: what is signed with it is refused from then on.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl key delete transfer.example.org"})
 final class KeyDeleteCommand extends SwarmCommand {
   @Parameters(paramLabel = "NAME", description = "Of key list.")
@@ -26,10 +26,10 @@ final class KeyDeleteCommand extends SwarmCommand {
   private boolean force;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var key = ZoneNames.absolute(name);
     var request = KeyRequest.newBuilder().setName(key).setForce(force).build();
-    session.swarm().ask(admin -> admin.deleteKey(request));
+    session.cluster().ask(admin -> admin.deleteKey(request));
     session.done(key + " is deleted");
     return ExitCode.DONE;
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.key;
 
-import io.swarmdns.ctl.command.SavedText;
+import io.swarmdns.ctl.command.TextFileDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,7 +22,7 @@ public record KeyFile(List<FoundKey> keys, List<Fault> faults, List<String> incl
 
   /// Reads what BIND, Knot or NSD would read.
   static KeyFile read(byte[] file) {
-    var text = SavedText.of(file);
+    var text = TextFileDecoder.decode(file);
     var bind = new BindKeys(text);
     return bind.areThere() ? bind.read() : new SectionKeys(text).read();
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.key;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.proto.SharedKeyInfo;
 import java.util.Base64;
 import picocli.CommandLine.Option;
@@ -51,7 +51,7 @@ public enum KeyFormat {
     private KeyFormat format = bind;
 
     /// Prints a key with its secret.
-    void show(Session session, SharedKeyInfo key) {
+    void show(CommandSession session, SharedKeyInfo key) {
       if (session.isJson()) {
         session
             .json()
@@ -62,7 +62,7 @@ public enum KeyFormat {
             .endObject()
             .end();
       } else {
-        session.say(format.of(key));
+        session.print(format.of(key));
       }
     }
   }

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.key;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = "Takes the keys out of another server's configuration.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Read are BIND's key statements (also of tsig-keygen and rndc), the key sections of Knot and",
@@ -55,7 +55,7 @@ final class KeyImportCommand extends SwarmCommand {
   private boolean replace;
 
   private KeyFile read() throws IOException {
-    boolean isStandardInput = file.equals(StandardInput.SIGN);
+    boolean isStandardInput = file.equals(StandardInput.ARGUMENT);
     try (InputStream in =
         isStandardInput ? new FileInputStream(FileDescriptor.in) : new FileInputStream(file)) {
       byte[] bytes = in.readNBytes(BYTES_MAX + 1);
@@ -67,11 +67,11 @@ final class KeyImportCommand extends SwarmCommand {
   }
 
   private String name() {
-    return file.equals(StandardInput.SIGN) ? StandardInput.NAME : file;
+    return file.equals(StandardInput.ARGUMENT) ? StandardInput.NAME : file;
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var found = read();
     found
         .includes()
@@ -103,12 +103,12 @@ final class KeyImportCommand extends SwarmCommand {
     return faults.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private List<Outcome> put(Session session, List<FoundKey> keys) throws InterruptedException {
+  private List<Outcome> put(CommandSession session, List<FoundKey> keys) throws InterruptedException {
     var request =
         PutKeysRequest.newBuilder()
             .addAllKeys(keys.stream().map(FoundKey::request).toList())
             .setReplace(replace)
             .build();
-    return session.swarm().ask(admin -> admin.putKeys(request)).getOutcomesList();
+    return session.cluster().ask(admin -> admin.putKeys(request)).getOutcomesList();
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.key;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists keys without their secrets, and what uses them.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl key list"})
 final class KeyListCommand extends SwarmCommand {
   private static final Columns<SharedKeyInfo> COLUMNS =
@@ -28,9 +28,9 @@ final class KeyListCommand extends SwarmCommand {
           .with("USED BY", "uses", key -> List.copyOf(key.getUsesList()));
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListKeysRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listKeys(request));
+    var reply = session.cluster().ask(admin -> admin.listKeys(request));
     var listing = session.listing(COLUMNS, "keys", "no keys");
     reply.getKeysList().forEach(listing::add);
     listing.end();

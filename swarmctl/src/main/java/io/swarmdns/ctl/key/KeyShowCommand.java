@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.key;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.KeyRequest;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "show",
     description = "Prints a key with its secret. swarmctl audit tells who has done that.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl key show transfer.example.org --format nsd"})
 final class KeyShowCommand extends SwarmCommand {
   @Parameters(paramLabel = "NAME", description = "Of key list.")
@@ -24,9 +24,9 @@ final class KeyShowCommand extends SwarmCommand {
   @Mixin private KeyFormat.Choice format = new KeyFormat.Choice();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = KeyRequest.newBuilder().setName(ZoneNames.absolute(name)).build();
-    format.show(session, session.swarm().ask(admin -> admin.showKey(request)));
+    format.show(session, session.cluster().ask(admin -> admin.showKey(request)));
     return ExitCode.DONE;
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.node;
 
 import io.swarmdns.ctl.command.CommandGroup;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
     name = "node",
     description = "Lists and shows nodes, drains and removes them.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Examples:", "  swarmctl node list", "  swarmctl node drain ns3"})
 public final class NodeCommand extends CommandGroup {

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.node;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.NodeRequest;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Moves a node's leadership and vote to others, and waits until it may be stopped.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl node drain ns3 && swarmctl watch"})
 final class NodeDrainCommand extends SwarmCommand {
   private static final long AGAIN_MILLIS = 300;
@@ -28,8 +28,8 @@ final class NodeDrainCommand extends SwarmCommand {
   private boolean force;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
-    long deadlineNanos = System.nanoTime() + session.swarm().timeout().toNanos();
+  protected ExitCode run(CommandSession session) throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + session.cluster().timeout().toNanos();
     var done = drain(session);
     while (!done.getNeeded().isEmpty() && System.nanoTime() - deadlineNanos < 0) {
       Thread.sleep(AGAIN_MILLIS);
@@ -39,9 +39,9 @@ final class NodeDrainCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  private Done drain(Session session) throws InterruptedException {
+  private Done drain(CommandSession session) throws InterruptedException {
     var request = NodeRequest.newBuilder().setNode(node).setForce(force).build();
-    return session.swarm().ask(admin -> admin.drainNode(request));
+    return session.cluster().ask(admin -> admin.drainNode(request));
   }
 
   private String next(Done done) {

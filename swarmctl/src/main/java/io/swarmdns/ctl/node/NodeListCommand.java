@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.node;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.StatusRequest;
 import picocli.CommandLine.Command;
@@ -13,13 +13,13 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists the nodes of the swarm, silent ones too.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl node list"})
 final class NodeListCommand extends SwarmCommand {
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var status = session.swarm().ask(admin -> admin.getStatus(request));
+    var status = session.cluster().ask(admin -> admin.getStatus(request));
     var listing = session.listing(NodeTexts.COLUMNS, "nodes", "no nodes");
     NodeTexts.rows(status).forEach(listing::add);
     listing.end();

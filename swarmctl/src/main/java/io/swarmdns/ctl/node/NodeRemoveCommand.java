@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.node;
 
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.NodeRequest;
 import picocli.CommandLine.Command;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Removes a node from the swarm for good: its certificates are refused; asks before.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "To come back, the machine must join anew with a token.",
@@ -35,15 +35,15 @@ final class NodeRemoveCommand extends SwarmCommand {
           "Even if it is running, is the last primary node, or a placement group needs its vote.")
   private boolean force;
 
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     if (!session.confirmed("Remove " + node + " for good?", yes)) {
       return ExitCode.FAILED;
     }
     var request = NodeRequest.newBuilder().setNode(node).setForce(force).build();
-    var done = session.swarm().ask(admin -> admin.removeNode(request));
+    var done = session.cluster().ask(admin -> admin.removeNode(request));
     session.done(node + " is removed");
     session.warn(done.getAdvice());
     return ExitCode.DONE;

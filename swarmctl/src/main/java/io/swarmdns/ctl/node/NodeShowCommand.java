@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.node;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.StatusRequest;
@@ -14,16 +14,16 @@ import picocli.CommandLine.Parameters;
     name = "show",
     description = "Shows all that is known of a node.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl node show ns1"})
 final class NodeShowCommand extends SwarmCommand {
   @Parameters(paramLabel = "NODE", description = "The node's name.")
   private String node = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var status = session.swarm().ask(admin -> admin.getStatus(request));
+    var status = session.cluster().ask(admin -> admin.getStatus(request));
     session.show(
         NodeTexts.COLUMNS,
         NodeTexts.row(status, node)

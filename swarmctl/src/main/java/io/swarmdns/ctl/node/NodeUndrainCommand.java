@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.node;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.NodeRequest;
 import picocli.CommandLine.Command;
@@ -13,16 +13,16 @@ import picocli.CommandLine.Parameters;
     name = "undrain",
     description = "Takes node drain back: the node may vote and lead, and takes queries again.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl node undrain ns3 && swarmctl watch"})
 final class NodeUndrainCommand extends SwarmCommand {
   @Parameters(paramLabel = "NODE", description = "The node's name.")
   private String node = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = NodeRequest.newBuilder().setNode(node).build();
-    session.swarm().ask(admin -> admin.undrainNode(request));
+    session.cluster().ask(admin -> admin.undrainNode(request));
     session.done(node + " is in service again; see swarmctl node show " + node);
     return ExitCode.DONE;
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.peer;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.peer.Terms.Task;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 ///
 /// @param origin the zone's name
 /// @param wanted the key that a secondary is to use; empty: one that may
-record Inquiry(Session session, String origin, Optional<String> wanted) {
+record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
   /// What neither shells nor configurations take for something else than a name.
   private static final Pattern PLAIN = Pattern.compile("[\\w./-]+");
 
@@ -33,7 +33,7 @@ record Inquiry(Session session, String origin, Optional<String> wanted) {
   /// Where the zone comes from, which may not be there yet.
   private Optional<PrimarySource> source() throws InterruptedException {
     try {
-      return Optional.of(session.swarm().ask(admin -> admin.getPrimaries(zone())).getSource());
+      return Optional.of(session.cluster().ask(admin -> admin.getPrimaries(zone())).getSource());
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;
@@ -55,7 +55,7 @@ record Inquiry(Session session, String origin, Optional<String> wanted) {
   }
 
   private Terms ofSecondary() throws InterruptedException {
-    session.swarm().ask(admin -> admin.getZone(zone())); // says so if there is none
+    session.cluster().ask(admin -> admin.getZone(zone())); // says so if there is none
     var task = isCatalog() ? Task.CONSUMER : Task.SECONDARY;
     var key = new TransferGrants(session, origin, task, wanted).key();
     if (!isAnybodyTold(key.orElse(""))) {
@@ -69,7 +69,7 @@ record Inquiry(Session session, String origin, Optional<String> wanted) {
 
   private boolean isCatalog() throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
-    return session.swarm().ask(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
+    return session.cluster().ask(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
         .map(CatalogInfo::getOrigin)
         .anyMatch(origin::equalsIgnoreCase);
   }
@@ -77,7 +77,7 @@ record Inquiry(Session session, String origin, Optional<String> wanted) {
   private boolean isAnybodyTold(String key) throws InterruptedException {
     var request = ListSecondariesRequest.getDefaultInstance();
     return session
-        .swarm()
+        .cluster()
         .ask(admin -> admin.listSecondaries(request))
         .getSecondariesList()
         .stream()
@@ -96,7 +96,7 @@ record Inquiry(Session session, String origin, Optional<String> wanted) {
 
   private List<NodeAddress> nodes() throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var nodes = NodeAddress.of(session.swarm().ask(admin -> admin.getStatus(request)));
+    var nodes = NodeAddress.of(session.cluster().ask(admin -> admin.getStatus(request)));
     nodes.stream()
         .filter(node -> !node.isLiteral())
         .forEach(

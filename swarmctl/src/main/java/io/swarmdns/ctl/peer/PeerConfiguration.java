@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.peer;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.KeyRequest;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// @param isForSecondary whether it is to have the zone from here, even if that has a primary
 /// @param key that a secondary is to use; empty: one that may
 public record PeerConfiguration(
-    Session session,
+    CommandSession session,
     PeerProgram program,
     String origin,
     boolean isForSecondary,
@@ -35,7 +35,7 @@ public record PeerConfiguration(
     if (session.isJson()) {
       session.json().object().field("configuration", text).endObject().end();
     } else {
-      session.say(text);
+      session.print(text);
     }
   }
 
@@ -46,7 +46,7 @@ public record PeerConfiguration(
     var name = terms.key().get();
     var request = KeyRequest.newBuilder().setName(name + ".").build();
     try {
-      return program.keys().of(session.swarm().ask(admin -> admin.showKey(request)));
+      return program.keys().of(session.cluster().ask(admin -> admin.showKey(request)));
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.peer;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.peer.Terms.Task;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param origin the zone's name
 /// @param task of the server that transfers it
 /// @param wanted the key that the server is to use; empty: that of the grant that says most
-record TransferGrants(Session session, String origin, Task task, Optional<String> wanted) {
+record TransferGrants(CommandSession session, String origin, Task task, Optional<String> wanted) {
   /// Somebody of whom nothing else is known.
   private static final String ANYBODY = "192.0.2.1";
 
@@ -34,7 +34,7 @@ record TransferGrants(Session session, String origin, Task task, Optional<String
   Optional<String> key() throws InterruptedException {
     var request = ListGrantsRequest.getDefaultInstance();
     var askers =
-        session.swarm().ask(admin -> admin.listGrants(request)).getGrantsList().stream()
+        session.cluster().ask(admin -> admin.listGrants(request)).getGrantsList().stream()
             .map(GrantInfo::getGrant)
             .filter(this::fits)
             .sorted(Comparator.comparing(grant -> grant.getZonesCount() == 0))
@@ -78,7 +78,7 @@ record TransferGrants(Session session, String origin, Task task, Optional<String
             .setKey(asker.key())
             .setAddress(asker.address())
             .build();
-    return session.swarm().ask(admin -> admin.decideRight(request)).getAllowed();
+    return session.cluster().ask(admin -> admin.decideRight(request)).getAllowed();
   }
 
   private Failure nobody() {

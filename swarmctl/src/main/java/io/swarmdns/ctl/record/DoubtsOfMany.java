@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.record;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
 import java.util.HashSet;
@@ -11,10 +11,10 @@ import java.util.Set;
 final class DoubtsOfMany implements TypedNames.Doubts {
   private static final int WARNINGS_MAX = 3;
 
-  private final Session session;
+  private final CommandSession session;
   private final Set<String> told = new HashSet<>();
 
-  DoubtsOfMany(Session session) {
+  DoubtsOfMany(CommandSession session) {
     this.session = session;
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.record;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ZoneRecord;
 import io.swarmdns.proto.RRsetText;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ final class RRsetsThere {
   private RRsetsThere() {}
 
   /// @param type empty: all of them
-  static List<RRsetText> at(Session session, String origin, String owner, String type)
+  static List<RRsetText> at(CommandSession session, String origin, String owner, String type)
       throws InterruptedException {
     var byType = new LinkedHashMap<String, List<ZoneRecord>>();
     for (var record : ZoneRecord.at(session, origin, owner, type)) {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.typed.TypedRecords;
 import io.swarmdns.proto.Operation;
 import picocli.CommandLine.Command;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
     description = "Adds records to a name. Those that are there stay.",
     preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",

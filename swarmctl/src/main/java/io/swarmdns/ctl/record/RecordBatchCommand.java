@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.record;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     name = "batch",
     description = "Makes several changes as one edit: all of them, or none.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "A change is a line, as after swarmctl record, without the zone; lines that begin with # are",
@@ -63,12 +63,12 @@ final class RecordBatchCommand extends SwarmCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      defaultValue = StandardInput.SIGN,
+      defaultValue = StandardInput.ARGUMENT,
       description = "With the changes. Default: standard input.")
-  private String file = StandardInput.SIGN;
+  private String file = StandardInput.ARGUMENT;
 
   private List<String> lines() throws IOException {
-    if (!file.equals(StandardInput.SIGN)) {
+    if (!file.equals(StandardInput.ARGUMENT)) {
       return Files.readAllLines(Path.of(file));
     }
     try (var input = StandardInput.read()) {
@@ -77,7 +77,7 @@ final class RecordBatchCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var lines = lines();
     var changeset = edit.changeset(zone.origin());
     long changes = lines.stream().filter(line -> !ShellWords.of(line).isEmpty()).count();
@@ -94,7 +94,7 @@ final class RecordBatchCommand extends SwarmCommand {
     }
     if (operations.isEmpty()) {
       throw Failure.usage(
-          file.equals(StandardInput.SIGN)
+          file.equals(StandardInput.ARGUMENT)
               ? "standard input has no change"
               : file + " has no change");
     }
@@ -107,7 +107,7 @@ final class RecordBatchCommand extends SwarmCommand {
   }
 
   /// Reports the refusal that a node would send.
-  private ExitCode refuse(Session session, Changeset changeset, long steps) {
+  private ExitCode refuse(CommandSession session, Changeset changeset, long steps) {
     var refused =
         Refused.newBuilder()
             .setKind(Refused.Kind.TOO_LARGE)
@@ -133,7 +133,7 @@ final class RecordBatchCommand extends SwarmCommand {
   }
 
   private Operation operation(
-      Session session, int line, List<String> words, Changeset.Builder changeset)
+      CommandSession session, int line, List<String> words, Changeset.Builder changeset)
       throws InterruptedException {
     var arguments = new ArrayList<>(words);
     arguments.set(0, zone.origin());

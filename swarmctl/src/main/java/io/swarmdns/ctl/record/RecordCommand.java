@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.CommandGroup;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
     name = "record",
     description = "Shows, sets, adds, renames and deletes records of a zone.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",

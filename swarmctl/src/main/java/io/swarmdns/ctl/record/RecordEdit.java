@@ -2,9 +2,9 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.bulk.BulkEdit;
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Session;
-import io.swarmdns.ctl.command.SessionDoubts;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
@@ -31,7 +31,7 @@ abstract class RecordEdit extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
   @Mixin private ZonesOption many = new ZonesOption();
   @Mixin private EditOptions edit = new EditOptions();
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Parameters(
       index = "1",
@@ -66,7 +66,7 @@ abstract class RecordEdit extends SwarmCommand {
   /// The record sets that the owner has now.
   ///
   /// @param changeset is refused when they are others by then
-  record There(Session session, TypedNames names, String owner, Changeset.Builder changeset) {
+  record There(CommandSession session, TypedNames names, String owner, Changeset.Builder changeset) {
     String origin() {
       return names.zone();
     }
@@ -116,8 +116,8 @@ abstract class RecordEdit extends SwarmCommand {
         .addAllRecords(typed.data(data));
   }
 
-  final There there(Session session, Changeset.Builder changeset) {
-    var names = new TypedNames(zone.origin(), new SessionDoubts(session));
+  final There there(CommandSession session, Changeset.Builder changeset) {
+    var names = new TypedNames(zone.origin(), new NamePrompt(session));
     return new There(session, names, names.owner(owner), changeset);
   }
 
@@ -127,7 +127,7 @@ abstract class RecordEdit extends SwarmCommand {
   }
 
   @Override
-  protected final ExitCode run(Session session) throws InterruptedException, IOException {
+  protected final ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (many.isGiven()) {
       return new BulkEdit(session, edit, yes).run("Change", changesets(session));
     }
@@ -146,7 +146,7 @@ abstract class RecordEdit extends SwarmCommand {
   }
 
   /// All before the first is sent: what was typed wrongly changes no zone.
-  private List<Changeset> changesets(Session session) throws InterruptedException, IOException {
+  private List<Changeset> changesets(CommandSession session) throws InterruptedException, IOException {
     var doubts = new DoubtsOfMany(session);
     var changesets = new ArrayList<Changeset>();
     for (var origin : many.zones(session)) {

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.RecordFilter;
-import io.swarmdns.ctl.command.Session;
-import io.swarmdns.ctl.command.SessionDoubts;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.ZoneRecord;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.TypedNames;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
     aliases = {"ls", "get", "show"},
     description = "Shows the records of a zone: all, those of a name, or those of a type there.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -32,8 +32,8 @@ final class RecordListCommand extends SwarmCommand {
   @Mixin private RecordFilter filter = new RecordFilter();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
-    var names = new TypedNames(filter.origin(), new SessionDoubts(session));
+  protected ExitCode run(CommandSession session) throws InterruptedException {
+    var names = new TypedNames(filter.origin(), new NamePrompt(session));
     String value = filter.value();
     var request =
         ExportRequest.newBuilder()

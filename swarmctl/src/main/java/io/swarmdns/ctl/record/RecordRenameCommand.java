@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.record;
 
-import io.swarmdns.ctl.command.Session;
-import io.swarmdns.ctl.command.SessionDoubts;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     aliases = "mv",
     description = "Gives all records of a name to another one that has none yet.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Names below it, and records that lead to it, stay as they are.",
@@ -44,8 +44,8 @@ final class RecordRenameCommand extends SwarmCommand {
   private String wanted = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
-    var names = new TypedNames(zone.origin(), new SessionDoubts(session));
+  protected ExitCode run(CommandSession session) throws InterruptedException {
+    var names = new TypedNames(zone.origin(), new NamePrompt(session));
     String from = names.owner(owner);
     String to = names.owner(wanted);
     if (TypedNames.absolute(from, zone.origin()).equalsIgnoreCase(zone.origin())) {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedRecords;
 import io.swarmdns.proto.Operation;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
     description = "Makes the records of a name and type exactly these, or changes their TTL alone.",
     preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",

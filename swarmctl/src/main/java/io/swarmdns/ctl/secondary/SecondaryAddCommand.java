@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.secondary;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.SecondarySetting;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
     name = "add",
     description = "Has a server told when zones change (NOTIFY), from now on.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The same address once more replaces its key and zones.",
@@ -43,14 +43,14 @@ final class SecondaryAddCommand extends SwarmCommand {
   private List<String> zones = List.of();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request =
         SecondarySetting.newBuilder()
             .setAddress(server.name())
             .setKey(key)
             .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
             .build();
-    session.swarm().ask(admin -> admin.addSecondary(request));
+    session.cluster().ask(admin -> admin.addSecondary(request));
     session.done(server.text() + " will be told when zones change; see swarmctl secondary list");
     return ExitCode.DONE;
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.secondary;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists who is told when zones change, and who has followed.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "STATE is current, behind (zones have changed that it is not known to have yet), silent (it",
@@ -58,9 +58,9 @@ final class SecondaryListCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListSecondariesRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listSecondaries(request));
+    var reply = session.cluster().ask(admin -> admin.listSecondaries(request));
     var listing = session.listing(COLUMNS, "secondaries", "nobody is told when zones change");
     reply.getSecondariesList().forEach(listing::add);
     listing.end();

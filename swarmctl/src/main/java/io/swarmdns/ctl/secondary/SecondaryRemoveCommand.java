@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.secondary;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.RemoveSecondaryRequest;
 import picocli.CommandLine.Command;
@@ -14,15 +14,15 @@ import picocli.CommandLine.Mixin;
     aliases = "rm",
     description = "Tells a server nothing any more. What it may transfer stays as it is.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl secondary remove 192.0.2.53"})
 final class SecondaryRemoveCommand extends SwarmCommand {
   @Mixin private SecondaryArgument server = new SecondaryArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = RemoveSecondaryRequest.newBuilder().setAddress(server.name()).build();
-    session.swarm().askOnce(admin -> admin.removeSecondary(request));
+    session.cluster().askOnce(admin -> admin.removeSecondary(request));
     session.done(server.text() + " will not be told any more");
     return ExitCode.DONE;
   }

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.secondary;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ZoneRequest;
@@ -15,16 +15,16 @@ import picocli.CommandLine.Mixin;
     name = "show",
     description = "Asks the secondaries of a zone which serial they have.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl secondary show example.org"})
 final class SecondaryShowCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var reply = session.swarm().ask(admin -> admin.getZoneAtSecondaries(request));
-    session.say("the swarm has serial " + Serials.number(reply.getSerial()));
+    var reply = session.cluster().ask(admin -> admin.getZoneAtSecondaries(request));
+    session.print("the swarm has serial " + SerialConverter.unsigned(reply.getSerial()));
     ZoneTable.show(session, reply, each -> state(each.getSerial() - reply.getSerial()));
     return ExitCode.DONE;
   }

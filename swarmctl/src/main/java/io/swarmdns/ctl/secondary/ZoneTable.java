@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.secondary;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.ZoneAtSecondaries;
@@ -15,7 +15,7 @@ public final class ZoneTable {
 
   /// @param state what is said of one that has answered well
   public static void show(
-      Session session, ZoneAtSecondaries zone, Function<ZoneAtSecondary, String> state) {
+      CommandSession session, ZoneAtSecondaries zone, Function<ZoneAtSecondary, String> state) {
     var columns =
         Columns.<ZoneAtSecondary>none()
             .with("SECONDARY", "address", ZoneAtSecondary::getAddress)
@@ -31,6 +31,6 @@ public final class ZoneTable {
   }
 
   private static @Nullable Object serial(ZoneAtSecondary each) {
-    return each.hasSerial() ? Serials.number(each.getSerial()) : null;
+    return each.hasSerial() ? SerialConverter.unsigned(each.getSerial()) : null;
   }
 }

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.swarm;
 
-import io.swarmdns.ctl.command.Moments;
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.InstantConverter;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     name = "audit",
     description = "Who changed what: zones, nodes, tokens, administrators, settings; newest first.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Every node keeps this, some half a million changes of each placement group. NODE is the one",
@@ -52,14 +52,14 @@ public final class AuditCommand extends SwarmCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = InstantConverter.class,
       description = "Such as 2h, 7d, 2026-01-31 or 2026-01-31T12:00, UTC.")
   private @Nullable Instant since;
 
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      converter = Moments.class,
+      converter = InstantConverter.class,
       description = "Changes before this time.")
   private @Nullable Instant until;
 
@@ -77,7 +77,7 @@ public final class AuditCommand extends SwarmCommand {
   private int limit = 100;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request =
         AuditRequest.newBuilder()
             .setFromMillis(millis(since))
@@ -86,12 +86,12 @@ public final class AuditCommand extends SwarmCommand {
             .setOrigin(zone)
             .setLimit(limit)
             .build();
-    var reply = session.swarm().ask(admin -> admin.getAudit(request));
+    var reply = session.cluster().ask(admin -> admin.getAudit(request));
     var listing = session.listing(COLUMNS, "changes", "nothing was changed");
     reply.getEntriesList().forEach(listing::add);
     listing.end();
     if (reply.getMore()) {
-      session.say("older ones are left out: see --limit, --until");
+      session.print("older ones are left out: see --limit, --until");
     }
     return ExitCode.DONE;
   }
@@ -110,7 +110,7 @@ public final class AuditCommand extends SwarmCommand {
     if (zone.getDeleted()) {
       return zone.getOrigin() + " deleted";
     }
-    long serial = Serials.number(zone.getSerial());
+    long serial = SerialConverter.unsigned(zone.getSerial());
     return zone.getCreated()
         ? zone.getOrigin() + " created, serial " + serial
         : zone.getOrigin()

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.swarm;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
@@ -13,13 +13,13 @@ import picocli.CommandLine.Command;
     name = "status",
     description = "Shows the swarm, its nodes, and what needs attention.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Examples:", "  swarmctl status", "  swarmctl status -o json | jq .leader"})
 public final class StatusCommand extends SwarmCommand {
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    SwarmStatus status = session.swarm().ask(admin -> admin.getStatus(request));
+    SwarmStatus status = session.cluster().ask(admin -> admin.getStatus(request));
     if (session.isJson()) {
       StatusTexts.write(session.json(), status);
     } else {

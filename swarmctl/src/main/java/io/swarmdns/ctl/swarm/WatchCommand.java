@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.swarm;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     name = "watch",
     description = "Shows the swarm's status as it changes, until ctrl-C.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "On a terminal the view is drawn anew; otherwise each state follows the one before. With",
@@ -48,7 +48,7 @@ public final class WatchCommand extends SwarmCommand {
   private long shown;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     while (true) {
       try {
         if (follow(session)) {
@@ -66,9 +66,9 @@ public final class WatchCommand extends SwarmCommand {
   }
 
   /// Returns whether enough was shown.
-  private boolean follow(Session session) throws InterruptedException {
+  private boolean follow(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    try (var states = session.swarm().stream(admin -> admin.watchStatus(request), SILENCE_MAX)) {
+    try (var states = session.cluster().stream(admin -> admin.watchStatus(request), SILENCE_MAX)) {
       for (var status = states.next(); status != null; status = states.next()) {
         show(session, status);
         if (++shown == count || session.terminal().out().checkError()) {
@@ -79,7 +79,7 @@ public final class WatchCommand extends SwarmCommand {
     }
   }
 
-  private static void show(Session session, SwarmStatus status) {
+  private static void show(CommandSession session, SwarmStatus status) {
     Terminal terminal = session.terminal();
     if (session.isJson()) {
       StatusTexts.write(session.json(), status);

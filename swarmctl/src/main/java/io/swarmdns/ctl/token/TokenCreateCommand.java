@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.token;
 
-import io.swarmdns.ctl.command.Durations;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.DurationConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     name = "create",
     description = "Makes a token, with which one machine can join the swarm once.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The token is shown this one time; whoever has it can become a node.",
@@ -66,19 +66,19 @@ final class TokenCreateCommand extends SwarmCommand {
       names = "--valid",
       paramLabel = "TIME",
       defaultValue = "1h",
-      converter = Durations.class,
+      converter = DurationConverter.class,
       description = "How long it can be used, at most 7d. Default: ${DEFAULT-VALUE}.")
   private Duration valid = Duration.ofHours(1);
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request =
         CreateTokenRequest.newBuilder()
             .setRole(role.role)
             .setNode(node)
             .setValidSeconds((int) valid.toSeconds())
             .build();
-    var reply = session.swarm().askOnce(admin -> admin.createToken(request));
+    var reply = session.cluster().askOnce(admin -> admin.createToken(request));
     session.show(COLUMNS, reply);
     session.warn(reply.getWarning());
     return ExitCode.DONE;

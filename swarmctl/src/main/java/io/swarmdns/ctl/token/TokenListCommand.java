@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.token;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists tokens; not their secrets, which nobody knows any more.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl token list"})
 final class TokenListCommand extends SwarmCommand {
   private static final Columns<TokenInfo> COLUMNS =
@@ -29,9 +29,9 @@ final class TokenListCommand extends SwarmCommand {
           .with("USED BY", "used_by_node", token -> Values.orNull(token.getUsedByNode()));
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListTokensRequest.getDefaultInstance();
-    var reply = session.swarm().ask(admin -> admin.listTokens(request));
+    var reply = session.cluster().ask(admin -> admin.listTokens(request));
     var listing = session.listing(COLUMNS, "tokens", "no tokens");
     reply.getTokensList().forEach(listing::add);
     listing.end();

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.token;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.RevokeTokenRequest;
 import picocli.CommandLine.Command;
@@ -13,16 +13,16 @@ import picocli.CommandLine.Parameters;
     name = "revoke",
     description = "Makes a token useless; a node that has joined with it stays.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl token revoke 5f2c9a"})
 final class TokenRevokeCommand extends SwarmCommand {
   @Parameters(paramLabel = "ID", description = "Of token list.")
   private String id = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = RevokeTokenRequest.newBuilder().setId(id).build();
-    session.swarm().ask(admin -> admin.revokeToken(request));
+    session.cluster().ask(admin -> admin.revokeToken(request));
     session.done("token " + id + " is revoked");
     return ExitCode.DONE;
   }

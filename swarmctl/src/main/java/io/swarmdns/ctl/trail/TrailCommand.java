@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.trail;
 
 import io.swarmdns.ctl.command.CommandGroup;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
     name = "trail",
     description = "Shows where a node sends the queries that it cannot answer itself.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  swarmctl -s ns1.example.org:7530 trail show"})
 public final class TrailCommand extends CommandGroup {

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.trail;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.StatusRequest;
 import picocli.CommandLine.Command;
@@ -16,14 +16,14 @@ import picocli.CommandLine.Command;
       "node that holds its zone. swarmctl watch shows them change."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl -s ns1.example.org:7530 trail show"})
 final class TrailShowCommand extends SwarmCommand {
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var status = session.swarm().ask(admin -> admin.getStatus(request));
-    session.say("from " + status.getAskedNode());
+    var status = session.cluster().ask(admin -> admin.getStatus(request));
+    session.print("from " + status.getAskedNode());
     var listing = session.listing(TrailTexts.COLUMNS, "trails", "there is no other node");
     TrailTexts.rows(status).forEach(listing::add);
     listing.end();

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.web;
 
-import io.swarmdns.ctl.command.Durations;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.DurationConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "create",
     description = "Makes a key for HTTP. Its secret is shown this one time.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -109,7 +109,7 @@ final class ApiKeyCreateCommand extends SwarmCommand {
   @Option(
       names = "--valid",
       paramLabel = "TIME",
-      converter = Durations.class,
+      converter = DurationConverter.class,
       description = "How long it can be used, such as 90d. Default: until it is revoked.")
   private @Nullable Duration valid;
 
@@ -122,7 +122,7 @@ final class ApiKeyCreateCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var origins = zones.stream().map(ZoneNames::absolute).toList();
     var key =
         ApiKey.newBuilder()
@@ -139,7 +139,7 @@ final class ApiKeyCreateCommand extends SwarmCommand {
       var host = TypedNames.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
       key.addNames(CHALLENGE + host).addTypes("TXT");
     }
-    var made = session.swarm().askOnce(admin -> admin.createApiKey(key.build()));
+    var made = session.cluster().askOnce(admin -> admin.createApiKey(key.build()));
     session.show(COLUMNS, made);
     if (made.getUrl().isEmpty() && hosts.isEmpty()) {
       session.warn("the key counts at nodes with api.enabled: true; the asked one is none of them");

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.web;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
     aliases = "ls",
     description = "Lists keys, and who is signed in to the page.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl api-key list"})
 final class ApiKeyListCommand extends SwarmCommand {
 
@@ -39,9 +39,9 @@ final class ApiKeyListCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var reply =
-        session.swarm().ask(admin -> admin.listApiKeys(ListApiKeysRequest.getDefaultInstance()));
+        session.cluster().ask(admin -> admin.listApiKeys(ListApiKeysRequest.getDefaultInstance()));
     var listing = session.listing(COLUMNS, "keys", "no keys");
     reply.getKeysList().forEach(listing::add);
     listing.end();

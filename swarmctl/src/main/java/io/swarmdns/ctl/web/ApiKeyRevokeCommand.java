@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.web;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.KeyRequest;
 import picocli.CommandLine.Command;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
     aliases = "delete",
     description = "Makes a key useless, or ends a session of the page.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl api-key revoke octodns"})
 final class ApiKeyRevokeCommand extends SwarmCommand {
 
@@ -22,8 +22,8 @@ final class ApiKeyRevokeCommand extends SwarmCommand {
   private String name = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
-    session.swarm().ask(admin -> admin.revokeApiKey(KeyRequest.newBuilder().setName(name).build()));
+  protected ExitCode run(CommandSession session) throws InterruptedException {
+    session.cluster().ask(admin -> admin.revokeApiKey(KeyRequest.newBuilder().setName(name).build()));
     session.done("key " + name + " is revoked");
     return ExitCode.DONE;
   }

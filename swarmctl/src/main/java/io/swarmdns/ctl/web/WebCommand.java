@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.web;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.CreateLinkRequest;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     name = "web",
     description = "Prints a link that signs a browser in to the page, as you.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The link can be used once, within ten minutes.",
@@ -24,9 +24,9 @@ import picocli.CommandLine.Command;
 public final class WebCommand extends SwarmCommand {
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var link =
-        session.swarm().ask(admin -> admin.createLink(CreateLinkRequest.getDefaultInstance()));
+        session.cluster().ask(admin -> admin.createLink(CreateLinkRequest.getDefaultInstance()));
     if (session.isJson()) {
       session
           .json()
@@ -36,7 +36,7 @@ public final class WebCommand extends SwarmCommand {
           .endObject()
           .end();
     } else {
-      session.say(link.getUrl());
+      session.print(link.getUrl());
     }
     return ExitCode.DONE;
   }

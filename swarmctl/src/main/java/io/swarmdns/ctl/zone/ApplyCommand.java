@@ -2,12 +2,12 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditOutcome;
 import io.swarmdns.ctl.edit.EditReport;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
     name = "apply",
     description = "Changes zones to match zone files: shows the changes, asks, commits.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "A file NAME.zone is the zone NAME, any other the zone whose SOA it has; of directories, every",
@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
 public final class ApplyCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private PlacementOption placement = new PlacementOption();
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Parameters(
       arity = "1..*",
@@ -79,9 +79,9 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     String zone = origin == null ? null : ZoneNames.absolute(origin);
-    if (!paths.equals(List.of(Path.of(StandardInput.SIGN)))) {
+    if (!paths.equals(List.of(Path.of(StandardInput.ARGUMENT)))) {
       return apply(
           session,
           zone == null ? ZoneFiles.of(paths) : List.of(ZoneFile.of(paths.getFirst(), zone)));
@@ -91,7 +91,7 @@ public final class ApplyCommand extends SwarmCommand {
     }
   }
 
-  private ExitCode apply(Session session, List<ZoneFile> files) throws InterruptedException {
+  private ExitCode apply(CommandSession session, List<ZoneFile> files) throws InterruptedException {
     if (files.size() > 1 && !edit.requestId().isEmpty()) {
       throw Failure.usage("--request-id is of one zone's edit: name the file of that zone alone");
     }
@@ -112,7 +112,7 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   /// Else a few zones among thousands are overlooked. Not in the output, which scripts read.
-  private static void sumUp(Session session, List<ZoneFilePlan> plans, String sum) {
+  private static void sumUp(CommandSession session, List<ZoneFilePlan> plans, String sum) {
     if (plans.size() > 1 && !session.isJson()) {
       session.terminal().out().flush();
       session.terminal().err().println("swarmctl: " + sum);
@@ -123,7 +123,7 @@ public final class ApplyCommand extends SwarmCommand {
     return zones == 1 ? "Commit?" : "Commit changes of " + zones + " zones?";
   }
 
-  private List<ZoneFilePlan> plans(Session session, List<ZoneFile> files)
+  private List<ZoneFilePlan> plans(CommandSession session, List<ZoneFile> files)
       throws InterruptedException {
     var plans = new ArrayList<ZoneFilePlan>();
     var calls =
@@ -149,13 +149,13 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   private static BatchItem item(
-      Session session, ImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
+      CommandSession session, ImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
     var item = BatchItem.newBuilder();
-    call.whole(session.swarm().timeout().dividedBy(2)).ifPresent(whole -> as.accept(item, whole));
+    call.whole(session.cluster().timeout().dividedBy(2)).ifPresent(whole -> as.accept(item, whole));
     return item.build();
   }
 
-  private static ExitCode stopped(Session session, List<ZoneFilePlan> plans, int broken) {
+  private static ExitCode stopped(CommandSession session, List<ZoneFilePlan> plans, int broken) {
     write(session, plans, List.of());
     String of = plans.size() == 1 ? "" : " (%d of %d files)".formatted(broken, plans.size());
     throw new Failure(ExitCode.REFUSED, "nothing was changed" + of);
@@ -163,7 +163,7 @@ public final class ApplyCommand extends SwarmCommand {
 
   /// The worst outcome is the command's. Where the swarm cannot be reached, or is full, the rest is
   /// not tried.
-  private ExitCode commit(Session session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
+  private ExitCode commit(CommandSession session, List<ZoneFilePlan> plans, List<ZoneFilePlan> wanted)
       throws InterruptedException {
     var results = new ArrayList<Result>();
     BatchRunner.run(
@@ -188,7 +188,7 @@ public final class ApplyCommand extends SwarmCommand {
                 .err()
                 .printf(
                     "to undo: swarmctl zone rollback %s %d%n",
-                    Printable.of(summary.getOrigin()), Serials.number(summary.getFromSerial()));
+                    Printable.of(summary.getOrigin()), SerialConverter.unsigned(summary.getFromSerial()));
           }
           return code != ExitCode.UNREACHABLE && !outcome.lacksRoom();
         });
@@ -201,7 +201,7 @@ public final class ApplyCommand extends SwarmCommand {
   private record Result(RequestId request, EditOutcome outcome, ExitCode code) {}
 
   /// @param results of the plans that change something, in their order, as far as they were tried
-  private static void write(Session session, List<ZoneFilePlan> plans, List<Result> results) {
+  private static void write(CommandSession session, List<ZoneFilePlan> plans, List<Result> results) {
     if (!session.isJson()) {
       return;
     }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.DeletedZone;
@@ -14,7 +14,7 @@ public final class DeletedZones {
   static final Columns<DeletedZone> COLUMNS =
       Columns.<DeletedZone>none()
           .with("ZONE", "origin", DeletedZone::getOrigin)
-          .with("SERIAL", "serial", zone -> Serials.number(zone.getSerial()))
+          .with("SERIAL", "serial", zone -> SerialConverter.unsigned(zone.getSerial()))
           .with("RECORDS", "records", zone -> zone.getRecoverable() ? zone.getRecords() : null)
           .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
           .with("DELETED", "deleted", zone -> Values.time(zone.getDeletedMillis()))
@@ -24,13 +24,13 @@ public final class DeletedZones {
   private DeletedZones() {}
 
   /// Those whose names contain this text, the last deleted first.
-  static List<DeletedZone> all(Session session, String contains) throws InterruptedException {
+  static List<DeletedZone> all(CommandSession session, String contains) throws InterruptedException {
     var request = ListDeletedZonesRequest.newBuilder().setContains(contains).build();
-    return session.swarm().ask(admin -> admin.listDeletedZones(request)).getZonesList();
+    return session.cluster().ask(admin -> admin.listDeletedZones(request)).getZonesList();
   }
 
   /// The one that was deleted last under this name, unless there is a zone of that name.
-  public static Optional<DeletedZone> find(Session session, String origin)
+  public static Optional<DeletedZone> find(CommandSession session, String origin)
       throws InterruptedException {
     return all(session, origin).stream()
         .filter(zone -> zone.getOrigin().equalsIgnoreCase(origin))

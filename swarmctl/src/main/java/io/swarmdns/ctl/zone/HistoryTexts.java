@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Serials;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.HistoryEntry;
@@ -9,11 +9,11 @@ import io.swarmdns.proto.HistoryEntry;
 final class HistoryTexts {
   static final Columns<HistoryEntry> COLUMNS =
       Columns.<HistoryEntry>none()
-          .with("SERIAL", "serial", entry -> Serials.number(entry.getSerial()))
+          .with("SERIAL", "serial", entry -> SerialConverter.unsigned(entry.getSerial()))
           .with(
               "BEFORE",
               "serial_before",
-              entry -> entry.getCreated() ? null : Serials.number(entry.getSerialBefore()))
+              entry -> entry.getCreated() ? null : SerialConverter.unsigned(entry.getSerialBefore()))
           .with("TIME", "time", entry -> Values.time(entry.getTimeMillis()))
           .with("AUTHOR", "author", HistoryEntry::getAuthor)
           .with("RRSETS", "rrsets_changed", HistoryEntry::getRrsetsChanged)

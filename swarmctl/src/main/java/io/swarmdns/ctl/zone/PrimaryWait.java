@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Printable;
@@ -11,17 +11,17 @@ import java.util.List;
 
 /// Waits until a zone's primaries have been asked, as long as `--timeout` says, and tells what came
 /// of it.
-public record PrimaryWait(Session session) {
+public record PrimaryWait(CommandSession session) {
   private static final long LOOK_MILLIS = 200;
 
   /// @param asked what the swarm has answered when it was told to ask them
   public ExitCode await(PrimaryStatus asked) throws InterruptedException {
-    var patience = session.swarm().timeout();
+    var patience = session.cluster().timeout();
     long deadline = System.nanoTime() + patience.toNanos();
     var origin = asked.getOrigin();
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     // Also where they have answered by now: what was asked does not know the serial.
-    var now = session.swarm().ask(admin -> admin.getPrimaries(request));
+    var now = session.cluster().ask(admin -> admin.getPrimaries(request));
     while (now.getContact().getAnswered() < asked.getSource().getAsked()) {
       if (System.nanoTime() > deadline) {
         throw new Failure(
@@ -31,7 +31,7 @@ public record PrimaryWait(Session session) {
                 "how it stands: swarmctl zone show " + origin));
       }
       Thread.sleep(LOOK_MILLIS);
-      now = session.swarm().ask(admin -> admin.getPrimaries(request));
+      now = session.cluster().ask(admin -> admin.getPrimaries(request));
     }
     return tell(now);
   }
@@ -40,14 +40,14 @@ public record PrimaryWait(Session session) {
   ExitCode awaitAnySerial(PrimaryStatus asked) throws InterruptedException {
     var code = await(asked);
     var request = ZoneRequest.newBuilder().setOrigin(asked.getOrigin()).build();
-    var zone = session.swarm().ask(admin -> admin.getZoneAtSecondaries(request));
+    var zone = session.cluster().ask(admin -> admin.getZoneAtSecondaries(request));
     for (var secondary : zone.getSecondariesList()) {
       if (secondary.hasSerial() && secondary.getSerial() - zone.getSerial() > 0) {
         session.warn(
             "the secondary "
                 + secondary.getAddress()
                 + " is ahead, at serial "
-                + Serials.number(secondary.getSerial())
+                + SerialConverter.unsigned(secondary.getSerial())
                 + ", and keeps what it has: raise the serial at the primary above that, or force a transfer at the secondary");
       }
     }
@@ -63,7 +63,7 @@ public record PrimaryWait(Session session) {
               Printable.of(contact.getFailure()),
               now.getOrigin()
                   + (now.hasSerial()
-                      ? " stays as it is, at serial " + Serials.number(now.getSerial())
+                      ? " stays as it is, at serial " + SerialConverter.unsigned(now.getSerial())
                       : " is not here yet")
                   + "; the swarm tries again, until swarmctl zone release "
                   + now.getOrigin()));
@@ -74,7 +74,7 @@ public record PrimaryWait(Session session) {
             + " is as "
             + contact.getPrimary()
             + " has it"
-            + (now.hasSerial() ? ", at serial " + Serials.number(now.getSerial()) : "")
+            + (now.hasSerial() ? ", at serial " + SerialConverter.unsigned(now.getSerial()) : "")
             + (now.getRecords() > 0 ? ", with " + now.getRecords() + " records" : ""));
     return ExitCode.DONE;
   }

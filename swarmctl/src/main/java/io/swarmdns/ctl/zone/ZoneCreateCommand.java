@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
-import io.swarmdns.ctl.command.SessionDoubts;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     name = "create",
     description = "Creates a zone that is not there yet.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -83,11 +83,11 @@ final class ZoneCreateCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     if (primaries.areGiven()) {
       var request = placement.on(primaries.request(zone.origin()).setMustBeNew(true)).build();
       return new PrimaryWait(session)
-          .await(session.swarm().askOnce(admin -> admin.followPrimaries(request)));
+          .await(session.cluster().askOnce(admin -> admin.followPrimaries(request)));
     }
     if (file != null) {
       var text = ZoneTextSource.of(file);
@@ -95,7 +95,7 @@ final class ZoneCreateCommand extends SwarmCommand {
       return new EditReport(session, edit, text.name())
           .make(new ImportCall(placement.on(header).build(), text));
     }
-    var names = new TypedNames(zone.origin(), new SessionDoubts(session));
+    var names = new TypedNames(zone.origin(), new NamePrompt(session));
     var defaults =
         nameServers.isEmpty() || contact == null
             ? defaults(session)
@@ -118,10 +118,10 @@ final class ZoneCreateCommand extends SwarmCommand {
     return new EditReport(session, edit, "").make(new ChangesetCall(changeset, edit.level()));
   }
 
-  private static ZoneDefaults defaults(Session session) throws InterruptedException {
+  private static ZoneDefaults defaults(CommandSession session) throws InterruptedException {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
     try {
-      return session.swarm().ask(admin -> admin.getZoneDefaults(request));
+      return session.cluster().ask(admin -> admin.getZoneDefaults(request));
     } catch (Failure _) {
       return ZoneDefaults.getDefaultInstance(); // an older node, which knows none
     }

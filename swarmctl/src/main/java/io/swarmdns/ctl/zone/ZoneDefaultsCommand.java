@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
-import io.swarmdns.ctl.command.SessionDoubts;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     name = "defaults",
     description = "Shows or changes what new zones get, and how serials rise, in the whole swarm.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -68,9 +68,9 @@ final class ZoneDefaultsCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
-    var now = session.swarm().ask(admin -> admin.getZoneDefaults(request));
+    var now = session.cluster().ask(admin -> admin.getZoneDefaults(request));
     if (nameServers.isEmpty() && contact == null && serials == null) {
       session.show(COLUMNS, now);
       return ExitCode.DONE;
@@ -81,13 +81,13 @@ final class ZoneDefaultsCommand extends SwarmCommand {
       nameServers.forEach(name -> next.addNameServers(ZoneNames.absolute(name)));
     }
     if (contact != null) {
-      var names = new TypedNames(".", new SessionDoubts(session));
+      var names = new TypedNames(".", new NamePrompt(session));
       next.setContact(contact.contains("@") ? names.mailbox(contact) : ZoneNames.absolute(contact));
     }
     if (serials != null) {
       next.setDatedSerials(serials == Serial.date);
     }
-    session.swarm().ask(admin -> admin.setZoneDefaults(next.build()));
+    session.cluster().ask(admin -> admin.setZoneDefaults(next.build()));
     session.done("changed; zones that are there keep their records");
     return ExitCode.DONE;
   }

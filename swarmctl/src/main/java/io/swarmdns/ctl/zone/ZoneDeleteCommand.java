@@ -2,11 +2,11 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.BulkEdit;
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
     description = "Deletes a zone at every node; asks before.",
     preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -43,10 +43,10 @@ final class ZoneDeleteCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
   @Mixin private ZonesOption many = new ZonesOption();
   @Mixin private EditOptions edit = new EditOptions();
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (many.isGiven()) {
       var deletions = many.zones(session).stream().map(this::deletion).toList();
       if (deletions.size() > KEPT_MAX) {
@@ -75,20 +75,20 @@ final class ZoneDeleteCommand extends SwarmCommand {
   }
 
   /// The node knows names like the one that was typed.
-  private String whyNot(Session session) throws InterruptedException {
+  private String whyNot(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     try {
-      session.swarm().ask(admin -> admin.getZone(request));
+      session.cluster().ask(admin -> admin.getZone(request));
       return ""; // somebody has made it meanwhile
     } catch (Failure missing) {
       return String.join("; ", missing.lines());
     }
   }
 
-  private String question(Session session) throws InterruptedException {
+  private String question(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    ZoneInfo info = session.swarm().ask(admin -> admin.getZone(request));
+    ZoneInfo info = session.cluster().ask(admin -> admin.getZone(request));
     return "Delete %s with %,d records, serial %d?"
-        .formatted(zone.origin(), info.getRecords(), Serials.number(info.getSerial()));
+        .formatted(zone.origin(), info.getRecords(), SerialConverter.unsigned(info.getSerial()));
   }
 }

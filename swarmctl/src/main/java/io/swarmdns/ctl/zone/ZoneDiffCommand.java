@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.Plan;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     name = "diff",
     description = "Shows what changed between two serials of a zone.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -33,7 +33,7 @@ final class ZoneDiffCommand extends SwarmCommand {
       arity = "0..1",
       paramLabel = "FROM",
       defaultValue = "0",
-      converter = Serials.class,
+      converter = SerialConverter.class,
       description = "Serial; default: the one before TO.")
   private int from;
 
@@ -42,19 +42,19 @@ final class ZoneDiffCommand extends SwarmCommand {
       arity = "0..1",
       paramLabel = "TO",
       defaultValue = "0",
-      converter = Serials.class,
+      converter = SerialConverter.class,
       description = "Serial; default: the current one.")
   private int to;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request =
         DiffRequest.newBuilder()
             .setOrigin(zone.origin())
             .setFromSerial(from)
             .setToSerial(to)
             .build();
-    var plan = Plan.show(session, session.swarm().stream(admin -> admin.getDiff(request)));
+    var plan = Plan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
     plan.orRefuse();
     if (session.isJson()) {
       var json = session.json().object();

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Session;
-import io.swarmdns.ctl.command.SessionDoubts;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
     name = "edit",
     description = "Opens a zone in an editor; shows the changes, asks, commits.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "The editor is $VISUAL, else $EDITOR, else vi. Text with mistakes can be edited again. When the",
@@ -60,7 +60,7 @@ final class ZoneEditCommand extends SwarmCommand {
       description = "Changes the mailbox in the SOA alone, without an editor.")
   private @Nullable String contact;
 
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   /// What people want after they have seen their changes.
   private enum Answer {
@@ -70,19 +70,19 @@ final class ZoneEditCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws Exception {
+  protected ExitCode run(CommandSession session) throws Exception {
     if (contact != null) {
       return changeContact(session, contact);
     }
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     Integer wanted = edit.ifSerial();
     int serial =
-        wanted == null ? session.swarm().ask(admin -> admin.getZone(request)).getSerial() : wanted;
+        wanted == null ? session.cluster().ask(admin -> admin.getZone(request)).getSerial() : wanted;
     // The directory is for this user alone (0700), and so is the file (0600).
     Path directory = Files.createTempDirectory("swarmctl");
     Path file = directory.resolve(fileName());
     var export = ExportRequest.newBuilder().setOrigin(zone.origin()).setSerial(serial).build();
-    ZoneExport.toFile(session.swarm(), export, file);
+    ZoneExport.toFile(session.cluster(), export, file);
     Path original = directory.resolve(".original");
     Files.copy(file, original);
     var result = rounds(session, serial, file, original);
@@ -96,14 +96,14 @@ final class ZoneEditCommand extends SwarmCommand {
     return result.code();
   }
 
-  private ExitCode changeContact(Session session, String typed) throws InterruptedException {
+  private ExitCode changeContact(CommandSession session, String typed) throws InterruptedException {
     var soa =
         ZoneRecord.at(session, zone.origin(), "@", "SOA").stream()
             .findFirst()
             .orElseThrow(() -> Failure.refused(zone.origin() + " has no SOA here"));
     String[] fields = soa.data().split(" ");
     int serial = Integer.parseUnsignedInt(fields[2]);
-    fields[1] = new TypedNames(zone.origin(), new SessionDoubts(session)).mailbox(typed);
+    fields[1] = new TypedNames(zone.origin(), new NamePrompt(session)).mailbox(typed);
     fields[2] = Integer.toUnsignedString(serial + 1);
     var changed =
         RRsetText.newBuilder()
@@ -129,9 +129,9 @@ final class ZoneEditCommand extends SwarmCommand {
     return (name.isEmpty() ? "root" : name.replaceFirst("^\\.", "_")) + ".zone";
   }
 
-  private Result rounds(Session session, int serial, Path file, Path original)
+  private Result rounds(CommandSession session, int serial, Path file, Path original)
       throws IOException, InterruptedException {
-    var editor = new TextEditor(session.surroundings().environment());
+    var editor = new TextEditor(session.context().environment());
     while (true) {
       session.terminal().flush();
       editor.edit(file);
@@ -165,7 +165,7 @@ final class ZoneEditCommand extends SwarmCommand {
     }
   }
 
-  private Answer answer(Session session, Plan plan) {
+  private Answer answer(CommandSession session, Plan plan) {
     boolean refused = plan.refused() != null;
     if (refused && changedMeanwhile(plan.refused())) {
       tellOfChange(session);
@@ -203,7 +203,7 @@ final class ZoneEditCommand extends SwarmCommand {
     }
   }
 
-  private Result commit(Session session, ZoneFilePlan plan) throws InterruptedException {
+  private Result commit(CommandSession session, ZoneFilePlan plan) throws InterruptedException {
     var call = plan.toImport();
     var report = new EditReport(session, edit, plan.text().name());
     EditOutcome outcome = report.submit(call);
@@ -223,7 +223,7 @@ final class ZoneEditCommand extends SwarmCommand {
     return refused != null && refused.getKind() == Refused.Kind.SERIAL;
   }
 
-  private void tellOfChange(Session session) {
+  private void tellOfChange(CommandSession session) {
     session
         .terminal()
         .err()
@@ -232,7 +232,7 @@ final class ZoneEditCommand extends SwarmCommand {
                 .formatted(zone.origin(), zone.origin()));
   }
 
-  private static void writeOutcome(Session session, ZoneFilePlan plan) {
+  private static void writeOutcome(CommandSession session, ZoneFilePlan plan) {
     if (session.isJson()) {
       var json = session.json().object();
       plan.plan().fields(json);

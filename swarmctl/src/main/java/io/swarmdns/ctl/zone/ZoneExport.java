@@ -2,7 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.Swarm;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -49,7 +49,7 @@ final class ZoneExport {
   }
 
   /// A file for each zone. Other files stay.
-  static ExitCode toDirectory(Session session, List<String> zones, Path directory)
+  static ExitCode toDirectory(CommandSession session, List<String> zones, Path directory)
       throws InterruptedException, IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw Failure.failed(directory + ": is no directory");
@@ -70,7 +70,7 @@ final class ZoneExport {
                   () -> {
                     try (var out = Files.newBufferedWriter(partial)) {
                       if (result.isEmpty()) {
-                        write(session.swarm(), request, out);
+                        write(session.cluster(), request, out);
                       } else {
                         for (var piece : result.get().getTextList()) {
                           out.write(piece.getText());

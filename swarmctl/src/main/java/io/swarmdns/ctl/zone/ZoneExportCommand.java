@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ZoneRecord;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     description = "Writes a zone as text of a zone file, in canonical order.",
     preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "A file appears only once it is complete.",
@@ -42,7 +42,7 @@ final class ZoneExportCommand extends SwarmCommand {
   @Option(
       names = "--serial",
       paramLabel = "SERIAL",
-      converter = Serials.class,
+      converter = SerialConverter.class,
       description = "As it was at this serial. Default: as it is.")
   private @Nullable Integer serial;
 
@@ -70,7 +70,7 @@ final class ZoneExportCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (directory != null) {
       return ZoneExport.toDirectory(session, many.zones(session), directory);
     }
@@ -79,22 +79,22 @@ final class ZoneExportCommand extends SwarmCommand {
       request.setSerial(serial);
     }
     if (file != null) {
-      ZoneExport.toFile(session.swarm(), request.build(), file);
+      ZoneExport.toFile(session.cluster(), request.build(), file);
       session.done(zone.origin() + " written to " + file);
     } else if (session.isJson()) {
       asJson(session, request.build());
     } else {
-      ZoneExport.write(session.swarm(), request.build(), session.terminal().out());
+      ZoneExport.write(session.cluster(), request.build(), session.terminal().out());
     }
     return ExitCode.DONE;
   }
 
   /// The text's lines, and the same as fields. The zone is read twice, so that one of any size
   /// takes the same memory.
-  private void asJson(Session session, ExportRequest request) throws InterruptedException {
+  private void asJson(CommandSession session, ExportRequest request) throws InterruptedException {
     var json = session.json();
     var again = request.toBuilder();
-    try (var pieces = session.swarm().stream(admin -> admin.exportZone(request))) {
+    try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
       TextPiece piece = pieces.next(); // fails before anything is written
       json.object().field("origin", zone.origin()).array("lines");
       for (boolean isFirst = true; piece != null; piece = pieces.next(), isFirst = false) {

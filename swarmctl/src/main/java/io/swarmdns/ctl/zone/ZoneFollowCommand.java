@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
           + " refused."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -48,14 +48,14 @@ final class ZoneFollowCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     if (primaries.areGiven()) {
       var given = primaries.request(zone.origin()).build();
       return new PrimaryWait(session)
-          .awaitAnySerial(session.swarm().ask(admin -> admin.followPrimaries(given)));
+          .awaitAnySerial(session.cluster().ask(admin -> admin.followPrimaries(given)));
     }
     var request = FollowRequest.newBuilder().setOrigin(zone.origin()).setNode(node).build();
-    session.swarm().ask(admin -> admin.followZone(request));
+    session.cluster().ask(admin -> admin.followZone(request));
     session.done(
         zone.origin()
             + " follows its file"

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.RecordFilter;
-import io.swarmdns.ctl.command.Session;
-import io.swarmdns.ctl.command.SessionDoubts;
+import io.swarmdns.ctl.command.CommandSession;
+import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     name = "history",
     description = "Who changed a zone, when and why; the newest first. Of a deleted zone, too.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -44,12 +44,12 @@ final class ZoneHistoryCommand extends SwarmCommand {
   private int limit = LIMIT;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var listing = session.listing(HistoryTexts.COLUMNS, "history", "no history");
     int left = Math.max(1, limit);
     int before = 0;
     boolean more = true;
-    var names = new TypedNames(filter.origin(), new SessionDoubts(session));
+    var names = new TypedNames(filter.origin(), new NamePrompt(session));
     var request =
         HistoryRequest.newBuilder()
             .setOrigin(filter.origin())
@@ -75,10 +75,10 @@ final class ZoneHistoryCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  private HistoryReply page(Session session, HistoryRequest.Builder request)
+  private HistoryReply page(CommandSession session, HistoryRequest.Builder request)
       throws InterruptedException {
     try {
-      return session.swarm().ask(admin -> admin.getHistory(request.build()));
+      return session.cluster().ask(admin -> admin.getHistory(request.build()));
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED || request.hasGroup()) {
         throw e;
@@ -90,7 +90,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
 
   /// A deleted zone's history is where the zone was, which may be in another placement group than
   /// would be looked in.
-  private Optional<Integer> groupOfDeleted(Session session) throws InterruptedException {
+  private Optional<Integer> groupOfDeleted(CommandSession session) throws InterruptedException {
     try {
       return DeletedZones.find(session, filter.origin()).map(DeletedZone::getGroup);
     } catch (Failure _) {

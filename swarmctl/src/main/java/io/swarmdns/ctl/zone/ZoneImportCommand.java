@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditReport;
 import io.swarmdns.ctl.edit.ImportCall;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = "Makes a zone what a zone file says, new or not, without asking.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Only what differs is changed. The text may not $INCLUDE other files. To see what would change",
@@ -63,10 +63,10 @@ final class ZoneImportCommand extends SwarmCommand {
   }
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     String file = arguments.getLast();
     String zone = arguments.size() == 2 ? ZoneNames.absolute(arguments.getFirst()) : null;
-    if (!file.equals(StandardInput.SIGN)) {
+    if (!file.equals(StandardInput.ARGUMENT)) {
       Path path = Path.of(file);
       return imported(session, zone == null ? ZoneFiles.of(path) : ZoneFile.of(path, zone));
     }
@@ -75,7 +75,7 @@ final class ZoneImportCommand extends SwarmCommand {
     }
   }
 
-  private ExitCode imported(Session session, ZoneFile file) throws InterruptedException {
+  private ExitCode imported(CommandSession session, ZoneFile file) throws InterruptedException {
     var text = file.text();
     var header = edit.header(file.origin(), text.name()).setMustBeNew(mustBeNew);
     return new EditReport(session, edit, text.name())

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.ZonePages;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ListZonesRequest;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     aliases = "ls",
     description = "Lists zones in canonical order.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -50,7 +50,7 @@ final class ZoneListCommand extends SwarmCommand {
   private int pageSize = PAGE_SIZE;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     if (deleted) {
       var listing = session.listing(DeletedZones.COLUMNS, "deleted_zones", "no deleted zones");
       DeletedZones.all(session, contains).forEach(listing::add);
@@ -59,7 +59,7 @@ final class ZoneListCommand extends SwarmCommand {
     }
     var listing = session.listing(ZoneTexts.COLUMNS, "zones", "no zones");
     ZonePages.read(
-        session.swarm(),
+        session.cluster(),
         ListZonesRequest.newBuilder().setPageSize(pageSize).setContains(contains),
         page -> {
           page.forEach(listing::add);

@@ -3,9 +3,9 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.bulk.ZonesOption;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     description = "Brings a zone to another placement group.",
     preprocessor = ZonesOption.ZonePlaceholder.class,
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Queries are answered all the time. Edits wait for a moment, and none is lost. The zone",
@@ -51,7 +51,7 @@ final class ZoneMoveCommand extends SwarmCommand {
   private int group;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException, IOException {
+  protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var there = "in placement group " + Integer.toUnsignedString(group);
     if (!many.isGiven()) {
       move(session, zone.origin());
@@ -80,9 +80,9 @@ final class ZoneMoveCommand extends SwarmCommand {
   }
 
   /// Else each zone would be refused for it.
-  private void requireGroup(Session session) throws InterruptedException {
+  private void requireGroup(CommandSession session) throws InterruptedException {
     var all =
-        session.swarm().ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
+        session.cluster().ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
     if (all.getGroupsList().stream().noneMatch(each -> each.getGroup() == group)) {
       throw Failure.refused(
           "no placement group " + Integer.toUnsignedString(group) + "; see swarmctl group list");
@@ -93,9 +93,9 @@ final class ZoneMoveCommand extends SwarmCommand {
     return MoveZoneRequest.newBuilder().setOrigin(origin).setGroup(group).build();
   }
 
-  private void move(Session session, String origin) throws InterruptedException {
+  private void move(CommandSession session, String origin) throws InterruptedException {
     session
-        .swarm()
+        .cluster()
         .ask(admin ->
             admin.withDeadlineAfter(PATIENCE_MINUTES, TimeUnit.MINUTES).moveZone(request(origin)));
   }

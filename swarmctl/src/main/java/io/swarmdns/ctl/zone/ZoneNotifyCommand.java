@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.secondary.ZoneTable;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
     name = "notify",
     description = "Tells the secondaries of a zone once more that it has changed.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "They are told by themselves when it changes. This shows what each answers, and ends with 1",
@@ -28,9 +28,9 @@ final class ZoneNotifyCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var reply = session.swarm().ask(admin -> admin.notifyZone(request));
+    var reply = session.cluster().ask(admin -> admin.notifyZone(request));
     ZoneTable.show(session, reply, _ -> "told");
     boolean isDone =
         reply.getSecondariesList().stream().allMatch(each -> each.getProblem().isEmpty());

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ZoneRequest;
@@ -14,14 +14,14 @@ import picocli.CommandLine.Mixin;
     name = "refresh",
     description = "Asks a zone's primaries now whether they have something newer.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl zone refresh example.org"})
 final class ZoneRefreshCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    return new PrimaryWait(session).await(session.swarm().ask(admin -> admin.refreshZone(request)));
+    return new PrimaryWait(session).await(session.cluster().ask(admin -> admin.refreshZone(request)));
   }
 }

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Makes zones the swarm's own that came from a primary or followed a file, which count no more.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl zone release example.org"})
 final class ZoneReleaseCommand extends SwarmCommand {
   @Parameters(arity = "1..*", paramLabel = "ZONE", description = "The zones' names.")
@@ -26,13 +26,13 @@ final class ZoneReleaseCommand extends SwarmCommand {
 
   /// What cannot be released holds up no other.
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var failures = new ArrayList<Failure>();
     for (var origin : zones.stream().map(ZoneNames::absolute).toList()) {
       var request = ZoneRequest.newBuilder().setOrigin(origin).build();
       try {
-        session.swarm().ask(admin -> admin.releaseZone(request));
-        session.say(origin + " is the swarm's own");
+        session.cluster().ask(admin -> admin.releaseZone(request));
+        session.print(origin + " is the swarm's own");
       } catch (Failure e) {
         failures.add(e);
       }

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     name = "rollback",
     description = "Takes back the last change of a zone, or all since a serial; asks before.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Shows what will change. When the zone is changed by somebody else before the answer, nothing",
@@ -41,25 +41,25 @@ import picocli.CommandLine.Parameters;
 final class ZoneRollbackCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
   @Mixin private EditOptions edit = new EditOptions();
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "SERIAL",
-      converter = Serials.class,
+      converter = SerialConverter.class,
       description = "One of zone history. Default: the one before the last change.")
   private @Nullable Integer serial;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var changeset = edit.changeset(zone.origin());
     int to = serial == null ? beforeLast(session, changeset) : serial;
     changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setRollBackTo(to));
     if (!yes.given() && !edit.dryRun()) {
       if (serial != null) {
         var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-        expect(session.swarm().ask(admin -> admin.getZone(request)).getSerial(), changeset);
+        expect(session.cluster().ask(admin -> admin.getZone(request)).getSerial(), changeset);
       }
       plan(session, changeset.build(), to).orRefuse();
       if (!session.confirmed("Roll back?", yes)) {
@@ -70,7 +70,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
         .make(new ChangesetCall(changeset.build(), edit.level()));
   }
 
-  private Plan plan(Session session, Changeset changeset, int to) throws InterruptedException {
+  private Plan plan(CommandSession session, Changeset changeset, int to) throws InterruptedException {
     try {
       return new ChangesetCall(changeset, edit.level()).plan(session);
     } catch (Failure e) {
@@ -85,7 +85,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
               .setFromSerial(now)
               .setToSerial(to)
               .build();
-      return Plan.show(session, session.swarm().stream(admin -> admin.getDiff(request)));
+      return Plan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
     }
   }
 
@@ -94,9 +94,9 @@ final class ZoneRollbackCommand extends SwarmCommand {
     changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone.origin()).setSerialIs(now));
   }
 
-  private int beforeLast(Session session, Changeset.Builder changeset) throws InterruptedException {
+  private int beforeLast(CommandSession session, Changeset.Builder changeset) throws InterruptedException {
     var request = HistoryRequest.newBuilder().setOrigin(zone.origin()).setPageSize(1).build();
-    var last = session.swarm().ask(admin -> admin.getHistory(request)).getEntriesList();
+    var last = session.cluster().ask(admin -> admin.getHistory(request)).getEntriesList();
     if (last.isEmpty() || last.getFirst().getSerialBefore() == 0) {
       throw Failure.refused(zone.origin() + " has not been changed yet");
     }

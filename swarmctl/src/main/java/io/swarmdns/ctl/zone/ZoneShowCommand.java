@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.peer.PeerConfiguration;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
       "With --peer: what the other server is to be told that the zone goes to, or comes from."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Examples:",
@@ -58,7 +58,7 @@ final class ZoneShowCommand extends SwarmCommand {
   private String key = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     if (peer != null) {
       new PeerConfiguration(
               session, peer, zone.origin(), isForSecondary || !key.isEmpty(), wanted())
@@ -66,7 +66,7 @@ final class ZoneShowCommand extends SwarmCommand {
       return ExitCode.DONE;
     }
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    session.show(ZoneTexts.SHEET, session.swarm().ask(admin -> admin.getZone(request)));
+    session.show(ZoneTexts.SHEET, session.cluster().ask(admin -> admin.getZone(request)));
     return ExitCode.DONE;
   }
 

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.dnssec.SigningSheet;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
     name = "sign",
     description = "Has the swarm sign a zone (DNSSEC), and keep it signed.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Afterwards swarmctl dnssec status says when the parent zone is to have a DS record, and",
@@ -35,9 +35,9 @@ final class ZoneSignCommand extends SwarmCommand {
   private String policy = "";
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = SignZoneRequest.newBuilder().setOrigin(zone.origin()).setPolicy(policy).build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.signZone(request)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.signZone(request)));
     return ExitCode.DONE;
   }
 }

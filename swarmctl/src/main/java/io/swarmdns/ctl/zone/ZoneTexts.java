@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Serials;
+import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.ZoneInfo;
@@ -11,7 +11,7 @@ final class ZoneTexts {
   static final Columns<ZoneInfo> COLUMNS =
       Columns.<ZoneInfo>none()
           .with("ZONE", "origin", ZoneInfo::getOrigin)
-          .with("SERIAL", "serial", zone -> reached(zone, Serials.number(zone.getSerial())))
+          .with("SERIAL", "serial", zone -> reached(zone, SerialConverter.unsigned(zone.getSerial())))
           .with("RECORDS", "records", zone -> reached(zone, zone.getRecords()))
           .with("SIGNED", "signed", zone -> reached(zone, zone.getIsSigned()))
           .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))

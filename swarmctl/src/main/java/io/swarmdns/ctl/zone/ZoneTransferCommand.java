@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ZoneRequest;
@@ -17,15 +17,15 @@ import picocli.CommandLine.Mixin;
       "Whether there is something newer, and only that: zone refresh."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl zone transfer example.org"})
 final class ZoneTransferCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).setWhole(true).build();
     return new PrimaryWait(session)
-        .awaitAnySerial(session.swarm().ask(admin -> admin.refreshZone(request)));
+        .awaitAnySerial(session.cluster().ask(admin -> admin.refreshZone(request)));
   }
 }

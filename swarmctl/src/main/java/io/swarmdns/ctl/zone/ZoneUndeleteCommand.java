@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Serials;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.SerialConverter;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
     name = "undelete",
     description = "Makes a deleted zone again, as it was, under the next serial.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Its history goes on, and it is in the placement group that it was in. For how long a zone",
@@ -37,13 +37,13 @@ final class ZoneUndeleteCommand extends SwarmCommand {
   @Mixin private EditOptions edit = new EditOptions();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var deleted = DeletedZones.find(session, zone.origin());
     deleted.ifPresent(this::check);
     if (edit.dryRun() && deleted.isPresent()) {
-      session.say(
+      session.print(
           "%s would come back, as it was at serial %d"
-              .formatted(zone.origin(), Serials.number(deleted.get().getSerial())));
+              .formatted(zone.origin(), SerialConverter.unsigned(deleted.get().getSerial())));
       return ExitCode.DONE;
     }
     int group =
@@ -63,16 +63,16 @@ final class ZoneUndeleteCommand extends SwarmCommand {
       throw Failure.refused(
           "%s was deleted at serial %d, not %d"
               .formatted(
-                  zone.origin(), Serials.number(deleted.getSerial()), Serials.number(serial)));
+                  zone.origin(), SerialConverter.unsigned(deleted.getSerial()), SerialConverter.unsigned(serial)));
     }
   }
 
   /// Where somebody has made the zone meanwhile, or this very request before, the node that has it
   /// says so.
-  private static int groupOfZone(Session session, String origin) throws InterruptedException {
+  private static int groupOfZone(CommandSession session, String origin) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
-      return session.swarm().ask(admin -> admin.getZone(request)).getGroup();
+      return session.cluster().ask(admin -> admin.getZone(request)).getGroup();
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;

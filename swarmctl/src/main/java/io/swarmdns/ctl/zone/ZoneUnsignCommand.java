@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.dnssec.SigningSheet;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
     name = "unsign",
     description = "Has a zone signed no more, once its parent has no DS record for it.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Remove the DS records at your registrar. Then say so with swarmctl dnssec ds ZONE",
@@ -35,9 +35,9 @@ final class ZoneUnsignCommand extends SwarmCommand {
   private boolean now;
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = EndSigningRequest.newBuilder().setOrigin(zone.origin()).setAtOnce(now).build();
-    SigningSheet.show(session, session.swarm().ask(admin -> admin.endSigning(request)));
+    SigningSheet.show(session, session.cluster().ask(admin -> admin.endSigning(request)));
     return ExitCode.DONE;
   }
 }

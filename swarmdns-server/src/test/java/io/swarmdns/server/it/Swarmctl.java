@@ -1,7 +1,7 @@
 package io.swarmdns.server.it;
 
 import io.swarmdns.ctl.Main;
-import io.swarmdns.ctl.command.Surroundings;
+import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.server.it.JavaProgram.Ran;
 import java.io.BufferedReader;
@@ -25,7 +25,7 @@ final class Swarmctl {
     var terminal =
         new Terminal(output, output, new BufferedReader(Reader.nullReader()), 0, false, false);
     var surroundings =
-        new Surroundings(terminal, JavaProgram.ENVIRONMENT, NOWHERE, NOWHERE, NOWHERE);
+        new ProcessContext(terminal, JavaProgram.ENVIRONMENT, NOWHERE, NOWHERE, NOWHERE);
     int code = Main.run(surroundings, arguments.toArray(String[]::new));
     return new Ran(code, text.toString());
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Printable;
@@ -14,11 +14,11 @@ final class Execution {
   private static final int SHOWN_MAX = 10;
   private static final long LOOK_MILLIS = 200;
 
-  private final Session session;
+  private final CommandSession session;
   private final List<String> problems = new ArrayList<>();
   private int waiting;
 
-  Execution(Session session) {
+  Execution(CommandSession session) {
     this.session = session;
   }
 
@@ -33,10 +33,10 @@ final class Execution {
     int failed = problems.size() - before;
     if (!plan.arriving().isEmpty()) {
       int here = plan.arriving().size() - failed - waiting;
-      session.say(here + " of " + plan.arriving().size() + " new zones are here");
+      session.print(here + " of " + plan.arriving().size() + " new zones are here");
     }
     if (failed + waiting > 0) {
-      session.say(
+      session.print(
           "the cluster goes on to ask for the others: swarmctl zone refresh ZONE tells why");
     }
     tell();
@@ -49,7 +49,7 @@ final class Execution {
 
   private void make(Step.Task task) throws InterruptedException {
     try {
-      var problem = session.swarm().ask(task.call());
+      var problem = session.cluster().ask(task.call());
       if (!problem.isEmpty()) {
         problems.add(task.subject() + ": " + problem);
       }
@@ -63,7 +63,7 @@ final class Execution {
 
   /// Waits until the primaries of all have been asked, as long as `--timeout` says.
   private void await(List<String> zones) throws InterruptedException {
-    long end = System.nanoTime() + session.swarm().timeout().toNanos();
+    long end = System.nanoTime() + session.cluster().timeout().toNanos();
     var open = new ArrayList<>(zones);
     while (!open.isEmpty() && System.nanoTime() < end) {
       for (var zone : List.copyOf(open)) {
@@ -82,7 +82,7 @@ final class Execution {
     var request = ZoneRequest.newBuilder().setOrigin(zone).build();
     PrimaryStatus now;
     try {
-      now = session.swarm().ask(admin -> admin.getPrimaries(request));
+      now = session.cluster().ask(admin -> admin.getPrimaries(request));
     } catch (Failure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {
         throw e;

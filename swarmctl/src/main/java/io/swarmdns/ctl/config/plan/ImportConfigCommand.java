@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.Confirmation;
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.YesOption;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
-import io.swarmdns.ctl.command.Version;
+import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.config.Peer;
 import io.swarmdns.ctl.config.Place;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "Shows what would be done and what is left out, asks, and does it."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = SwarmctlVersion.class,
     footer = {
       "",
       "Zones come from the running server, and follow it until swarmctl zone release. Its keys,",
@@ -72,10 +72,10 @@ public final class ImportConfigCommand extends SwarmCommand {
   @Option(names = "--dry-run", description = "Show what would be done, and do nothing.")
   private boolean dryRun;
 
-  @Mixin private Confirmation yes = new Confirmation();
+  @Mixin private YesOption yes = new YesOption();
 
   @Override
-  protected ExitCode run(Session session) throws InterruptedException {
+  protected ExitCode run(CommandSession session) throws InterruptedException {
     var server = OldServers.read(file, view);
     var plan =
         new Planner(

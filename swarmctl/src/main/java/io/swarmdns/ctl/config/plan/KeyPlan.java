@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.OldKey;
 import io.swarmdns.ctl.config.Remarks;
 import io.swarmdns.proto.PutKeysReply.Outcome;
@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Keys that the swarm shall share, too.
-record KeyPlan(Session session, Set<String> there, Remarks remarks) {
+record KeyPlan(CommandSession session, Set<String> there, Remarks remarks) {
   /// One step, or none where all are there.
   List<Step> steps(List<OldKey> keys) {
     var missing = keys.stream().filter(key -> !there.contains(name(key))).toList();
@@ -47,7 +47,7 @@ record KeyPlan(Session session, Set<String> there, Remarks remarks) {
     }
     var different = new HashSet<String>();
     var request = request(keys);
-    var outcomes = session.swarm().ask(admin -> admin.putKeys(request)).getOutcomesList();
+    var outcomes = session.cluster().ask(admin -> admin.putKeys(request)).getOutcomesList();
     for (int i = 0; i < outcomes.size(); i++) {
       if (!outcomes.get(i).getRefused().isEmpty()) {
         remarks.add(

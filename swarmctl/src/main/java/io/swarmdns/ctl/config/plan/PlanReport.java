@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.config.Place;
 import io.swarmdns.ctl.output.Json;
@@ -12,14 +12,14 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /// Shows a plan, for people or for programs.
-record PlanReport(Session session, String file, ImportPlan plan) {
+record PlanReport(CommandSession session, String file, ImportPlan plan) {
   private static final int PLACES_MAX = 4;
 
   /// For people.
   void show() {
     var remarks = plan.remarks();
     say(
-        (file.equals(StandardInput.SIGN) ? StandardInput.NAME : file)
+        (file.equals(StandardInput.ARGUMENT) ? StandardInput.NAME : file)
             + " is a configuration of "
             + plan.program().title()
             + ".");
@@ -60,7 +60,7 @@ record PlanReport(Session session, String file, ImportPlan plan) {
   }
 
   private void say(String line) {
-    session.say(Printable.of(line));
+    session.print(Printable.of(line));
   }
 
   private void section(String title, List<String> lines) {

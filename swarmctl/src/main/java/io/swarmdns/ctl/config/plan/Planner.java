@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.OldServer;
 import io.swarmdns.ctl.config.OldZone;
@@ -18,7 +18,7 @@ import java.util.Set;
 ///
 /// @param from the old server's address; not there: what its configuration says
 /// @param key that nodes are to sign with; empty: one that the old server takes
-record Planner(Session session, OldServer server, SwarmNow now, Optional<Peer> from, String key) {
+record Planner(CommandSession session, OldServer server, SwarmNow now, Optional<Peer> from, String key) {
   private static final AddressSet LOOPBACK =
       AddressSet.network("127.0.0.0/8").or(AddressSet.network("::1"));
 

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.OldZone;
 import io.swarmdns.ctl.connect.ZonePages;
@@ -41,8 +41,8 @@ record SwarmNow(
     List<NodeAddress> nodes) {
   private static final int PAGE_SIZE = 10_000;
 
-  static SwarmNow ask(Session session) throws InterruptedException {
-    var swarm = session.swarm();
+  static SwarmNow ask(CommandSession session) throws InterruptedException {
+    var swarm = session.cluster();
     var keys = swarm.ask(admin -> admin.listKeys(ListKeysRequest.getDefaultInstance()));
     var grants = swarm.ask(admin -> admin.listGrants(ListGrantsRequest.getDefaultInstance()));
     var secondaries =
@@ -64,11 +64,11 @@ record SwarmNow(
         NodeAddress.of(status).stream().filter(NodeAddress::isLiteral).toList());
   }
 
-  private static Map<String, ZoneInfo> zones(Session session) throws InterruptedException {
+  private static Map<String, ZoneInfo> zones(CommandSession session) throws InterruptedException {
     var zones = new TreeMap<String, ZoneInfo>();
     var request = ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE);
     ZonePages.read(
-        session.swarm(),
+        session.cluster(),
         request,
         page -> {
           page.forEach(zone -> zones.put(zone.getOrigin(), zone));
@@ -78,10 +78,10 @@ record SwarmNow(
   }
 
   /// Whether a zone is to come from a primary that has not given it yet.
-  static boolean isExpected(Session session, String origin) throws InterruptedException {
+  static boolean isExpected(CommandSession session, String origin) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
-      session.swarm().ask(admin -> admin.getPrimaries(request));
+      session.cluster().ask(admin -> admin.getPrimaries(request));
       return true;
     } catch (Failure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.command.Session;
+import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.OldZone;
 import io.swarmdns.ctl.config.Peer;
 import io.swarmdns.ctl.config.Remarks;
@@ -15,7 +15,7 @@ import java.util.Optional;
 ///
 /// @param old the old server's address; not there: it has no original
 record ZonePlan(
-    Session session, SwarmNow now, Optional<Peer> old, OldAccess access, Remarks remarks) {
+    CommandSession session, SwarmNow now, Optional<Peer> old, OldAccess access, Remarks remarks) {
   /// For each source what comes from there.
   List<Step> steps(List<OldZone> zones) throws InterruptedException {
     var bySource = new LinkedHashMap<Source, List<OldZone>>();

@@ -4,18 +4,18 @@ import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
 
 /// Asks whoever types what was meant, and tells programs what was taken.
-public record SessionDoubts(Session session) implements TypedNames.Doubts {
+public record NamePrompt(CommandSession session) implements TypedNames.Doubts {
   @Override
   public boolean isAbsolute(String name, String inZone) {
     if (session.terminal().asksPeople()) {
-      return isFirst(name, inZone);
+      return promptForAbsolute(name, inZone);
     }
     warn(inZone + " is taken; if " + name + " is meant, write the dot at its end");
     return false;
   }
 
   /// Both can be published, so that no answer is none.
-  private boolean isFirst(String name, String inZone) {
+  private boolean promptForAbsolute(String name, String inZone) {
     var err = session.terminal().err();
     err.println("Which name is meant?");
     err.println("  1  " + name);

@@ -1,17 +1,17 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.backup.archive.PointInTime;
-import java.time.Instant;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Reads a [PointInTime].
-public final class Moments implements ITypeConverter<Instant> {
+/// Reads how long something takes: `30` or `30s`, `5m`, `1h`, `7d`.
+public final class DurationConverter implements ITypeConverter<Duration> {
   @Override
-  public Instant convert(@Nullable String text) {
+  public Duration convert(@Nullable String text) {
     try {
-      return PointInTime.parse(String.valueOf(text), Instant.now());
+      return PointInTime.duration(String.valueOf(text));
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(e.getMessage());
     }

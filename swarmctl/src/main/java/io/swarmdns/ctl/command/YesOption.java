@@ -3,7 +3,7 @@ package io.swarmdns.ctl.command;
 import picocli.CommandLine.Option;
 
 /// Whether questions are answered beforehand.
-public final class Confirmation {
+public final class YesOption {
   @Option(
       names = {"-y", "--yes"},
       description = "Go on without being asked.")

@@ -1,17 +1,17 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.backup.archive.PointInTime;
-import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Reads how long something takes: `30` or `30s`, `5m`, `1h`, `7d`.
-public final class Durations implements ITypeConverter<Duration> {
+/// Reads a [PointInTime].
+public final class InstantConverter implements ITypeConverter<Instant> {
   @Override
-  public Duration convert(@Nullable String text) {
+  public Instant convert(@Nullable String text) {
     try {
-      return PointInTime.duration(String.valueOf(text));
+      return PointInTime.parse(String.valueOf(text), Instant.now());
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(e.getMessage());
     }

@@ -13,9 +13,9 @@ import io.swarmdns.proto.TextProblem;
 import java.util.List;
 
 /// What a command that is running works with.
-public record Session(Swarm swarm, Surroundings surroundings, Format format) {
+public record CommandSession(Swarm cluster, ProcessContext context, Format format) {
   public Terminal terminal() {
-    return surroundings.terminal();
+    return context.terminal();
   }
 
   public Colours colours() {
@@ -31,7 +31,7 @@ public record Session(Swarm swarm, Surroundings surroundings, Format format) {
   }
 
   /// A line for people; nothing for programs.
-  public void say(String line) {
+  public void print(String line) {
     if (!isJson()) {
       terminal().out().println(line);
     }
@@ -60,18 +60,18 @@ public record Session(Swarm swarm, Surroundings surroundings, Format format) {
     }
   }
 
-  public <T> Listing<T> listing(Columns<T> columns, String key, String nothing) {
-    return Listing.begin(format, terminal(), columns, key, nothing);
+  public <T> Listing<T> listing(Columns<T> columns, String key, String emptyText) {
+    return Listing.begin(format, terminal(), columns, key, emptyText);
   }
 
   /// One thing alone, in either format.
-  public <T> void show(Columns<T> columns, T thing) {
+  public <T> void show(Columns<T> columns, T item) {
     if (isJson()) {
       var json = json().object();
-      columns.fields(json, thing);
+      columns.fields(json, item);
       json.endObject().end();
     } else {
-      columns.sheet(terminal(), thing);
+      columns.sheet(terminal(), item);
     }
   }
 
@@ -88,7 +88,7 @@ public record Session(Swarm swarm, Surroundings surroundings, Format format) {
   ///
   /// @param yes whether that was said
   /// @throws Failure when there is nobody to ask
-  public boolean confirmed(String question, Confirmation yes) {
+  public boolean confirmed(String question, YesOption yes) {
     if (yes.given()) {
       return true;
     }

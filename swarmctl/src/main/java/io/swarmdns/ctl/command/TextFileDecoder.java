@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 
 /// Text files as people save them. Windows ends lines in its own way, puts a mark at the beginning,
 /// and sometimes two bytes into each character.
-public final class SavedText {
-  private SavedText() {}
+public final class TextFileDecoder {
+  private TextFileDecoder() {}
 
   /// Without the mark, and with line feeds.
-  public static String of(byte[] file) {
+  public static String decode(byte[] file) {
     int mark = file.length < 2 ? 0 : ByteBuffer.wrap(file).getChar();
     boolean isUtf16 = mark == 0xfffe || mark == 0xfeff;
     var text = new String(file, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);

@@ -3,12 +3,12 @@ package io.swarmdns.ctl.command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// The program that a command is one of, and what was said to it before the command or behind it.
-public interface Program {
-  static Program of(CommandSpec spec) {
-    return (Program) spec.root().userObject();
+public interface RootCommand {
+  static RootCommand of(CommandSpec spec) {
+    return (RootCommand) spec.root().userObject();
   }
 
-  Surroundings surroundings();
+  ProcessContext context();
 
   ConnectionOptions connection();
 

@@ -4,12 +4,12 @@ import java.util.Objects;
 import picocli.CommandLine.IVersionProvider;
 
 /// The versions of this program and of what it runs on.
-public final class Version implements IVersionProvider {
+public final class SwarmctlVersion implements IVersionProvider {
   @Override
   public String[] getVersion() {
     String ours =
         Objects.requireNonNullElse(
-            Version.class.getPackage().getImplementationVersion(), "development");
+            SwarmctlVersion.class.getPackage().getImplementationVersion(), "development");
     return new String[] {"SwarmDNS " + ours + ", swarmctl", "Java " + Runtime.version()};
   }
 }

@@ -7,15 +7,15 @@ import java.util.Map;
 /// What a command finds around it: tests put something else there.
 ///
 /// @param root of the file system, where `/run` is looked for
-public record Surroundings(
+public record ProcessContext(
     Terminal terminal,
     Map<String, String> environment,
     Path home,
     Path workingDirectory,
     Path root) {
-  public static Surroundings ofProcess() {
+  public static ProcessContext ofProcess() {
     Map<String, String> environment = System.getenv();
-    return new Surroundings(
+    return new ProcessContext(
         Terminal.ofProcess(environment),
         environment,
         Path.of(System.getProperty("user.home")),

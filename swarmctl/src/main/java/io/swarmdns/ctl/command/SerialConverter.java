@@ -5,7 +5,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /// SOA serials: unsigned numbers of 32 bits, which Java keeps in an `int`.
-public final class Serials implements ITypeConverter<Integer> {
+public final class SerialConverter implements ITypeConverter<Integer> {
   @Override
   public Integer convert(@Nullable String text) {
     try {
@@ -15,7 +15,7 @@ public final class Serials implements ITypeConverter<Integer> {
     }
   }
 
-  public static long number(int serial) {
+  public static long unsigned(int serial) {
     return Integer.toUnsignedLong(serial);
   }
 }
