@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.OldKey;
-import io.swarmdns.ctl.config.OldServer;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.SourceFile;
+import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// Reads a whole `named.conf`.
 public final class BindReader {
-  private final Remarks remarks = new Remarks();
+  private final ImportNotes remarks = new ImportNotes();
   private final List<Statement> all;
   private final List<Statement> options;
   private final MatchLists matchLists;
@@ -24,7 +24,7 @@ public final class BindReader {
   /// What is in the view that moves, and what stands outside of views.
   private final List<Statement> statements;
 
-  private BindReader(SourceFile file, String viewName) {
+  private BindReader(LegacyConfigFile file, String viewName) {
     all = Statements.of(file);
     options = blocks("options").toList();
     matchLists = new MatchLists(all, remarks);
@@ -33,7 +33,7 @@ public final class BindReader {
   }
 
   /// @param view which one, where there are several; empty: not said
-  public static OldServer read(SourceFile file, String view) {
+  public static LegacyServer read(LegacyConfigFile file, String view) {
     return new BindReader(file, view).server();
   }
 
@@ -43,14 +43,14 @@ public final class BindReader {
         .flatMap(statement -> statement.block().stream());
   }
 
-  private OldServer server() {
+  private LegacyServer server() {
     var zones = zones();
     Unused.note(statements, remarks);
-    return new OldServer(
-        OldServer.Program.BIND, keys(zones), zones, Listeners.of(options), remarks);
+    return new LegacyServer(
+        LegacyServer.Software.BIND, keys(zones), zones, Listeners.of(options), remarks);
   }
 
-  private List<OldZone> zones() {
+  private List<LegacyZone> zones() {
     var reader =
         new BindZones(matchLists, new ServerLists(statements, remarks), catalogs(), remarks);
     return statements.stream()
@@ -73,10 +73,10 @@ public final class BindReader {
   }
 
   /// All but those that are only for `rndc`.
-  private List<OldKey> keys(List<OldZone> zones) {
+  private List<LegacyTsigKey> keys(List<LegacyZone> zones) {
     var ofControls = ofControls();
-    var used = zones.stream().flatMap(OldZone::keys).collect(Collectors.toSet());
-    var keys = new ArrayList<OldKey>();
+    var used = zones.stream().flatMap(LegacyZone::keys).collect(Collectors.toSet());
+    var keys = new ArrayList<LegacyTsigKey>();
     for (var key : statements.stream().filter(each -> each.is("key")).toList()) {
       var name = ZoneNames.kept(key.word(1));
       if (ofControls.contains(name) && !used.contains(name)) {
@@ -84,7 +84,7 @@ public final class BindReader {
         continue;
       }
       var inside = new Scope(List.of(key.block()));
-      OldKey.add(keys, remarks, key.place(), name, inside.word("algorithm"), inside.word("secret"));
+      LegacyTsigKey.add(keys, remarks, key.place(), name, inside.word("algorithm"), inside.word("secret"));
     }
     return keys;
   }

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Updates;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
 ///
 /// @param catalogs names of zones that BIND takes other zones from
 record BindZones(
-    MatchLists matchLists, ServerLists serverLists, Set<String> catalogs, Remarks remarks) {
+    MatchLists matchLists, ServerLists serverLists, Set<String> catalogs, ImportNotes remarks) {
   private static final Set<String> PRIMARY = Set.of("primary", "master");
   private static final Set<String> SECONDARY = Set.of("secondary", "slave");
 
@@ -37,7 +37,7 @@ record BindZones(
   /// The zone, if it can be had here.
   ///
   /// @param levels options of the zone, the view and the server
-  Optional<OldZone> zone(Statement statement, List<List<Statement>> levels) {
+  Optional<LegacyZone> zone(Statement statement, List<List<Statement>> levels) {
     var scope = new Scope(levels);
     var origin = ZoneNames.kept(statement.word(1));
     var type = scope.word("type").toLowerCase(Locale.ROOT);
@@ -62,7 +62,7 @@ record BindZones(
       return Optional.empty();
     }
     boolean isPrimary = PRIMARY.contains(type);
-    var primaries = isPrimary ? List.<Peer>of() : primaries(scope);
+    var primaries = isPrimary ? List.<RemoteServer>of() : primaries(scope);
     if (!isPrimary && primaries.isEmpty()) {
       remarks.add(statement.place(), "zones without a primary that nodes can ask are left out");
       return Optional.empty();
@@ -70,7 +70,7 @@ record BindZones(
     return Optional.of(zone(statement, origin, scope, primaries));
   }
 
-  private List<Peer> primaries(Scope scope) {
+  private List<RemoteServer> primaries(Scope scope) {
     return scope.find("primaries", "masters").map(serverLists::of).orElse(List.of());
   }
 
@@ -78,19 +78,19 @@ record BindZones(
     return scope.word("file").replaceFirst(".*/", "");
   }
 
-  private OldZone zone(Statement statement, String origin, Scope scope, List<Peer> primaries) {
+  private LegacyZone zone(Statement statement, String origin, Scope scope, List<RemoteServer> primaries) {
     boolean isPrimary = primaries.isEmpty();
     var notify = scope.word("notify").toLowerCase(Locale.ROOT);
     boolean tells = !notify.equals("no") && !(notify.endsWith("-only") && !isPrimary);
-    return new OldZone(
+    return new LegacyZone(
         statement.place(),
         origin,
         primaries,
         catalogs.contains(origin),
         isPrimary && isSigned(scope),
         transfer(statement, scope),
-        isPrimary ? Askers.NOBODY : may(scope, "allow-notify"),
-        isPrimary ? updates(statement, scope) : Updates.NONE,
+        isPrimary ? Requesters.NOBODY : may(scope, "allow-notify"),
+        isPrimary ? updates(statement, scope) : UpdateAcl.NONE,
         tells
             ? new TreeSet<>(scope.find("also-notify").map(serverLists::of).orElse(List.of()))
             : Set.of(),
@@ -98,7 +98,7 @@ record BindZones(
   }
 
   /// Without the option BIND 9.18 lets everybody transfer, and later versions nobody.
-  private Askers transfer(Statement statement, Scope scope) {
+  private Requesters transfer(Statement statement, Scope scope) {
     if (scope.find("allow-transfer").isEmpty()) {
       remarks.add(
           statement.place(),
@@ -108,15 +108,15 @@ record BindZones(
     return may(scope, "allow-transfer");
   }
 
-  private Updates updates(Statement statement, Scope scope) {
+  private UpdateAcl updates(Statement statement, Scope scope) {
     return new Scope(List.of(statement.block()))
         .find("update-policy")
         .map(policy -> new UpdatePolicy(ZoneNames.kept(statement.word(1)), remarks).read(policy))
-        .orElseGet(() -> Updates.whole(may(scope, "allow-update")));
+        .orElseGet(() -> UpdateAcl.unrestricted(may(scope, "allow-update")));
   }
 
-  private Askers may(Scope scope, String option) {
-    return scope.find(option).map(matchLists::surely).orElse(Askers.NOBODY);
+  private Requesters may(Scope scope, String option) {
+    return scope.find(option).map(matchLists::surely).orElse(Requesters.NOBODY);
   }
 
   private static boolean isSigned(Scope scope) {

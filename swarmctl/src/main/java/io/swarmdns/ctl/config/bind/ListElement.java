@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Place;
+import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.key.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.List;
 /// One of a list such as `{ !192.0.2.5; key "transfer"; }`.
 ///
 /// @param words without the `!`; none: a list in the list
-record ListElement(Place place, boolean isNegated, List<Token> words, List<Statement> block) {
+record ListElement(ConfigLocation place, boolean isNegated, List<Token> words, List<Statement> block) {
   private static final String NOT = "!";
 
   static ListElement of(Statement statement) {

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Peer;
+import io.swarmdns.ctl.config.RemoteServer;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,7 +13,7 @@ final class Listeners {
 
   private Listeners() {}
 
-  static List<Peer> of(List<Statement> options) {
+  static List<RemoteServer> of(List<Statement> options) {
     int usual = options.stream().mapToInt(option -> port(option, "port")).max().orElse(0);
     return options.stream()
         .filter(option -> option.is("listen-on") || option.is("listen-on-v6"))
@@ -26,11 +26,11 @@ final class Listeners {
     return option.is(word) ? option.numberBehind(word) : 0;
   }
 
-  private static Stream<Peer> of(Statement option, int usual) {
+  private static Stream<RemoteServer> of(Statement option, int usual) {
     int own = option.numberBehind("port");
     return option.block().stream()
         .filter(element -> address(element).matches(ADDRESS))
-        .map(element -> Peer.of(element.place(), address(element), own == 0 ? usual : own));
+        .map(element -> RemoteServer.of(element.place(), address(element), own == 0 ? usual : own));
   }
 
   private static String address(Statement element) {

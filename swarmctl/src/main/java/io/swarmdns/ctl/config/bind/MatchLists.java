@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.bind;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.Place;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.ConfigLocation;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.util.List;
 import java.util.Locale;
@@ -22,14 +22,14 @@ final class MatchLists {
   private static final Pattern SHORT_NETWORK = Pattern.compile("(\\d+(?:\\.\\d+){0,2})(/\\d+)");
 
   private final Map<String, Statement> named;
-  private final Remarks remarks;
+  private final ImportNotes remarks;
 
-  private MatchLists(Map<String, Statement> named, Remarks remarks) {
+  private MatchLists(Map<String, Statement> named, ImportNotes remarks) {
     this.named = named;
     this.remarks = remarks;
   }
 
-  MatchLists(List<Statement> statements, Remarks remarks) {
+  MatchLists(List<Statement> statements, ImportNotes remarks) {
     this(new TreeMap<>(), remarks);
     statements.stream()
         .filter(statement -> statement.is("acl"))
@@ -38,24 +38,24 @@ final class MatchLists {
 
   /// Whether an option is for everybody.
   boolean isForAll(Statement option) {
-    var silent = new MatchLists(named, new Remarks());
-    return Askers.ANYBODY.isWithin(silent.of(option.block(), false, 0));
+    var silent = new MatchLists(named, new ImportNotes());
+    return Requesters.ANYBODY.isWithin(silent.of(option.block(), false, 0));
   }
 
   /// Those who surely are meant by an option's list.
-  Askers surely(Statement option) {
+  Requesters surely(Statement option) {
     if (option.words().size() > 1) { // allow-transfer port 853 transport tls { … }
       remarks.add(
           option.place(),
           option.word(0) + " is for one port or transport: nobody is let in for it");
-      return Askers.NOBODY;
+      return Requesters.NOBODY;
     }
     return of(option.block(), false, 0);
   }
 
-  private Askers of(List<Statement> list, boolean possibly, int depth) {
-    var meant = Askers.NOBODY;
-    var undecided = Askers.ANYBODY;
+  private Requesters of(List<Statement> list, boolean possibly, int depth) {
+    var meant = Requesters.NOBODY;
+    var undecided = Requesters.ANYBODY;
     for (var statement : list) {
       var element = ListElement.of(statement);
       var fitting = of(element, element.isNegated() != possibly, depth).and(undecided);
@@ -65,7 +65,7 @@ final class MatchLists {
     return meant;
   }
 
-  private Askers of(ListElement element, boolean possibly, int depth) {
+  private Requesters of(ListElement element, boolean possibly, int depth) {
     if (depth > DEPTH_MAX) {
       throw element.place().failure("acls that name each other in a circle");
     }
@@ -73,30 +73,30 @@ final class MatchLists {
       return of(element.block(), possibly, depth + 1);
     }
     if (element.isKey()) {
-      return Askers.withKey(ZoneNames.kept(element.words().get(1).text()));
+      return Requesters.withKey(ZoneNames.kept(element.words().get(1).text()));
     }
     var word = element.words().getFirst().text().toLowerCase(Locale.ROOT);
     return switch (word) {
-      case "any" -> Askers.ANYBODY;
-      case "none" -> Askers.NOBODY;
+      case "any" -> Requesters.ANYBODY;
+      case "none" -> Requesters.NOBODY;
       case "localhost", "localnets", "geoip" -> unknown(element.place(), word, possibly);
       default ->
           named.containsKey(word)
               ? of(named.get(word).block(), possibly, depth + 1)
-              : Askers.from(network(element.place(), word));
+              : Requesters.from(network(element.place(), word));
     };
   }
 
-  private Askers unknown(Place place, String word, boolean possibly) {
+  private Requesters unknown(ConfigLocation place, String word, boolean possibly) {
     remarks.add(
         place,
         word
             + " cannot be said here: it lets nobody in"
             + (possibly ? ", and nothing behind it does" : ""));
-    return possibly ? Askers.ANYBODY : Askers.NOBODY;
+    return possibly ? Requesters.ANYBODY : Requesters.NOBODY;
   }
 
-  private static AddressSet network(Place place, String text) {
+  private static AddressSet network(ConfigLocation place, String text) {
     var parts = SHORT_NETWORK.matcher(text);
     try {
       return AddressSet.network(parts.matches() ? whole(parts.group(1)) + parts.group(2) : text);

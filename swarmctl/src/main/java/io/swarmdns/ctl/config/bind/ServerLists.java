@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.bind;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.ArrayList;
@@ -25,9 +25,9 @@ final class ServerLists {
   /// `server 192.0.2.1 { keys { "transfer"; }; };`.
   private final List<Statement> servers = new ArrayList<>();
 
-  private final Remarks remarks;
+  private final ImportNotes remarks;
 
-  ServerLists(List<Statement> statements, Remarks remarks) {
+  ServerLists(List<Statement> statements, ImportNotes remarks) {
     this.remarks = remarks;
     for (var statement : statements) {
       var name = statement.word(1).toLowerCase(Locale.ROOT);
@@ -42,15 +42,15 @@ final class ServerLists {
   }
 
   /// @param list an option such as `also-notify`, or a list with a name
-  List<Peer> of(Statement list) {
+  List<RemoteServer> of(Statement list) {
     return of(list, 0);
   }
 
-  private List<Peer> of(Statement list, int depth) {
+  private List<RemoteServer> of(Statement list, int depth) {
     if (depth > DEPTH_MAX) {
       throw list.place().failure("lists of servers that name each other in a circle");
     }
-    var peers = new ArrayList<Peer>();
+    var peers = new ArrayList<RemoteServer>();
     for (var element : list.block()) {
       var other = named.get(element.word(0).toLowerCase(Locale.ROOT));
       if (other != null) {
@@ -62,7 +62,7 @@ final class ServerLists {
     return peers;
   }
 
-  private Optional<Peer> peer(Statement list, Statement element) {
+  private Optional<RemoteServer> peer(Statement list, Statement element) {
     var address = element.word(0);
     try {
       var host = AddressSet.network(address);
@@ -80,7 +80,7 @@ final class ServerLists {
         return Optional.empty();
       }
       return Optional.of(
-          Peer.of(element.place(), address, port, key.isEmpty() ? "" : ZoneNames.kept(key), trust));
+          RemoteServer.of(element.place(), address, port, key.isEmpty() ? "" : ZoneNames.kept(key), trust));
     } catch (IllegalArgumentException e) {
       throw element
           .place()

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Place;
+import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.key.Token;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param blockAt behind how many of the words each block stands
 record Statement(
-    Place place, List<Token> words, List<List<Statement>> blocks, List<Integer> blockAt) {
+    ConfigLocation place, List<Token> words, List<List<Statement>> blocks, List<Integer> blockAt) {
   boolean is(String word) {
     return !words.isEmpty() && words.getFirst().is(word);
   }

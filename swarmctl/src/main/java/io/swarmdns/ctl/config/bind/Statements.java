@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Place;
-import io.swarmdns.ctl.config.SourceFile;
+import io.swarmdns.ctl.config.ConfigLocation;
+import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.key.BindTokens;
 import io.swarmdns.ctl.key.Token;
 import java.nio.file.Path;
@@ -10,14 +10,14 @@ import java.util.List;
 
 /// Reads statements, with those of included files in their place.
 final class Statements {
-  private final SourceFile file;
+  private final LegacyConfigFile file;
   private final List<Token> tokens;
   private int at;
 
   /// What included files are relative to: BIND goes there once it has read `directory`.
   private Path directory;
 
-  private Statements(SourceFile file, Path directory) {
+  private Statements(LegacyConfigFile file, Path directory) {
     this.file = file;
     this.directory = directory;
     var read = new BindTokens(file.text());
@@ -29,7 +29,7 @@ final class Statements {
     tokens = read.all();
   }
 
-  static List<Statement> of(SourceFile file) {
+  static List<Statement> of(LegacyConfigFile file) {
     return new Statements(file, file.directory()).all();
   }
 
@@ -41,7 +41,7 @@ final class Statements {
     return found;
   }
 
-  private Place here() {
+  private ConfigLocation here() {
     return file.at(tokens.isEmpty() ? 1 : tokens.get(Math.min(at, tokens.size() - 1)).line());
   }
 

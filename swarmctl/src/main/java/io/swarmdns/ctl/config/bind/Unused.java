@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.ImportNotes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -44,13 +44,13 @@ final class Unused {
   private Unused() {}
 
   /// @param statements of all levels; the blocks of zones are looked into
-  static void note(List<Statement> statements, Remarks remarks) {
+  static void note(List<Statement> statements, ImportNotes remarks) {
     for (var statement : statements) {
       var word = statement.word(0).toLowerCase(Locale.ROOT);
       if (statement.is("zone") || statement.is("options")) {
         note(statement.block(), remarks);
       } else if (!READ.contains(word)) {
-        remarks.addSetting(statement.place(), word);
+        remarks.addIgnoredSetting(statement.place(), word);
       }
     }
   }

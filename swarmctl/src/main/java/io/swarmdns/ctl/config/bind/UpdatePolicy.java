@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Updates;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.key.Token;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.Grant;
@@ -15,17 +15,17 @@ import java.util.Set;
 /// decides: whoever a `deny` stands before cannot be let in here.
 ///
 /// @param origin of the zone
-record UpdatePolicy(String origin, Remarks remarks) {
+record UpdatePolicy(String origin, ImportNotes remarks) {
   private static final String ANY_KEY = "*";
   private static final Set<String> OF_THE_KEY = Set.of("self", "selfsub");
 
-  Updates read(Statement policy) {
+  UpdateAcl read(Statement policy) {
     if (!policy.hasBlock()) {
       remarks.add(
           policy.place(), "update-policy local is for programs of the old machine: it is left out");
-      return Updates.NONE;
+      return UpdateAcl.NONE;
     }
-    var parts = new ArrayList<Updates.Part>();
+    var parts = new ArrayList<UpdateAcl.RestrictedRule>();
     for (var rule : policy.block()) {
       if (rule.is("deny")) {
         remarks.add(
@@ -40,10 +40,10 @@ record UpdatePolicy(String origin, Remarks remarks) {
                       rule.place(),
                       "rules of this kind (" + rule.word(2) + ") cannot be said here"));
     }
-    return new Updates(Askers.NOBODY, parts);
+    return new UpdateAcl(Requesters.NOBODY, parts);
   }
 
-  private Optional<Updates.Part> part(Statement rule) {
+  private Optional<UpdateAcl.RestrictedRule> part(Statement rule) {
     var kind = rule.word(2).toLowerCase(Locale.ROOT);
     boolean isForAnyKey = rule.word(1).equals(ANY_KEY);
     if (isForAnyKey ? !OF_THE_KEY.contains(kind) : rule.word(1).contains(ANY_KEY)) {
@@ -68,8 +68,8 @@ record UpdatePolicy(String origin, Remarks remarks) {
       }
       records.addTypes(upper(type));
     }
-    var who = isForAnyKey ? Askers.ANYBODY : Askers.withKey(ZoneNames.kept(rule.word(1)));
-    return Optional.of(new Updates.Part(who, records.build()));
+    var who = isForAnyKey ? Requesters.ANYBODY : Requesters.withKey(ZoneNames.kept(rule.word(1)));
+    return Optional.of(new UpdateAcl.RestrictedRule(who, records.build()));
   }
 
   private static String upper(Token type) {

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.knot;
 
-import io.swarmdns.ctl.config.Place;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
-import io.swarmdns.ctl.config.SourceFile;
+import io.swarmdns.ctl.config.ConfigLocation;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,19 +19,19 @@ final class Items {
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*$");
 
   /// Each item is one, and so is a section without items.
-  private final List<Section> found = new ArrayList<>();
+  private final List<LegacyConfigSection> found = new ArrayList<>();
 
   private String section = "";
 
   private Items() {}
 
-  static List<Section> of(SourceFile file) {
+  static List<LegacyConfigSection> of(LegacyConfigFile file) {
     var reader = new Items();
     reader.read(file);
     return reader.found;
   }
 
-  private void read(SourceFile file) {
+  private void read(LegacyConfigFile file) {
     var lines = file.text().split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
       var place = file.at(i + 1);
@@ -62,7 +62,7 @@ final class Items {
     return line;
   }
 
-  private void line(SourceFile file, Place place, Matcher parts) {
+  private void line(LegacyConfigFile file, ConfigLocation place, Matcher parts) {
     var word = parts.group(3);
     var values = values(place, parts.group(4) == null ? "" : parts.group(4));
     boolean isItem = parts.group(2) != null;
@@ -72,26 +72,26 @@ final class Items {
         return;
       }
       section = word;
-      found.add(new Section(place, word, new ArrayList<>()));
+      found.add(new LegacyConfigSection(place, word, new ArrayList<>()));
       return;
     }
     if (section.isEmpty()) {
       throw place.failure("'" + word + ":' stands in no section such as zone:");
     }
     if (isItem) {
-      found.add(new Section(place, section, new ArrayList<>()));
+      found.add(new LegacyConfigSection(place, section, new ArrayList<>()));
     }
-    found.getLast().settings().add(new Setting(place, word, values));
+    found.getLast().settings().add(new LegacyConfigLine(place, word, values));
   }
 
-  private void include(SourceFile file, Place place, List<String> values) {
+  private void include(LegacyConfigFile file, ConfigLocation place, List<String> values) {
     if (values.isEmpty()) {
       throw place.failure("include: names no file");
     }
     file.included(place, values.getFirst(), file.directory()).forEach(this::read);
   }
 
-  private static List<String> values(Place place, String text) {
+  private static List<String> values(ConfigLocation place, String text) {
     var values = new ArrayList<String>();
     var value = VALUE.matcher(text);
     while (value.find()) {

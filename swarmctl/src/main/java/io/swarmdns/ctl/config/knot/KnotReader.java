@@ -1,15 +1,15 @@
 package io.swarmdns.ctl.config.knot;
 
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.OldKey;
-import io.swarmdns.ctl.config.OldServer;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
-import io.swarmdns.ctl.config.SourceFile;
-import io.swarmdns.ctl.config.Updates;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +37,12 @@ public final class KnotReader {
           "storage",
           "template");
 
-  private final Remarks remarks = new Remarks();
-  private final List<Section> items;
+  private final ImportNotes remarks = new ImportNotes();
+  private final List<LegacyConfigSection> items;
   private final Remotes remotes;
   private final Rules rules;
 
-  private KnotReader(SourceFile file) {
+  private KnotReader(LegacyConfigFile file) {
     items = Items.of(file);
     remotes = new Remotes(items, remarks);
     boolean isAutomatic =
@@ -50,47 +50,47 @@ public final class KnotReader {
     rules = new Rules(items, remotes, isAutomatic, remarks);
   }
 
-  public static OldServer read(SourceFile file) {
+  public static LegacyServer read(LegacyConfigFile file) {
     return new KnotReader(file).server();
   }
 
-  private List<Section> all(String word) {
+  private List<LegacyConfigSection> all(String word) {
     return items.stream()
-        .filter(item -> item.word().equals(word) && !item.settings().isEmpty())
+        .filter(item -> item.keyword().equals(word) && !item.settings().isEmpty())
         .toList();
   }
 
-  private OldServer server() {
+  private LegacyServer server() {
     var zones = all("zone").stream().flatMap(zone -> zone(whole(zone)).stream()).toList();
     items.stream()
-        .filter(item -> Set.of("server", "zone", "template").contains(item.word()))
+        .filter(item -> Set.of("server", "zone", "template").contains(item.keyword()))
         .flatMap(item -> item.settings().stream())
-        .filter(setting -> !READ.contains(setting.word()))
-        .forEach(setting -> remarks.addSetting(setting.place(), setting.word()));
-    return new OldServer(OldServer.Program.KNOT, keys(), zones, addresses(), remarks);
+        .filter(setting -> !READ.contains(setting.keyword()))
+        .forEach(setting -> remarks.addIgnoredSetting(setting.place(), setting.keyword()));
+    return new LegacyServer(LegacyServer.Software.KNOT, keys(), zones, addresses(), remarks);
   }
 
-  private List<OldKey> keys() {
-    var keys = new ArrayList<OldKey>();
+  private List<LegacyTsigKey> keys() {
+    var keys = new ArrayList<LegacyTsigKey>();
     for (var key : all("key")) {
-      OldKey.add(
+      LegacyTsigKey.add(
           keys, remarks, key.place(), key.value("id"), key.value("algorithm"), key.value("secret"));
     }
     return keys;
   }
 
-  private List<Peer> addresses() {
+  private List<RemoteServer> addresses() {
     return all("server").stream()
         .flatMap(server -> server.all("listen"))
         .flatMap(line ->
             line.values().stream()
                 .filter(address -> !address.startsWith("/"))
-                .map(address -> Peer.withAt(line.place(), address, 0, "", Optional.empty())))
+                .map(address -> RemoteServer.parseAtSyntax(line.place(), address, 0, "", Optional.empty())))
         .toList();
   }
 
   /// A zone with what its template says and itself does not.
-  private Section whole(Section zone) {
+  private LegacyConfigSection whole(LegacyConfigSection zone) {
     var name = zone.find("template");
     var wanted = name.map(line -> line.value(0)).orElse("default");
     var template =
@@ -98,16 +98,16 @@ public final class KnotReader {
     if (template.isEmpty() && name.isPresent()) {
       throw name.get().place().failure("there is no template with the id " + wanted);
     }
-    var settings = new ArrayList<Setting>();
+    var settings = new ArrayList<LegacyConfigLine>();
     template.stream()
         .flatMap(each -> each.settings().stream())
-        .filter(line -> zone.find(line.word()).isEmpty())
+        .filter(line -> zone.find(line.keyword()).isEmpty())
         .forEach(settings::add);
     settings.addAll(zone.settings());
-    return new Section(zone.place(), zone.word(), settings);
+    return new LegacyConfigSection(zone.place(), zone.keyword(), settings);
   }
 
-  private Optional<OldZone> zone(Section zone) {
+  private Optional<LegacyZone> zone(LegacyConfigSection zone) {
     var obstacle = obstacle(zone);
     if (!obstacle.isEmpty()) {
       remarks.add(zone.place(), obstacle);
@@ -119,21 +119,21 @@ public final class KnotReader {
       return Optional.empty(); // it is said why
     }
     return Optional.of(
-        new OldZone(
+        new LegacyZone(
             zone.place(),
             ZoneNames.kept(zone.value("domain")),
             isSigned ? List.of() : primaries, // only the server itself has the signatures
             zone.value("catalog-role").equals("interpret"),
             isSigned,
             rules.may(zone, "transfer"),
-            primaries.isEmpty() ? Askers.NOBODY : rules.may(zone, "notify"),
-            primaries.isEmpty() ? new UpdateRules(rules, remarks).of(zone) : Updates.NONE,
-            new TreeSet<Peer>(remotes.peers(zone, "notify")),
+            primaries.isEmpty() ? Requesters.NOBODY : rules.may(zone, "notify"),
+            primaries.isEmpty() ? new UpdateRules(rules, remarks).of(zone) : UpdateAcl.NONE,
+            new TreeSet<RemoteServer>(remotes.peers(zone, "notify")),
             false));
   }
 
   /// Why a zone cannot be had; empty: it can.
-  private static String obstacle(Section zone) {
+  private static String obstacle(LegacyConfigSection zone) {
     var modules = zone.all("module").flatMap(line -> line.values().stream()).toList();
     if (zone.value("catalog-role").equals("generate")) {
       return "catalogs that Knot makes are left out; once the zones are the cluster's own:"

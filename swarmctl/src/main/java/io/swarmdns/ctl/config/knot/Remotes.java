@@ -2,11 +2,11 @@ package io.swarmdns.ctl.config.knot;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.Base64;
@@ -15,18 +15,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Other servers, by the names that they have in `remote:` and `remotes:`.
-record Remotes(List<Section> items, Remarks remarks) {
+record Remotes(List<LegacyConfigSection> items, ImportNotes remarks) {
   /// The servers that a line names, such as `master: [one, two]`.
-  List<Peer> peers(Section zone, String word) {
+  List<RemoteServer> peers(LegacyConfigSection zone, String word) {
     return zone.all(word).flatMap(this::named).flatMap(this::peers).toList();
   }
 
   /// The remotes that a line names, alone or in groups.
-  Stream<Section> named(Setting line) {
+  Stream<LegacyConfigSection> named(LegacyConfigLine line) {
     return line.values().stream().flatMap(name -> named(line, name));
   }
 
-  private Stream<Section> named(Setting line, String name) {
+  private Stream<LegacyConfigSection> named(LegacyConfigLine line, String name) {
     var group = find("remotes", name);
     if (group.isPresent()) {
       return group.get().all("remote").flatMap(this::named);
@@ -36,18 +36,18 @@ record Remotes(List<Section> items, Remarks remarks) {
             .orElseThrow(() -> line.place().failure("there is no remote with the id " + name)));
   }
 
-  private Optional<Section> find(String section, String id) {
+  private Optional<LegacyConfigSection> find(String section, String id) {
     return items.stream()
-        .filter(item -> item.word().equals(section) && item.value("id").equals(id))
+        .filter(item -> item.keyword().equals(section) && item.value("id").equals(id))
         .findFirst();
   }
 
-  static String key(Section remote) {
+  static String key(LegacyConfigSection remote) {
     var key = remote.value("key");
     return key.isEmpty() ? "" : ZoneNames.kept(key);
   }
 
-  private Stream<Peer> peers(Section remote) {
+  private Stream<RemoteServer> peers(LegacyConfigSection remote) {
     boolean isByTls = remote.value("tls").equals("on") || remote.value("quic").equals("on");
     var trust = trust(remote);
     if (isByTls && trust.isEmpty()) {
@@ -58,11 +58,11 @@ record Remotes(List<Section> items, Remarks remarks) {
     }
     return addresses(remote)
         .map(address ->
-            Peer.withAt(
+            RemoteServer.parseAtSyntax(
                 remote.place(), address, 0, key(remote), isByTls ? trust : Optional.empty()));
   }
 
-  private static Optional<Trust> trust(Section remote) {
+  private static Optional<Trust> trust(LegacyConfigSection remote) {
     if (remote.value("quic").equals("on")) {
       return Optional.empty();
     }
@@ -82,7 +82,7 @@ record Remotes(List<Section> items, Remarks remarks) {
   }
 
   /// Without paths of local sockets.
-  private static Stream<String> addresses(Section remote) {
+  private static Stream<String> addresses(LegacyConfigSection remote) {
     return remote
         .all("address")
         .flatMap(line -> line.values().stream())
@@ -90,16 +90,16 @@ record Remotes(List<Section> items, Remarks remarks) {
   }
 
   /// Who asks as one of these remotes would.
-  Askers askers(Stream<Section> remotes) {
-    return remotes.map(Remotes::askers).reduce(Askers.NOBODY, Askers::or);
+  Requesters askers(Stream<LegacyConfigSection> remotes) {
+    return remotes.map(Remotes::askers).reduce(Requesters.NOBODY, Requesters::or);
   }
 
-  private static Askers askers(Section remote) {
+  private static Requesters askers(LegacyConfigSection remote) {
     var from =
         addresses(remote)
             .map(address -> AddressSet.network(address.replaceFirst("@.*", "")))
             .reduce(AddressSet.NONE, AddressSet::or);
     var key = key(remote);
-    return key.isEmpty() ? Askers.from(from) : Askers.from(from).and(Askers.withKey(key));
+    return key.isEmpty() ? Requesters.from(from) : Requesters.from(from).and(Requesters.withKey(key));
   }
 }

@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.knot;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,22 +13,22 @@ import java.util.Set;
 /// Who may do what by the rules in `acl:`: of those that a zone names, the first that fits decides.
 ///
 /// @param isAutomatic whether secondaries that are told of changes may transfer without a rule
-record Rules(List<Section> items, Remotes remotes, boolean isAutomatic, Remarks remarks) {
+record Rules(List<LegacyConfigSection> items, Remotes remotes, boolean isAutomatic, ImportNotes remarks) {
   /// Conditions that grants do not have.
   private static final Set<String> UNKNOWN = Set.of("protocol", "cert-key", "cert-hostname");
 
   /// A rule that is about some records alone, and whom it lets change them.
-  record Narrow(Section rule, Askers who) {}
+  record Narrow(LegacyConfigSection rule, Requesters who) {}
 
   /// @param action as Knot calls it: transfer, notify or update
-  Askers may(Section zone, String action) {
+  Requesters may(LegacyConfigSection zone, String action) {
     return may(zone, action, new ArrayList<>());
   }
 
   /// @param narrow gets the rules that are about some records alone
-  Askers may(Section zone, String action, List<Narrow> narrow) {
-    var allowed = action.equals("transfer") ? automatic(zone) : Askers.NOBODY;
-    var undecided = Askers.ANYBODY.minus(allowed);
+  Requesters may(LegacyConfigSection zone, String action, List<Narrow> narrow) {
+    var allowed = action.equals("transfer") ? automatic(zone) : Requesters.NOBODY;
+    var undecided = Requesters.ANYBODY.minus(allowed);
     for (var rule : rules(zone)) {
       boolean isDenial = rule.value("deny").equals("on");
       if (isAbout(rule, action, isDenial)) {
@@ -44,43 +44,43 @@ record Rules(List<Section> items, Remotes remotes, boolean isAutomatic, Remarks 
     return allowed;
   }
 
-  private List<Section> rules(Section zone) {
+  private List<LegacyConfigSection> rules(LegacyConfigSection zone) {
     return zone.all("acl")
         .flatMap(line -> line.values().stream().map(id -> find(line, id)))
         .toList();
   }
 
-  private static boolean isNarrow(Section rule) {
+  private static boolean isNarrow(LegacyConfigSection rule) {
     return rule.find("update-type").isPresent() || rule.find("update-owner").isPresent();
   }
 
-  private Askers automatic(Section zone) {
+  private Requesters automatic(LegacyConfigSection zone) {
     return isAutomatic
         ? remotes.askers(
             zone.all("notify")
                 .flatMap(remotes::named)
                 .filter(remote -> !remote.value("automatic-acl").equals("off")))
-        : Askers.NOBODY;
+        : Requesters.NOBODY;
   }
 
-  private Section find(Setting line, String id) {
+  private LegacyConfigSection find(LegacyConfigLine line, String id) {
     return items.stream()
-        .filter(item -> item.word().equals("acl") && item.value("id").equals(id))
+        .filter(item -> item.keyword().equals("acl") && item.value("id").equals(id))
         .findFirst()
         .orElseThrow(() -> line.place().failure("there is no acl with the id " + id));
   }
 
-  private static boolean isAbout(Section rule, String action, boolean isDenial) {
+  private static boolean isAbout(LegacyConfigSection rule, String action, boolean isDenial) {
     var actions = rule.all("action").flatMap(line -> line.values().stream()).toList();
     return actions.contains(action) || (isDenial && actions.isEmpty());
   }
 
-  private Askers askers(Section rule, boolean isDenial) {
+  private Requesters askers(LegacyConfigSection rule, boolean isDenial) {
     if (UNKNOWN.stream().anyMatch(word -> rule.find(word).isPresent()) && !isDenial) {
       remarks.add(
           rule.place(),
           "rules for a protocol or certificate cannot be said here: they let nobody in");
-      return Askers.NOBODY;
+      return Requesters.NOBODY;
     }
     if (rule.find("remote").isPresent()) {
       return remotes.askers(rule.all("remote").flatMap(remotes::named));
@@ -92,12 +92,12 @@ record Rules(List<Section> items, Remotes remotes, boolean isAutomatic, Remarks 
     var keys =
         rule.all("key")
             .flatMap(line -> line.values().stream())
-            .map(key -> Askers.withKey(ZoneNames.kept(key)))
-            .reduce(Askers::or);
-    return Askers.from(from.orElse(AddressSet.ALL)).and(keys.orElse(Askers.ANYBODY));
+            .map(key -> Requesters.withKey(ZoneNames.kept(key)))
+            .reduce(Requesters::or);
+    return Requesters.from(from.orElse(AddressSet.ALL)).and(keys.orElse(Requesters.ANYBODY));
   }
 
-  private static AddressSet addresses(Setting line, String text) {
+  private static AddressSet addresses(LegacyConfigLine line, String text) {
     try {
       int dash = text.indexOf('-');
       return dash < 0

@@ -1,16 +1,16 @@
 package io.swarmdns.ctl.config.knot;
 
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Updates;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 
 /// Rules for updates, which may be about some records only.
-record UpdateRules(Rules rules, Remarks remarks) {
-  Updates of(Section zone) {
-    var parts = new ArrayList<Updates.Part>();
+record UpdateRules(Rules rules, ImportNotes remarks) {
+  UpdateAcl of(LegacyConfigSection zone) {
+    var parts = new ArrayList<UpdateAcl.RestrictedRule>();
     var rulesForSome = new ArrayList<Rules.Narrow>();
     var whole = rules.may(zone, "update", rulesForSome);
     for (var narrow : rulesForSome) {
@@ -19,14 +19,14 @@ record UpdateRules(Rules rules, Remarks remarks) {
         remarks.add(
             narrow.rule().place(), "updates below a name, and not of it, cannot be said here");
       } else {
-        parts.add(new Updates.Part(narrow.who(), records));
+        parts.add(new UpdateAcl.RestrictedRule(narrow.who(), records));
       }
     }
-    return new Updates(whole, parts);
+    return new UpdateAcl(whole, parts);
   }
 
   /// Nothing where a grant cannot say it.
-  private static Grant records(Section zone, Section rule) {
+  private static Grant records(LegacyConfigSection zone, LegacyConfigSection rule) {
     var grant = Grant.newBuilder();
     rule.all("update-type").forEach(line -> grant.addAllTypes(line.values()));
     if (grant.getTypesCount() == 0) {

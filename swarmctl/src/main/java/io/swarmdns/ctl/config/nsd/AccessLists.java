@@ -1,27 +1,27 @@
 package io.swarmdns.ctl.config.nsd;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
 /// Who is meant by lines such as `provide-xfr: 192.0.2.0/24 transfer`: one must fit, and none that
 /// is `BLOCKED`.
-record AccessLists(Remarks remarks) {
+record AccessLists(ImportNotes remarks) {
   private static final Pattern MASK = Pattern.compile("([0-9.]+)&([0-9.]+)");
   private static final Pattern RANGE = Pattern.compile("([^-]+)-([^-]+)");
 
-  Askers of(Section zone, String word) {
-    var allowed = Askers.NOBODY;
-    var blocked = Askers.NOBODY;
+  Requesters of(LegacyConfigSection zone, String word) {
+    var allowed = Requesters.NOBODY;
+    var blocked = Requesters.NOBODY;
     for (var line : zone.all(word).toList()) {
       boolean isBlocked = line.value(1).equals("BLOCKED");
       if (isBlocked) {
-        blocked = blocked.or(Askers.from(addresses(line)));
+        blocked = blocked.or(Requesters.from(addresses(line)));
       } else if (line.value().contains("@") || line.values().size() > 2) {
         remarks.add(
             line.place(),
@@ -33,17 +33,17 @@ record AccessLists(Remarks remarks) {
     return allowed.minus(blocked);
   }
 
-  private static Askers one(Setting line) {
-    var from = Askers.from(addresses(line));
+  private static Requesters one(LegacyConfigLine line) {
+    var from = Requesters.from(addresses(line));
     if (line.value(1).isEmpty()) {
-      throw line.place().failure(line.word() + ": a key is missing behind the address, or NOKEY");
+      throw line.place().failure(line.keyword() + ": a key is missing behind the address, or NOKEY");
     }
     return line.value(1).equals("NOKEY")
         ? from
-        : from.and(Askers.withKey(ZoneNames.kept(line.value(1))));
+        : from.and(Requesters.withKey(ZoneNames.kept(line.value(1))));
   }
 
-  private static AddressSet addresses(Setting line) {
+  private static AddressSet addresses(LegacyConfigLine line) {
     var text = line.value().replaceFirst("@.*", "");
     try {
       var mask = MASK.matcher(text);

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.nsd;
 
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
-import io.swarmdns.ctl.config.SourceFile;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigFile;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 
 /// Zones that `nsd-control addzone` has made, in lines such as `add example.org pattern`. They are
 /// in a file of their own.
-record AddedZones(SourceFile file, Patterns patterns, Remarks remarks) {
+record AddedZones(LegacyConfigFile file, Patterns patterns, ImportNotes remarks) {
   private static final String USUAL = "/var/lib/nsd/zone.list";
   private static final Pattern LINE = Pattern.compile("add (\\S+) (\\S+)");
 
   /// @param server may say where the file is
-  List<Section> read(Section server) {
-    var place = server.find("zonelistfile").map(Setting::place).orElse(server.place());
+  List<LegacyConfigSection> read(LegacyConfigSection server) {
+    var place = server.find("zonelistfile").map(LegacyConfigLine::place).orElse(server.place());
     var path = server.value("zonelistfile").isEmpty() ? USUAL : server.value("zonelistfile");
     if (patterns.patterns().isEmpty()) {
       return List.of();
@@ -34,8 +34,8 @@ record AddedZones(SourceFile file, Patterns patterns, Remarks remarks) {
     return file.included(place, path, file.directory()).stream().flatMap(this::zones).toList();
   }
 
-  private Stream<Section> zones(SourceFile list) {
-    var zones = new ArrayList<Section>();
+  private Stream<LegacyConfigSection> zones(LegacyConfigFile list) {
+    var zones = new ArrayList<LegacyConfigSection>();
     int number = 0;
     for (var line : list.text().split("\n", -1)) {
       number++;
@@ -43,12 +43,12 @@ record AddedZones(SourceFile file, Patterns patterns, Remarks remarks) {
       if (parts.matches() && patterns.has(parts.group(2))) {
         var place = list.at(number);
         zones.add(
-            new Section(
+            new LegacyConfigSection(
                 place,
                 "zone",
                 List.of(
-                    new Setting(place, "name", List.of(parts.group(1))),
-                    new Setting(place, "include-pattern", List.of(parts.group(2))))));
+                    new LegacyConfigLine(place, "name", List.of(parts.group(1))),
+                    new LegacyConfigLine(place, "include-pattern", List.of(parts.group(2))))));
       }
     }
     return zones.stream();

@@ -1,15 +1,15 @@
 package io.swarmdns.ctl.config.nsd;
 
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.OldKey;
-import io.swarmdns.ctl.config.OldServer;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
-import io.swarmdns.ctl.config.SourceFile;
-import io.swarmdns.ctl.config.Updates;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.ArrayList;
@@ -39,29 +39,29 @@ public final class NsdReader {
           "port",
           "zonelistfile");
 
-  private final Remarks remarks = new Remarks();
+  private final ImportNotes remarks = new ImportNotes();
   private final AccessLists accessLists = new AccessLists(remarks);
-  private final List<Section> sections;
+  private final List<LegacyConfigSection> sections;
   private final Patterns patterns;
-  private final SourceFile file;
+  private final LegacyConfigFile file;
 
-  private NsdReader(SourceFile file) {
+  private NsdReader(LegacyConfigFile file) {
     this.file = file;
     sections = Sections.of(file);
     patterns = new Patterns(all("pattern"));
   }
 
-  public static OldServer read(SourceFile file) {
+  public static LegacyServer read(LegacyConfigFile file) {
     return new NsdReader(file).server();
   }
 
-  private List<Section> all(String word) {
-    return sections.stream().filter(section -> section.word().equals(word)).toList();
+  private List<LegacyConfigSection> all(String word) {
+    return sections.stream().filter(section -> section.keyword().equals(word)).toList();
   }
 
-  private OldServer server() {
+  private LegacyServer server() {
     var settings = all("server").stream().flatMap(each -> each.settings().stream()).toList();
-    var server = new Section(file.at(1), "server", settings);
+    var server = new LegacyConfigSection(file.at(1), "server", settings);
     var added = new AddedZones(file, patterns, remarks).read(server);
     var zones =
         Stream.concat(all("zone").stream(), added.stream())
@@ -69,20 +69,20 @@ public final class NsdReader {
             .flatMap(zone -> zone(zone).stream())
             .toList();
     for (var section : sections) {
-      if (Set.of("server", "zone", "pattern").contains(section.word())) {
+      if (Set.of("server", "zone", "pattern").contains(section.keyword())) {
         section.settings().stream()
-            .filter(setting -> !READ.contains(setting.word()))
-            .forEach(setting -> remarks.addSetting(setting.place(), setting.word()));
+            .filter(setting -> !READ.contains(setting.keyword()))
+            .forEach(setting -> remarks.addIgnoredSetting(setting.place(), setting.keyword()));
       }
     }
-    return new OldServer(OldServer.Program.NSD, keys(), zones, addresses(), remarks);
+    return new LegacyServer(LegacyServer.Software.NSD, keys(), zones, addresses(), remarks);
   }
 
-  private List<OldKey> keys() {
-    var keys = new ArrayList<OldKey>();
+  private List<LegacyTsigKey> keys() {
+    var keys = new ArrayList<LegacyTsigKey>();
     for (var key : all("key")) {
       var algorithm = key.value("algorithm");
-      OldKey.add(
+      LegacyTsigKey.add(
           keys,
           remarks,
           key.place(),
@@ -93,18 +93,18 @@ public final class NsdReader {
     return keys;
   }
 
-  private List<Peer> addresses() {
+  private List<RemoteServer> addresses() {
     var settings = all("server").stream().flatMap(section -> section.settings().stream()).toList();
     int usual =
         settings.stream()
-            .filter(setting -> setting.word().equals("port"))
-            .mapToInt(setting -> Peer.port(setting.place(), setting.value()))
+            .filter(setting -> setting.keyword().equals("port"))
+            .mapToInt(setting -> RemoteServer.port(setting.place(), setting.value()))
             .max()
             .orElse(0);
     return settings.stream()
-        .filter(setting -> Set.of("ip-address", "interface").contains(setting.word()))
+        .filter(setting -> Set.of("ip-address", "interface").contains(setting.keyword()))
         .filter(setting -> setting.value().matches("[0-9a-fA-F:.]+(@\\d+)?"))
-        .map(setting -> Peer.withAt(setting.place(), setting.value(), usual, "", Optional.empty()))
+        .map(setting -> RemoteServer.parseAtSyntax(setting.place(), setting.value(), usual, "", Optional.empty()))
         .toList();
   }
 
@@ -112,17 +112,17 @@ public final class NsdReader {
     return text.isEmpty() || text.equals("NOKEY") ? "" : ZoneNames.kept(text);
   }
 
-  private static Peer told(Setting line) {
-    return Peer.withAt(line.place(), line.value(), 0, key(line.value(1)), Optional.empty());
+  private static RemoteServer told(LegacyConfigLine line) {
+    return RemoteServer.parseAtSyntax(line.place(), line.value(), 0, key(line.value(1)), Optional.empty());
   }
 
-  private Optional<OldZone> zone(Section zone) {
+  private Optional<LegacyZone> zone(LegacyConfigSection zone) {
     var name = zone.value("name");
     if (name.isEmpty()) {
       throw zone.place().failure("this zone has no name:");
     }
     if (zone.find("allow-query").isPresent()
-        && !Askers.ANYBODY.isWithin(accessLists.of(zone, "allow-query"))) {
+        && !Requesters.ANYBODY.isWithin(accessLists.of(zone, "allow-query"))) {
       remarks.add(
           zone.place(),
           "zones that not everybody may ask for (allow-query) are left out: nodes answer everybody");
@@ -133,20 +133,20 @@ public final class NsdReader {
       return Optional.empty(); // it is said why
     }
     return Optional.of(
-        new OldZone(
+        new LegacyZone(
             zone.place(),
             ZoneNames.kept(name),
             primaries,
             zone.value("catalog").equals("consumer"),
             false,
             accessLists.of(zone, "provide-xfr"),
-            primaries.isEmpty() ? Askers.NOBODY : accessLists.of(zone, "allow-notify"),
-            Updates.NONE,
+            primaries.isEmpty() ? Requesters.NOBODY : accessLists.of(zone, "allow-notify"),
+            UpdateAcl.NONE,
             zone.all("notify").map(NsdReader::told).collect(Collectors.toCollection(TreeSet::new)),
             false));
   }
 
-  private Optional<Peer> primary(Setting line) {
+  private Optional<RemoteServer> primary(LegacyConfigLine line) {
     int at = TRANSFER_KINDS.contains(line.value()) ? 1 : 0;
     var tls = line.value(at + 2);
     var trust = tls.isEmpty() ? Optional.<Trust>empty() : trust(tls);
@@ -155,7 +155,7 @@ public final class NsdReader {
       return Optional.empty();
     }
     return Optional.of(
-        Peer.withAt(line.place(), line.value(at), 0, key(line.value(at + 1)), trust));
+        RemoteServer.parseAtSyntax(line.place(), line.value(at), 0, key(line.value(at + 1)), trust));
   }
 
   private Optional<Trust> trust(String name) {

@@ -1,28 +1,28 @@
 package io.swarmdns.ctl.config.nsd;
 
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Lines that zones share: `include-pattern` has them at its place.
-record Patterns(List<Section> patterns) {
+record Patterns(List<LegacyConfigSection> patterns) {
   private static final int DEPTH_MAX = 20;
 
   /// A zone with all lines that hold for it.
-  Section applied(Section zone) {
-    return new Section(zone.place(), zone.word(), lines(zone, 0));
+  LegacyConfigSection applied(LegacyConfigSection zone) {
+    return new LegacyConfigSection(zone.place(), zone.keyword(), lines(zone, 0));
   }
 
-  private List<Setting> lines(Section section, int depth) {
+  private List<LegacyConfigLine> lines(LegacyConfigSection section, int depth) {
     if (depth > DEPTH_MAX) {
       throw section.place().failure("patterns that include each other in a circle");
     }
-    var lines = new ArrayList<Setting>();
+    var lines = new ArrayList<LegacyConfigLine>();
     for (var line : section.settings()) {
-      if (line.word().equals("include-pattern")) {
+      if (line.keyword().equals("include-pattern")) {
         lines(named(line), depth + 1).stream()
-            .filter(each -> !each.word().equals("name"))
+            .filter(each -> !each.keyword().equals("name"))
             .forEach(lines::add);
       } else {
         lines.add(line);
@@ -35,7 +35,7 @@ record Patterns(List<Section> patterns) {
     return patterns.stream().anyMatch(pattern -> pattern.value("name").equals(name));
   }
 
-  private Section named(Setting line) {
+  private LegacyConfigSection named(LegacyConfigLine line) {
     return patterns.stream()
         .filter(pattern -> pattern.value("name").equals(line.value()))
         .findFirst()

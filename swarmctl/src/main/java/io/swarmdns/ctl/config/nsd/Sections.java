@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.nsd;
 
-import io.swarmdns.ctl.config.Place;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
-import io.swarmdns.ctl.config.SourceFile;
+import io.swarmdns.ctl.config.ConfigLocation;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,17 +19,17 @@ final class Sections {
   private static final Set<String> SECTIONS =
       Set.of("server", "key", "pattern", "zone", "remote-control", "tls-auth", "dnstap", "verify");
 
-  private final List<Section> found = new ArrayList<>();
+  private final List<LegacyConfigSection> found = new ArrayList<>();
 
   private Sections() {}
 
-  static List<Section> of(SourceFile file) {
+  static List<LegacyConfigSection> of(LegacyConfigFile file) {
     var reader = new Sections();
     reader.read(file);
     return reader.found;
   }
 
-  private void read(SourceFile file) {
+  private void read(LegacyConfigFile file) {
     int line = 1;
     var tokens = TOKEN.matcher(file.text());
     while (tokens.find()) {
@@ -46,34 +46,34 @@ final class Sections {
     }
   }
 
-  private void token(SourceFile file, Place place, String text) {
+  private void token(LegacyConfigFile file, ConfigLocation place, String text) {
     if (!WORD.matcher(text).matches()) {
       value(file, place, text);
       return;
     }
     var word = text.substring(0, text.length() - 1).toLowerCase(Locale.ROOT);
     if (SECTIONS.contains(word)) {
-      found.add(new Section(place, word, new ArrayList<>()));
+      found.add(new LegacyConfigSection(place, word, new ArrayList<>()));
     } else if (found.isEmpty() && !word.equals("include")) {
       throw place.failure("'" + text + "' stands in no section such as server: or zone:");
     } else {
-      last(place).settings().add(new Setting(place, word, new ArrayList<>()));
+      last(place).settings().add(new LegacyConfigLine(place, word, new ArrayList<>()));
     }
   }
 
-  private Section last(Place place) {
+  private LegacyConfigSection last(ConfigLocation place) {
     if (found.isEmpty()) {
-      found.add(new Section(place, "", new ArrayList<>()));
+      found.add(new LegacyConfigSection(place, "", new ArrayList<>()));
     }
     return found.getLast();
   }
 
-  private void value(SourceFile file, Place place, String text) {
+  private void value(LegacyConfigFile file, ConfigLocation place, String text) {
     var settings = last(place).settings();
     if (settings.isEmpty()) {
       throw place.failure("'" + text + "' stands behind no word such as name:");
     }
-    if (settings.getLast().word().equals("include")) {
+    if (settings.getLast().keyword().equals("include")) {
       settings.removeLast();
       file.included(place, text, file.directory()).forEach(this::read);
     } else {

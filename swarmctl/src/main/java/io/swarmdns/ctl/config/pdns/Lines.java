@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.config.pdns;
 
-import io.swarmdns.ctl.config.OldKey;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
-import io.swarmdns.ctl.config.SourceFile;
+import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigFile;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 ///
 /// @param settings of the server
 /// @param zones with what `pdnsutil show-zone` prints, and metadata by their names
-record Lines(Section settings, List<OldKey> keys, List<Section> zones, Remarks remarks) {
+record Lines(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<LegacyConfigSection> zones, ImportNotes remarks) {
   static final String KIND = "kind";
   static final String PRIMARIES = "primaries";
   static final String SIGNED = "signed";
@@ -31,14 +31,14 @@ record Lines(Section settings, List<OldKey> keys, List<Section> zones, Remarks r
   private static final Pattern PRIMARIES_LINE = Pattern.compile("(?:Primar|Master)\\w*: (.*)");
   private static final Pattern METADATA = Pattern.compile("\\t([A-Z][A-Z0-9-]+)\\t(.*)");
 
-  static Lines of(SourceFile file) {
-    var settings = new Section(file.at(1), "", new ArrayList<>());
-    var lines = new Lines(settings, new ArrayList<>(), new ArrayList<>(), new Remarks());
+  static Lines of(LegacyConfigFile file) {
+    var settings = new LegacyConfigSection(file.at(1), "", new ArrayList<>());
+    var lines = new Lines(settings, new ArrayList<>(), new ArrayList<>(), new ImportNotes());
     lines.read(file);
     return lines;
   }
 
-  private void read(SourceFile file) {
+  private void read(LegacyConfigFile file) {
     int number = 0;
     for (var text : file.text().split("\n", -1)) {
       number++;
@@ -48,21 +48,21 @@ record Lines(Section settings, List<OldKey> keys, List<Section> zones, Remarks r
     }
   }
 
-  private void read(SourceFile file, int number, String text) {
+  private void read(LegacyConfigFile file, int number, String text) {
     var place = file.at(number);
     var setting = SETTING.matcher(text);
     var key = KEY.matcher(text);
     var zone = ZONE.matcher(text);
     if (zone.matches()) {
-      zones.add(new Section(place, zone.group(1), new ArrayList<>()));
+      zones.add(new LegacyConfigSection(place, zone.group(1), new ArrayList<>()));
     } else if (key.matches()) {
-      OldKey.add(keys, remarks, place, key.group(1), key.group(2), key.group(3));
+      LegacyTsigKey.add(keys, remarks, place, key.group(1), key.group(2), key.group(3));
     } else if (!zones.isEmpty() && !setting.matches()) {
-      ofZone(new Setting(place, "", List.of(text)), text);
+      ofZone(new LegacyConfigLine(place, "", List.of(text)), text);
     } else if (setting.matches()) {
       var values = setting.group(2).replaceFirst("\\s#.*", "").strip();
       var word = setting.group(1);
-      settings.settings().add(new Setting(place, word, List.of(values.split("[,\\s]+"))));
+      settings.settings().add(new LegacyConfigLine(place, word, List.of(values.split("[,\\s]+"))));
       if (word.equals("include-dir") && !values.isEmpty()) {
         include(file, settings.settings().getLast());
       }
@@ -71,7 +71,7 @@ record Lines(Section settings, List<OldKey> keys, List<Section> zones, Remarks r
     }
   }
 
-  private void include(SourceFile file, Setting line) {
+  private void include(LegacyConfigFile file, LegacyConfigLine line) {
     if (Files.isDirectory(file.directory().resolve(line.value()))) {
       file.included(line.place(), line.value() + File.separator + "*.conf", file.directory())
           .forEach(this::read);
@@ -83,7 +83,7 @@ record Lines(Section settings, List<OldKey> keys, List<Section> zones, Remarks r
   }
 
   /// What is not known is for people.
-  private void ofZone(Setting line, String text) {
+  private void ofZone(LegacyConfigLine line, String text) {
     var kind = KIND_LINE.matcher(text);
     var primaries = PRIMARIES_LINE.matcher(text);
     var metadata = METADATA.matcher(text);
@@ -100,10 +100,10 @@ record Lines(Section settings, List<OldKey> keys, List<Section> zones, Remarks r
     }
   }
 
-  private void add(Setting line, String word, String values) {
+  private void add(LegacyConfigLine line, String word, String values) {
     zones
         .getLast()
         .settings()
-        .add(new Setting(line.place(), word, List.of(values.strip().split("[,\\s]+"))));
+        .add(new LegacyConfigLine(line.place(), word, List.of(values.strip().split("[,\\s]+"))));
   }
 }

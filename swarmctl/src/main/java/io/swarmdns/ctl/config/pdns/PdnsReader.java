@@ -1,14 +1,14 @@
 package io.swarmdns.ctl.config.pdns;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.OldServer;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Section;
-import io.swarmdns.ctl.config.Setting;
-import io.swarmdns.ctl.config.SourceFile;
-import io.swarmdns.ctl.config.Updates;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.LegacyConfigSection;
+import io.swarmdns.ctl.config.LegacyConfigLine;
+import io.swarmdns.ctl.config.LegacyConfigFile;
+import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.util.List;
 import java.util.Optional;
@@ -36,18 +36,18 @@ public final class PdnsReader {
           "slave");
 
   private final Lines lines;
-  private final Section settings;
+  private final LegacyConfigSection settings;
 
-  private PdnsReader(SourceFile file) {
+  private PdnsReader(LegacyConfigFile file) {
     lines = Lines.of(file);
     settings = lines.settings();
   }
 
-  public static OldServer read(SourceFile file) {
+  public static LegacyServer read(LegacyConfigFile file) {
     return new PdnsReader(file).server();
   }
 
-  private OldServer server() {
+  private LegacyServer server() {
     if (lines.zones().isEmpty()) {
       throw settings
           .place()
@@ -57,35 +57,35 @@ public final class PdnsReader {
     }
     var zones = lines.zones().stream().flatMap(zone -> zone(zone).stream()).toList();
     settings.settings().stream()
-        .filter(setting -> !READ.contains(setting.word()))
-        .forEach(setting -> lines.remarks().addSetting(setting.place(), setting.word()));
+        .filter(setting -> !READ.contains(setting.keyword()))
+        .forEach(setting -> lines.remarks().addIgnoredSetting(setting.place(), setting.keyword()));
     int port =
-        settings.find("local-port").map(line -> Peer.port(line.place(), line.value())).orElse(0);
+        settings.find("local-port").map(line -> RemoteServer.port(line.place(), line.value())).orElse(0);
     var addresses = peers(settings, "local-address", port, "").toList();
-    return new OldServer(OldServer.Program.PDNS, lines.keys(), zones, addresses, lines.remarks());
+    return new LegacyServer(LegacyServer.Software.PDNS, lines.keys(), zones, addresses, lines.remarks());
   }
 
-  private static Stream<String> words(Section section, String word) {
+  private static Stream<String> words(LegacyConfigSection section, String word) {
     return section.all(word).flatMap(line -> line.values().stream()).filter(v -> !v.isEmpty());
   }
 
-  private static Stream<Peer> peers(Section section, String word, int usualPort, String key) {
+  private static Stream<RemoteServer> peers(LegacyConfigSection section, String word, int usualPort, String key) {
     return section
         .all(word)
         .flatMap(line ->
             line.values().stream()
                 .filter(text -> !text.isEmpty())
-                .map(text -> Peer.parse(line.place(), text, usualPort, key)));
+                .map(text -> RemoteServer.parse(line.place(), text, usualPort, key)));
   }
 
   private boolean is(String... words) {
     return Stream.of(words).anyMatch(word -> settings.value(word).equals("yes"));
   }
 
-  private Optional<OldZone> zone(Section zone) {
+  private Optional<LegacyZone> zone(LegacyConfigSection zone) {
     var kind = zone.value(Lines.KIND);
     if (kind.isEmpty()) {
-      throw zone.place().failure("what pdnsutil show-zone " + zone.word() + " prints is missing");
+      throw zone.place().failure("what pdnsutil show-zone " + zone.keyword() + " prints is missing");
     }
     if (kind.equals("producer")) {
       lines
@@ -100,25 +100,25 @@ public final class PdnsReader {
     // Only PowerDNS itself has the signatures that it makes.
     var primaries =
         zone.value(Lines.SIGNED).equals(Lines.HERE)
-            ? List.<Peer>of()
+            ? List.<RemoteServer>of()
             : peers(zone, Lines.PRIMARIES, 0, key).toList();
     boolean tells = Set.of("master", "primary").contains(kind) && is("master", "primary");
     return Optional.of(
-        new OldZone(
+        new LegacyZone(
             zone.place(),
-            ZoneNames.kept(zone.word()),
+            ZoneNames.kept(zone.keyword()),
             primaries,
             kind.equals("consumer"),
             zone.find(Lines.SIGNED).isPresent(),
             mayTransfer(zone),
-            Askers.NOBODY,
-            primaries.isEmpty() ? Updates.whole(mayUpdate(zone)) : Updates.NONE,
+            Requesters.NOBODY,
+            primaries.isEmpty() ? UpdateAcl.unrestricted(mayUpdate(zone)) : UpdateAcl.NONE,
             tells ? told(zone) : Set.of(),
             tells && settings.find("only-notify").isEmpty()));
   }
 
   /// PowerDNS signs what it tells with the first key that lets somebody transfer the zone.
-  private Set<Peer> told(Section zone) {
+  private Set<RemoteServer> told(LegacyConfigSection zone) {
     var key = words(zone, "tsig-allow-axfr").map(ZoneNames::kept).findFirst().orElse("");
     return Stream.of(settings, zone)
         .flatMap(section -> peers(section, "also-notify", 0, key))
@@ -126,34 +126,34 @@ public final class PdnsReader {
   }
 
   /// By address, or signed with a key of the zone.
-  private Askers mayTransfer(Section zone) {
+  private Requesters mayTransfer(LegacyConfigSection zone) {
     if (is("disable-axfr")) {
-      return Askers.NOBODY;
+      return Requesters.NOBODY;
     }
-    var byAddress = Askers.from(addresses("allow-axfr-ips", zone, "allow-axfr-from"));
-    return signed(zone, "tsig-allow-axfr").reduce(byAddress, Askers::or);
+    var byAddress = Requesters.from(addresses("allow-axfr-ips", zone, "allow-axfr-from"));
+    return signed(zone, "tsig-allow-axfr").reduce(byAddress, Requesters::or);
   }
 
   /// By address, and signed where the zone has a key for that.
-  private Askers mayUpdate(Section zone) {
+  private Requesters mayUpdate(LegacyConfigSection zone) {
     return is("dnsupdate")
-        ? Askers.from(addresses("allow-dnsupdate-from", zone, "allow-dnsupdate-from"))
-            .and(signed(zone, "tsig-allow-dnsupdate").reduce(Askers::or).orElse(Askers.ANYBODY))
-        : Askers.NOBODY;
+        ? Requesters.from(addresses("allow-dnsupdate-from", zone, "allow-dnsupdate-from"))
+            .and(signed(zone, "tsig-allow-dnsupdate").reduce(Requesters::or).orElse(Requesters.ANYBODY))
+        : Requesters.NOBODY;
   }
 
-  private static Stream<Askers> signed(Section zone, String word) {
-    return words(zone, word).map(key -> Askers.withKey(ZoneNames.kept(key)));
+  private static Stream<Requesters> signed(LegacyConfigSection zone, String word) {
+    return words(zone, word).map(key -> Requesters.withKey(ZoneNames.kept(key)));
   }
 
   /// Those of the server and those of the zone.
-  private AddressSet addresses(String setting, Section zone, String metadata) {
+  private AddressSet addresses(String setting, LegacyConfigSection zone, String metadata) {
     return Stream.concat(settings.all(setting), zone.all(metadata))
         .flatMap(line -> line.values().stream().map(text -> network(line, text)))
         .reduce(AddressSet.NONE, AddressSet::or);
   }
 
-  private AddressSet network(Setting line, String text) {
+  private AddressSet network(LegacyConfigLine line, String text) {
     if (text.isEmpty()) {
       return AddressSet.NONE;
     }

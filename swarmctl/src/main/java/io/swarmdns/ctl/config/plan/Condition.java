@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +20,7 @@ record Condition(List<String> keys, List<String> networks) implements Comparable
   /// be refused by a list, and not by a grant.
   ///
   /// @param nodes of the swarm, who need no grants
-  static List<Condition> of(Askers askers, AddressSet nodes) {
+  static List<Condition> of(Requesters askers, AddressSet nodes) {
     var unsigned = unsigned(askers);
     var conditions = new ArrayList<Condition>();
     add(conditions, List.of(), unsigned, nodes);
@@ -32,12 +32,12 @@ record Condition(List<String> keys, List<String> networks) implements Comparable
             keys.computeIfAbsent(from.toString(), _ -> new ArrayList<>()).add(key);
           }
         });
-    keys.values().forEach(same -> add(conditions, same, askers.with(same.getFirst()), nodes));
+    keys.values().forEach(same -> add(conditions, same, askers.addressesFor(same.getFirst()), nodes));
     return conditions;
   }
 
   /// Where nobody is refused for his key.
-  static AddressSet unsigned(Askers askers) {
+  static AddressSet unsigned(Requesters askers) {
     return askers.byKey().values().stream().reduce(askers.others(), AddressSet::and);
   }
 
@@ -71,9 +71,9 @@ record Condition(List<String> keys, List<String> networks) implements Comparable
     return networks.stream().map(AddressSet::network).reduce(AddressSet.NONE, AddressSet::or);
   }
 
-  Askers askers() {
-    var signing = keys.stream().map(Askers::withKey).reduce(Askers::or).orElse(Askers.ANYBODY);
-    return networks.isEmpty() ? signing : signing.and(Askers.from(set(networks)));
+  Requesters askers() {
+    var signing = keys.stream().map(Requesters::withKey).reduce(Requesters::or).orElse(Requesters.ANYBODY);
+    return networks.isEmpty() ? signing : signing.and(Requesters.from(set(networks)));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
 /// @param nodes of the swarm, who need no grants
 /// @param notes is told of zones whose rights cannot be had in full, and why
 record GrantPlan(
-    Verb verb, Map<String, Askers> wanted, Set<String> others, AddressSet nodes, Notes notes) {
+    Verb verb, Map<String, Requesters> wanted, Set<String> others, AddressSet nodes, Notes notes) {
   /// Takes what people should know.
   interface Notes {
     void add(String zone, String why);
@@ -44,7 +44,7 @@ record GrantPlan(
     return missing;
   }
 
-  private Map<Condition, List<String>> byCondition(Map<String, Askers> askers) {
+  private Map<Condition, List<String>> byCondition(Map<String, Requesters> askers) {
     var zones = new TreeMap<Condition, List<String>>();
     askers.forEach((zone, who) -> {
       if (!Condition.unsigned(who).equals(who.others())) {

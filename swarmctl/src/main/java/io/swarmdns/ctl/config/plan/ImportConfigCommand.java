@@ -4,8 +4,8 @@ import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Place;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.util.List;
@@ -97,9 +97,9 @@ public final class ImportConfigCommand extends SwarmCommand {
     return code;
   }
 
-  private Optional<Peer> address() {
+  private Optional<RemoteServer> address() {
     return from.isEmpty()
         ? Optional.empty()
-        : Optional.of(Peer.parse(new Place("--from", 0), from, 0, ""));
+        : Optional.of(RemoteServer.parse(new ConfigLocation("--from", 0), from, 0, ""));
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.config.OldServer.Program;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.LegacyServer.Software;
+import io.swarmdns.ctl.config.ImportNotes;
 import java.util.List;
 import java.util.Map;
 
@@ -12,9 +12,9 @@ import java.util.Map;
 /// @param arriving zones that the steps let come from elsewhere
 /// @param late zones that were to come before and have not, with the reason
 record ImportPlan(
-    Program program,
+    Software program,
     List<Step> steps,
-    Remarks remarks,
+    ImportNotes remarks,
     OldServerLines atOldServer,
     List<String> closed,
     List<String> arriving,

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.config.OldKey;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.LegacyTsigKey;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.proto.PutKeysReply.Outcome;
 import io.swarmdns.proto.PutKeysRequest;
 import java.util.HashSet;
@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Keys that the swarm shall share, too.
-record KeyPlan(CommandSession session, Set<String> there, Remarks remarks) {
+record KeyPlan(CommandSession session, Set<String> there, ImportNotes remarks) {
   /// One step, or none where all are there.
-  List<Step> steps(List<OldKey> keys) {
+  List<Step> steps(List<LegacyTsigKey> keys) {
     var missing = keys.stream().filter(key -> !there.contains(name(key))).toList();
     if (missing.isEmpty()) {
       return List.of();
@@ -30,17 +30,17 @@ record KeyPlan(CommandSession session, Set<String> there, Remarks remarks) {
                     .collect(Collectors.joining("; "))));
   }
 
-  static String name(OldKey key) {
+  static String name(LegacyTsigKey key) {
     return key.key().getName().toLowerCase(Locale.ROOT);
   }
 
-  private static PutKeysRequest request(List<OldKey> keys) {
-    return PutKeysRequest.newBuilder().addAllKeys(keys.stream().map(OldKey::key).toList()).build();
+  private static PutKeysRequest request(List<LegacyTsigKey> keys) {
+    return PutKeysRequest.newBuilder().addAllKeys(keys.stream().map(LegacyTsigKey::key).toList()).build();
   }
 
   /// The names of keys that are others here: who has one of the two must not get what the other
   /// may. To put what is there changes nothing, and a secret need not be shown to anybody for that.
-  Set<String> different(List<OldKey> all) throws InterruptedException {
+  Set<String> different(List<LegacyTsigKey> all) throws InterruptedException {
     var keys = all.stream().filter(key -> there.contains(name(key))).toList();
     if (keys.isEmpty()) {
       return Set.of();

@@ -1,26 +1,26 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.OldServer.Program;
-import io.swarmdns.ctl.config.OldZone;
+import io.swarmdns.ctl.config.LegacyServer.Software;
+import io.swarmdns.ctl.config.LegacyZone;
 import java.util.Optional;
 
 /// Whether nodes can have zones from the old server as it is configured now.
 ///
 /// @param nodes where they ask from
 /// @param key that people want them to sign with; empty: not said
-record OldAccess(Program program, AddressSet nodes, String key) {
+record OldAccess(Software program, AddressSet nodes, String key) {
   /// The key that a zone is asked for with, out of those that the old server takes from all nodes;
   /// an empty one is none. Nothing where it refuses them.
-  Optional<String> keyFor(OldZone zone) {
+  Optional<String> keyFor(LegacyZone zone) {
     var may = zone.mayTransfer();
     if (!key.isEmpty()) {
-      return Optional.of(key).filter(wanted -> letsIn(may.with(wanted)));
+      return Optional.of(key).filter(wanted -> letsIn(may.addressesFor(wanted)));
     }
     var unsigned = Optional.of("").filter(_ -> letsIn(may.others()));
-    var signed = may.byKey().keySet().stream().filter(each -> letsIn(may.with(each))).findFirst();
+    var signed = may.byKey().keySet().stream().filter(each -> letsIn(may.addressesFor(each))).findFirst();
     // To Knot and NSD, a rule without a key is for nobody who signs.
-    boolean isForUnsigned = program == Program.KNOT || program == Program.NSD;
+    boolean isForUnsigned = program == Software.KNOT || program == Software.NSD;
     return isForUnsigned ? unsigned.or(() -> signed) : signed.or(() -> unsigned);
   }
 
@@ -29,7 +29,7 @@ record OldAccess(Program program, AddressSet nodes, String key) {
   }
 
   /// Whether any of them is told of changes.
-  boolean isTold(OldZone zone) {
-    return zone.told().stream().anyMatch(peer -> peer.host().isWithin(nodes));
+  boolean isTold(LegacyZone zone) {
+    return zone.notifyTargets().stream().anyMatch(peer -> peer.host().isWithin(nodes));
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.config.OldServer.Program;
+import io.swarmdns.ctl.config.LegacyServer.Software;
 import io.swarmdns.ctl.peer.NodeAddress;
 import java.util.List;
 import java.util.function.Function;
@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /// What to add at the old server, so that nodes may transfer zones and hear of changes.
 ///
 /// @param key that they sign with; empty: none
-record OldServerLines(Program program, List<NodeAddress> nodes, String key) {
+record OldServerLines(Software program, List<NodeAddress> nodes, String key) {
   OldServerLines {
     key = key.replaceFirst("\\.$", ""); // NSD knows no other form
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.config.OldServer;
-import io.swarmdns.ctl.config.SourceFile;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.bind.BindReader;
 import io.swarmdns.ctl.config.knot.KnotReader;
 import io.swarmdns.ctl.config.nsd.NsdReader;
@@ -21,10 +21,10 @@ final class OldServers {
   private OldServers() {}
 
   /// @param view of BIND; empty: not said
-  static OldServer read(String path, String view) {
-    var file = SourceFile.read(path);
+  static LegacyServer read(String path, String view) {
+    var file = LegacyConfigFile.read(path);
     var program = program(file);
-    if (!view.isEmpty() && program != OldServer.Program.BIND) {
+    if (!view.isEmpty() && program != LegacyServer.Software.BIND) {
       throw Failure.usage("--view is for BIND, and " + file.name() + " is of " + program.title());
     }
     return switch (program) {
@@ -35,25 +35,25 @@ final class OldServers {
     };
   }
 
-  private static OldServer.Program program(SourceFile file) {
+  private static LegacyServer.Software program(LegacyConfigFile file) {
     var text = COMMENTS.matcher(file.text()).replaceAll("");
     var first = text.lines().filter(line -> !line.isBlank()).findFirst().orElse("");
     if (first.isEmpty()) {
       throw Failure.usage(file.name() + " says nothing: it has only comments, or is empty");
     }
     if (SETTING.matcher(first).matches() || SHOWN_ZONE.matcher(text).find()) {
-      return OldServer.Program.PDNS;
+      return LegacyServer.Software.PDNS;
     }
-    return SECTION.matcher(first).matches() ? sections(file, text) : OldServer.Program.BIND;
+    return SECTION.matcher(first).matches() ? sections(file, text) : LegacyServer.Software.BIND;
   }
 
   /// Knot and NSD both have sections. Where nothing tells them apart, the file's name does.
-  private static OldServer.Program sections(SourceFile file, String text) {
+  private static LegacyServer.Software sections(LegacyConfigFile file, String text) {
     if (ITEM.matcher(text).find() || file.name().contains("knot")) {
-      return OldServer.Program.KNOT;
+      return LegacyServer.Software.KNOT;
     }
     if (OF_NSD.matcher(text).find() || file.name().contains("nsd")) {
-      return OldServer.Program.NSD;
+      return LegacyServer.Software.NSD;
     }
     throw Failure.usage(file.name() + " can be of Knot DNS or NSD: name it knot.conf or nsd.conf");
   }

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.config.Place;
+import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.output.Json;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Values;
@@ -29,18 +29,18 @@ record PlanReport(CommandSession session, String file, ImportPlan plan) {
           "Not here yet: " + Names.list(plan.late().keySet()) + ", because:",
           plan.late().values().stream().distinct().limit(PLACES_MAX).toList());
     }
-    if (!remarks.sentences().isEmpty()) {
+    if (!remarks.messages().isEmpty()) {
       section("Left out, or different here:", List.of());
       remarks
-          .sentences()
+          .messages()
           .forEach((text, places) -> {
             say("  " + text);
             say("      " + Values.few(places));
           });
     }
-    if (!remarks.settings().isEmpty()) {
+    if (!remarks.ignoredSettings().isEmpty()) {
       section("About the server, not its zones (for nodes there is docs/configure.md):", List.of());
-      say("  " + settings(remarks.settings()));
+      say("  " + settings(remarks.ignoredSettings()));
     }
     if (!plan.closed().isEmpty()) {
       section(
@@ -69,7 +69,7 @@ record PlanReport(CommandSession session, String file, ImportPlan plan) {
     lines.forEach(line -> say("  " + line));
   }
 
-  private static String settings(Map<String, SortedSet<Place>> settings) {
+  private static String settings(Map<String, SortedSet<ConfigLocation>> settings) {
     return settings.entrySet().stream()
         .map(each -> each.getKey() + " (" + Values.few(each.getValue()) + ")")
         .collect(Collectors.joining(", "));
@@ -84,8 +84,8 @@ record PlanReport(CommandSession session, String file, ImportPlan plan) {
     }
     var json = session.json().object().field("program", plan.program().title());
     json.field("steps", plan.steps().stream().map(Step::text).toList());
-    write(json, "left_out", plan.remarks().sentences());
-    write(json, "settings", plan.remarks().settings());
+    write(json, "left_out", plan.remarks().messages());
+    write(json, "settings", plan.remarks().ignoredSettings());
     json.field("closed_zones", plan.closed())
         .field("at_old_server", plan.closed().isEmpty() ? null : plan.atOldServer().text())
         .field("problems", problems)
@@ -93,12 +93,12 @@ record PlanReport(CommandSession session, String file, ImportPlan plan) {
         .end();
   }
 
-  private static void write(Json json, String key, Map<String, SortedSet<Place>> remarks) {
+  private static void write(Json json, String key, Map<String, SortedSet<ConfigLocation>> remarks) {
     json.array(key);
     remarks.forEach((text, places) ->
         json.object()
             .field("text", text)
-            .field("places", places.stream().map(Place::toString).toList())
+            .field("places", places.stream().map(ConfigLocation::toString).toList())
             .endObject());
     json.endArray();
   }

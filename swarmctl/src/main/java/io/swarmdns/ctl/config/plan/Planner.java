@@ -2,10 +2,10 @@ package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.OldServer;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.SecondarySetting;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Set;
 ///
 /// @param from the old server's address; not there: what its configuration says
 /// @param key that nodes are to sign with; empty: one that the old server takes
-record Planner(CommandSession session, OldServer server, SwarmNow now, Optional<Peer> from, String key) {
+record Planner(CommandSession session, LegacyServer server, SwarmNow now, Optional<RemoteServer> from, String key) {
   private static final AddressSet LOOPBACK =
       AddressSet.network("127.0.0.0/8").or(AddressSet.network("::1"));
 
@@ -39,7 +39,7 @@ record Planner(CommandSession session, OldServer server, SwarmNow now, Optional<
     steps.addAll(arriving);
     steps.addAll(new RightsPlan(zones, now, remarks).steps());
     new SecondaryPlan(now, remarks).missing(zones).forEach(each -> steps.add(step(each)));
-    zones.stream().filter(OldZone::isSigned).forEach(zone -> noteSignatures(zone, remarks));
+    zones.stream().filter(LegacyZone::isSigned).forEach(zone -> noteSignatures(zone, remarks));
     return new ImportPlan(
         server.program(),
         steps,
@@ -53,35 +53,35 @@ record Planner(CommandSession session, OldServer server, SwarmNow now, Optional<
   /// Without what needs keys that nobody has, and what comes from here.
   ///
   /// @param different names of keys that are others here
-  private List<OldZone> zones(Set<String> different) {
+  private List<LegacyZone> zones(Set<String> different) {
     var known = new HashSet<>(now.keys());
     server.keys().forEach(each -> known.add(KeyPlan.name(each)));
     known.removeAll(different);
-    var zones = new ArrayList<OldZone>();
+    var zones = new ArrayList<LegacyZone>();
     for (var zone : server.zones()) {
       zone.keys().filter(name -> !known.contains(name)).forEach(name -> note(zone, name));
       if (isOurs(zone)) {
         server.remarks().add(zone.place(), "zones that the old server has from these nodes stay");
       } else {
-        zone.knowing(known).ifPresent(zones::add);
+        zone.retainKeys(known).ifPresent(zones::add);
       }
     }
     return zones;
   }
 
-  private boolean isOurs(OldZone zone) {
+  private boolean isOurs(LegacyZone zone) {
     return !zone.primaries().isEmpty()
         && zone.primaries().stream().allMatch(peer -> peer.host().isWithin(now.hosts()));
   }
 
-  private void note(OldZone zone, String key) {
+  private void note(LegacyZone zone, String key) {
     server
         .remarks()
         .add(zone.place(), "key " + key + " is not there: what needs it is left out for this zone");
   }
 
   /// Where the old server is to be asked. Loopback is right only where all nodes are on it, too.
-  private Peer address() {
+  private RemoteServer address() {
     return from.or(() ->
             server.addresses().stream()
                 .filter(address -> !address.ip().isAnyLocalAddress())
@@ -103,7 +103,7 @@ record Planner(CommandSession session, OldServer server, SwarmNow now, Optional<
         });
   }
 
-  private static void noteSignatures(OldZone zone, Remarks remarks) {
+  private static void noteSignatures(LegacyZone zone, ImportNotes remarks) {
     remarks.add(
         zone.place(),
         "signed zones come with their signatures, which nobody here renews: sign them elsewhere"

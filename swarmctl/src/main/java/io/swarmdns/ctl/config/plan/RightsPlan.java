@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Place;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ConfigLocation;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -15,16 +15,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// Who may transfer zones, tell of changes to them, and update them.
-record RightsPlan(List<OldZone> zones, SwarmNow now, Remarks remarks) {
+record RightsPlan(List<LegacyZone> zones, SwarmNow now, ImportNotes remarks) {
   List<Step> steps() {
     var grants = new ArrayList<Grant>();
-    grants.addAll(grants(zones, Verb.TRANSFER, OldZone::mayTransfer));
+    grants.addAll(grants(zones, Verb.TRANSFER, LegacyZone::mayTransfer));
     grants.addAll(
         grants(
             zones.stream().filter(zone -> !zone.primaries().isEmpty()).toList(),
             Verb.NOTIFY,
             RightsPlan::mayNotify));
-    grants.addAll(grants(zones, Verb.UPDATE, zone -> zone.updates().whole()));
+    grants.addAll(grants(zones, Verb.UPDATE, zone -> zone.updates().unrestricted()));
     var known = new HashSet<>(now.zones().keySet());
     zones.forEach(zone -> known.add(zone.origin()));
     grants.addAll(new UpdatePlan(known, now.hosts(), remarks).missing(zones, now.grants()));
@@ -32,15 +32,15 @@ record RightsPlan(List<OldZone> zones, SwarmNow now, Remarks remarks) {
   }
 
   /// Primaries need no grant.
-  private static Askers mayNotify(OldZone zone) {
+  private static Requesters mayNotify(LegacyZone zone) {
     var primaries =
-        zone.primaries().stream().map(Peer::host).reduce(AddressSet.NONE, AddressSet::or);
-    return zone.mayNotify().isWithin(Askers.from(primaries)) ? Askers.NOBODY : zone.mayNotify();
+        zone.primaries().stream().map(RemoteServer::host).reduce(AddressSet.NONE, AddressSet::or);
+    return zone.mayNotify().isWithin(Requesters.from(primaries)) ? Requesters.NOBODY : zone.mayNotify();
   }
 
-  private List<Grant> grants(List<OldZone> theirs, Verb verb, Function<OldZone, Askers> may) {
-    var wanted = new TreeMap<String, Askers>();
-    var places = new TreeMap<String, Place>();
+  private List<Grant> grants(List<LegacyZone> theirs, Verb verb, Function<LegacyZone, Requesters> may) {
+    var wanted = new TreeMap<String, Requesters>();
+    var places = new TreeMap<String, ConfigLocation>();
     for (var zone : theirs) {
       wanted.put(zone.origin(), may.apply(zone));
       places.put(zone.origin(), zone.place());

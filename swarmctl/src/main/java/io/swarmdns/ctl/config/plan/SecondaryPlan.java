@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.proto.SecondarySetting;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,21 +12,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Who is to be told of changes: a secondary has one key here, and its zones are a list.
-record SecondaryPlan(SwarmNow now, Remarks remarks) {
+record SecondaryPlan(SwarmNow now, ImportNotes remarks) {
   /// As the swarm calls the servers in each zone's NS records.
   private static final String NAME_SERVERS = "ns";
 
   private static final int ZONES_MAX = 1_000;
 
-  List<SecondarySetting> missing(List<OldZone> zones) {
+  List<SecondarySetting> missing(List<LegacyZone> zones) {
     var wanted = new TreeMap<String, SecondarySetting.Builder>();
     for (var zone : zones) {
-      for (var peer : zone.told()) {
+      for (var peer : zone.notifyTargets()) {
         if (!peer.host().isWithin(now.hosts())) {
           add(wanted, zone, peer);
         }
       }
-      if (zone.tellsNameServers()) {
+      if (zone.notifiesNameServers()) {
         at(wanted, NAME_SERVERS).addZones(zone.origin());
       }
     }
@@ -38,10 +38,10 @@ record SecondaryPlan(SwarmNow now, Remarks remarks) {
     return wanted.computeIfAbsent(address, _ -> SecondarySetting.newBuilder().setAddress(address));
   }
 
-  private void add(Map<String, SecondarySetting.Builder> wanted, OldZone zone, Peer peer) {
+  private void add(Map<String, SecondarySetting.Builder> wanted, LegacyZone zone, RemoteServer peer) {
     if (peer.trust().isPresent()) {
       remarks.add(
-          zone.place(), peer.shown() + " is told by TLS: nodes cannot, so it is not told by them");
+          zone.place(), peer.displayText() + " is told by TLS: nodes cannot, so it is not told by them");
       return;
     }
     boolean isNew = !wanted.containsKey(peer.address());
@@ -52,7 +52,7 @@ record SecondaryPlan(SwarmNow now, Remarks remarks) {
     if (!setting.getKey().equals(peer.key())) {
       remarks.add(
           zone.place(),
-          peer.shown()
+          peer.displayText()
               + " has one key here for all it is told: this zone's is another, and not"
               + " used");
     }

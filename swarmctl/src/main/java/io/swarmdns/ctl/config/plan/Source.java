@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.config.Peer;
+import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.List;
@@ -11,19 +11,19 @@ record Source(List<String> addresses, String key, Optional<Trust> trust) {
   private static final int ADDRESSES_MAX = 8;
 
   /// Those that have the first one's key.
-  static Source of(List<Peer> peers) {
+  static Source of(List<RemoteServer> peers) {
     var first = peers.getFirst();
     return new Source(
         peers.stream()
             .filter(peer -> isLike(first, peer))
             .limit(ADDRESSES_MAX)
-            .map(Peer::address)
+            .map(RemoteServer::address)
             .toList(),
         first.key(),
         first.trust());
   }
 
-  static boolean isLike(Peer first, Peer other) {
+  static boolean isLike(RemoteServer first, RemoteServer other) {
     return other.key().equals(first.key()) && other.trust().equals(first.trust());
   }
 

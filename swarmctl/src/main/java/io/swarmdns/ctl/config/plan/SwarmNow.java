@@ -2,7 +2,7 @@ package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.OldZone;
+import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.connect.ZonePages;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -92,7 +92,7 @@ record SwarmNow(
   }
 
   /// Those of the zones that have not come from their primaries yet, with the reason.
-  Map<String, String> late(List<OldZone> wanted) {
+  Map<String, String> late(List<LegacyZone> wanted) {
     var late = new TreeMap<String, String>();
     for (var zone : wanted) {
       var there = zones.get(zone.origin());

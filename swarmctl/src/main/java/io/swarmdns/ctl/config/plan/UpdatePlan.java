@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Remarks;
-import io.swarmdns.ctl.config.Updates;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.ImportNotes;
+import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -14,11 +14,11 @@ import java.util.List;
 /// that has other zones with such names.
 ///
 /// @param known all zones, those of the swarm as well
-record UpdatePlan(Collection<String> known, AddressSet nodes, Remarks remarks) {
-  List<Grant> missing(List<OldZone> zones, List<Grant> there) {
+record UpdatePlan(Collection<String> known, AddressSet nodes, ImportNotes remarks) {
+  List<Grant> missing(List<LegacyZone> zones, List<Grant> there) {
     var missing = new ArrayList<Grant>();
     for (var zone : zones) {
-      for (var part : zone.updates().parts()) {
+      for (var part : zone.updates().restricted()) {
         if (reachesBelow(zone.origin(), part.records())) {
           remarks.add(
               zone.place(),
@@ -51,8 +51,8 @@ record UpdatePlan(Collection<String> known, AddressSet nodes, Remarks remarks) {
     return name.equals(other) || Names.above(name).anyMatch(other::equals);
   }
 
-  private List<Grant> grants(OldZone zone, Updates.Part part) {
-    return Condition.of(part.who(), nodes).stream()
+  private List<Grant> grants(LegacyZone zone, UpdateAcl.RestrictedRule part) {
+    return Condition.of(part.requesters(), nodes).stream()
         .map(who ->
             part.records().toBuilder()
                 .addVerbs(Verb.UPDATE)

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
-import io.swarmdns.ctl.config.Remarks;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
+import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import java.util.Optional;
 ///
 /// @param old the old server's address; not there: it has no original
 record ZonePlan(
-    CommandSession session, SwarmNow now, Optional<Peer> old, OldAccess access, Remarks remarks) {
+    CommandSession session, SwarmNow now, Optional<RemoteServer> old, OldAccess access, ImportNotes remarks) {
   /// For each source what comes from there.
-  List<Step> steps(List<OldZone> zones) throws InterruptedException {
-    var bySource = new LinkedHashMap<Source, List<OldZone>>();
+  List<Step> steps(List<LegacyZone> zones) throws InterruptedException {
+    var bySource = new LinkedHashMap<Source, List<LegacyZone>>();
     var catalogs = new ArrayList<Step>();
     for (var zone : zones) {
       var source = source(zone);
@@ -34,7 +34,7 @@ record ZonePlan(
     return steps;
   }
 
-  private Source source(OldZone zone) {
+  private Source source(LegacyZone zone) {
     if (zone.primaries().isEmpty()) {
       var key = access.keyFor(zone).orElse(access.key());
       return new Source(List.of(old.orElseThrow().address()), key, Optional.empty());
@@ -53,7 +53,7 @@ record ZonePlan(
     return Source.of(peers);
   }
 
-  private boolean isMissing(OldZone zone, Source source) throws InterruptedException {
+  private boolean isMissing(LegacyZone zone, Source source) throws InterruptedException {
     var there = now.zones().get(zone.origin());
     if (there == null) {
       return !SwarmNow.isExpected(session, zone.origin());
@@ -67,8 +67,8 @@ record ZonePlan(
     return false;
   }
 
-  private static Step step(Source source, List<OldZone> zones) {
-    var names = zones.stream().map(OldZone::origin).toList();
+  private static Step step(Source source, List<LegacyZone> zones) {
+    var names = zones.stream().map(LegacyZone::origin).toList();
     var tasks =
         names.stream()
             .map(name ->
@@ -82,7 +82,7 @@ record ZonePlan(
     return new Step("get from " + source.text() + ": " + Names.list(names), tasks);
   }
 
-  private static Step catalog(OldZone zone, Source source) {
+  private static Step catalog(LegacyZone zone, Source source) {
     var request =
         FollowCatalogRequest.newBuilder()
             .setSource(
@@ -98,11 +98,11 @@ record ZonePlan(
   }
 
   /// Zones that the old server must still let nodes have, or tell them of.
-  List<String> closed(List<OldZone> zones) {
+  List<String> closed(List<LegacyZone> zones) {
     return zones.stream()
         .filter(zone -> zone.primaries().isEmpty())
         .filter(zone -> access.keyFor(zone).isEmpty() || !access.isTold(zone))
-        .map(OldZone::origin)
+        .map(LegacyZone::origin)
         .toList();
   }
 }

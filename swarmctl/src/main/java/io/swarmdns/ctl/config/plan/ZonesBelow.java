@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
+import io.swarmdns.ctl.config.Requesters;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,36 +18,36 @@ import java.util.stream.Stream;
 ///
 /// @param exceptions who may not, and for which zones
 /// @param wanted what is left for grants, by zone
-record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Askers> wanted) {
+record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Requesters> wanted) {
   /// @param wanted who may, by zone
   /// @param others zones that the swarm has already: what holds for them stays as it is
   /// @param granted zones that need no new grant
   static ZonesBelow of(
-      Map<String, Askers> wanted,
+      Map<String, Requesters> wanted,
       Set<String> others,
       Set<String> granted,
       AddressSet nodes,
       GrantPlan.Notes notes) {
-    return new Search(wanted, others, granted, Askers.from(nodes), notes).found();
+    return new Search(wanted, others, granted, Requesters.from(nodes), notes).found();
   }
 
   private static final class Search {
-    private final Map<String, Askers> wanted;
+    private final Map<String, Requesters> wanted;
     private final Set<String> others;
     private final Set<String> granted;
-    private final Askers nodes;
+    private final Requesters nodes;
     private final GrantPlan.Notes notes;
     private final Map<Condition, List<String>> exceptions = new TreeMap<>();
-    private final Map<String, Askers> left;
+    private final Map<String, Requesters> left;
 
     /// By zone all of them below it.
     private final Map<String, List<String>> below = new HashMap<>();
 
     Search(
-        Map<String, Askers> wanted,
+        Map<String, Requesters> wanted,
         Set<String> others,
         Set<String> granted,
-        Askers nodes,
+        Requesters nodes,
         GrantPlan.Notes notes) {
       this.wanted = wanted;
       this.others = others;
@@ -73,20 +73,20 @@ record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Askers> w
       return new ZonesBelow(exceptions, left);
     }
 
-    private Askers may(String zone) {
-      return wanted.getOrDefault(zone, Askers.NOBODY);
+    private Requesters may(String zone) {
+      return wanted.getOrDefault(zone, Requesters.NOBODY);
     }
 
-    private void compare(String above, String zone, Askers askers) {
+    private void compare(String above, String zone, Requesters askers) {
       var tooMany = may(above).minus(nodes).minus(askers);
       if (tooMany.isNobody()) {
         return;
       }
       var conditions =
-          isAllowed(zone, Askers.ANYBODY)
+          isAllowed(zone, Requesters.ANYBODY)
               ? Condition.of(tooMany, AddressSet.NONE)
               : List.of(Condition.EVERYBODY);
-      var refused = conditions.stream().map(Condition::askers).reduce(Askers.NOBODY, Askers::or);
+      var refused = conditions.stream().map(Condition::askers).reduce(Requesters.NOBODY, Requesters::or);
       if (!tooMany.isWithin(refused) || isAllowed(zone, refused) || hasOthers(zone)) {
         narrow(above, zone);
         return;
@@ -100,7 +100,7 @@ record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Askers> w
     }
 
     /// Whether any of these may do it to the zone or one below it.
-    private boolean isAllowed(String zone, Askers these) {
+    private boolean isAllowed(String zone, Requesters these) {
       return Stream.concat(Stream.of(zone), below.getOrDefault(zone, List.of()).stream())
           .anyMatch(each -> !may(each).minus(nodes).and(these).isNobody());
     }
@@ -110,7 +110,7 @@ record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Askers> w
     }
 
     private void narrow(String above, String zone) {
-      var before = left.getOrDefault(above, Askers.NOBODY);
+      var before = left.getOrDefault(above, Requesters.NOBODY);
       if (!granted.contains(above) && !before.minus(nodes).isWithin(may(zone))) {
         notes.add(above, "a grant would hold for " + zone + ", too");
         left.put(above, before.and(may(zone)));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.swarmdns.ctl.config.OldServer;
+import io.swarmdns.ctl.config.LegacyServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ class BindConfigTest {
             zone "10.in-addr.arpa" { type master; file "/etc/bind/db.empty"; };
             """);
     var server = config.read("named.conf");
-    assertEquals(OldServer.Program.BIND, server.program());
+    assertEquals(LegacyServer.Software.BIND, server.program());
     assertEquals(
         List.of("one.example.", "two.example.", "three.example.", "four.example."),
         OldConfig.names(server));
@@ -87,12 +87,12 @@ class BindConfigTest {
 
     var one = OldConfig.zone(server, "one.example.");
     assertEquals("192.0.2.53, 192.0.2.54", OldConfig.who(one.mayTransfer()));
-    assertEquals(List.of("192.0.2.53", "192.0.2.54:5353"), OldConfig.peers(one.told()));
-    assertFalse(one.tellsNameServers());
+    assertEquals(List.of("192.0.2.53", "192.0.2.54:5353"), OldConfig.peers(one.notifyTargets()));
+    assertFalse(one.notifiesNameServers());
 
     var two = OldConfig.zone(server, "two.example.");
     assertTrue(two.mayTransfer().isNobody());
-    assertEquals(List.of(), OldConfig.peers(two.told()));
+    assertEquals(List.of(), OldConfig.peers(two.notifyTargets()));
 
     var three = OldConfig.zone(server, "three.example.");
     assertEquals(
@@ -101,15 +101,15 @@ class BindConfigTest {
 
     var four = OldConfig.zone(server, "four.example.");
     assertEquals("whoever signs with key transfer.example.", OldConfig.who(four.mayTransfer()));
-    assertEquals(List.of("192.0.2.99 transfer.example."), OldConfig.peers(four.told()));
-    assertTrue(four.tellsNameServers());
+    assertEquals(List.of("192.0.2.99 transfer.example."), OldConfig.peers(four.notifyTargets()));
+    assertTrue(four.notifiesNameServers());
 
     assertEquals(1, server.keys().size());
     assertEquals("HMAC-SHA512", server.keys().getFirst().key().getAlgorithm());
     var remarks = OldConfig.remarks(server);
     assertTrue(remarks.contains("rndc-key. is left out"), remarks);
     assertTrue(remarks.contains("type forward"), remarks);
-    assertTrue(server.remarks().settings().containsKey("recursion"));
+    assertTrue(server.remarks().ignoredSettings().containsKey("recursion"));
   }
 
   @ParameterizedTest
@@ -205,7 +205,7 @@ class BindConfigTest {
     var server = config.read("named.conf");
     assertEquals(
         "10.0.0.1; whoever signs with key k.",
-        OldConfig.who(OldConfig.zone(server, "open.example.").updates().whole()));
+        OldConfig.who(OldConfig.zone(server, "open.example.").updates().unrestricted()));
     assertEquals(
         List.of(
             "whoever signs with key acme.: TXT of _acme-challenge.z.example. in ",
@@ -215,10 +215,10 @@ class BindConfigTest {
         OldConfig.parts(OldConfig.zone(server, "z.example.")));
     assertEquals(
         3,
-        server.remarks().sentences().keySet().stream()
+        server.remarks().messages().keySet().stream()
             .filter(BindConfigTest::isAboutUpdates)
             .count());
-    assertTrue(OldConfig.zone(server, "local.example.").updates().whole().isNobody());
+    assertTrue(OldConfig.zone(server, "local.example.").updates().unrestricted().isNobody());
   }
 
   private static boolean isAboutUpdates(String remark) {
@@ -289,6 +289,6 @@ class BindConfigTest {
     assumeTrue(Files.isReadable(file), "BIND is not installed");
     var server = OldServers.read(file.toString(), "");
     assertEquals(List.of(), OldConfig.names(server));
-    assertTrue(server.remarks().settings().containsKey("dnssec-validation"));
+    assertTrue(server.remarks().ignoredSettings().containsKey("dnssec-validation"));
   }
 }

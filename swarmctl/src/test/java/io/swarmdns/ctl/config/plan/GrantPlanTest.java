@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
+import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import java.util.ArrayList;
@@ -43,19 +43,19 @@ class GrantPlanTest {
     };
   }
 
-  private Askers askers() {
+  private Requesters askers() {
     var byKey = new TreeMap<String, AddressSet>();
     KEYS.stream()
         .filter(key -> !key.isEmpty() && random.nextBoolean())
         .forEach(key -> byKey.put(key, addresses()));
-    return new Askers(byKey, addresses());
+    return new Requesters(byKey, addresses());
   }
 
   @Test
   void nobodyMayWhoMightNotBefore() {
     int allowed = 0;
     for (int round = 0; round < ROUNDS; round++) {
-      var wanted = new TreeMap<String, Askers>();
+      var wanted = new TreeMap<String, Requesters>();
       var others = new HashSet<String>();
       for (var zone : ZONES) {
         switch (random.nextInt(4)) {
@@ -74,7 +74,7 @@ class GrantPlanTest {
     assertTrue(allowed > ROUNDS, "most of it can be said");
   }
 
-  private static int check(Map<String, Askers> wanted, Set<String> others, AddressSet nodes) {
+  private static int check(Map<String, Requesters> wanted, Set<String> others, AddressSet nodes) {
     var notes = new ArrayList<String>();
     var plan =
         new GrantPlan(
@@ -90,7 +90,7 @@ class GrantPlanTest {
           assertFalse(may(grants, zone, address, key), () -> zone + " was there: " + grants);
         }
         for (var zone : wanted.keySet()) {
-          boolean might = AddressSet.network(address).isWithin(wanted.get(zone).with(key));
+          boolean might = AddressSet.network(address).isWithin(wanted.get(zone).addressesFor(key));
           boolean may = may(grants, zone, address, key);
           assertTrue(
               might == may || might && !notes.isEmpty(),
@@ -121,8 +121,8 @@ class GrantPlanTest {
 
   @Test
   void thousandsOfZonesAreNamedInSeveralGrants() {
-    var wanted = new TreeMap<String, Askers>();
-    IntStream.range(0, 2_500).forEach(i -> wanted.put("z" + i + ".", Askers.withKey("k.")));
+    var wanted = new TreeMap<String, Requesters>();
+    IntStream.range(0, 2_500).forEach(i -> wanted.put("z" + i + ".", Requesters.withKey("k.")));
     var grants =
         new GrantPlan(Verb.TRANSFER, wanted, Set.of(), AddressSet.NONE, (_, _) -> {})
             .missing(List.of());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.swarmdns.ctl.config.OldServer;
+import io.swarmdns.ctl.config.LegacyServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ class KnotConfigTest {
             "zones.d/more.conf",
             "zone:\n  - domain: three.example\n    master: up\n    notify: third\n    acl: []\n");
     var server = config.read("knot.conf");
-    assertEquals(OldServer.Program.KNOT, server.program());
+    assertEquals(LegacyServer.Software.KNOT, server.program());
     assertEquals(
         List.of("three.example.", "one.example.", "two.example."), OldConfig.names(server));
     assertEquals(List.of("0.0.0.0", "192.0.2.1:5300"), OldConfig.peers(server.addresses()));
@@ -90,7 +90,7 @@ class KnotConfigTest {
     assertEquals(
         List.of(
             "192.0.2.53 transfer.example.", "192.0.2.54", "[2001:db8::53]:5353 transfer.example."),
-        OldConfig.peers(one.told()));
+        OldConfig.peers(one.notifyTargets()));
 
     var two = OldConfig.zone(server, "two.example.");
     assertTrue(two.isSigned());
@@ -183,7 +183,7 @@ class KnotConfigTest {
                 + " other.example. in ",
             "10.0.0.1: ANY of all below the name of the key in "),
         OldConfig.parts(zone));
-    assertEquals("10.0.0.0/30", OldConfig.who(zone.updates().whole()));
+    assertEquals("10.0.0.0/30", OldConfig.who(zone.updates().unrestricted()));
   }
 
   @Test
@@ -206,7 +206,7 @@ class KnotConfigTest {
     var server = config.read("knot.conf");
     assertEquals(List.of("cat.example."), OldConfig.names(server));
     assertTrue(server.zones().getFirst().isCatalog());
-    assertEquals(3, server.remarks().sentences().size());
+    assertEquals(3, server.remarks().messages().size());
   }
 
   @ParameterizedTest
@@ -234,6 +234,6 @@ class KnotConfigTest {
     assumeTrue(Files.isReadable(file), "Knot is not installed");
     var server = OldServers.read(file.toString(), "");
     assertEquals(List.of(), OldConfig.names(server));
-    assertFalse(server.remarks().settings().isEmpty());
+    assertFalse(server.remarks().ignoredSettings().isEmpty());
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.swarmdns.ctl.config.OldServer;
+import io.swarmdns.ctl.config.LegacyServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ class NsdConfigTest {
               provide-xfr: 10.0.0.4-10.0.0.7 BLOCKED
             """);
     var server = config.read("nsd.conf");
-    assertEquals(OldServer.Program.NSD, server.program());
+    assertEquals(LegacyServer.Software.NSD, server.program());
     assertEquals(
         List.of("one.example.", "two.example.", "three.example.", "four.example."),
         OldConfig.names(server));
@@ -86,7 +86,7 @@ class NsdConfigTest {
     var free = "10.0.0.0/30, 10.0.0.8/29, 10.0.0.16/28, 10.0.0.32/27, 10.0.0.64/26, 10.0.0.128/25";
     assertEquals(
         free + "; " + free + ", 192.0.2.53 with key transfer.", OldConfig.who(one.mayTransfer()));
-    assertEquals(List.of("192.0.2.53 transfer.", "192.0.2.55:5353"), OldConfig.peers(one.told()));
+    assertEquals(List.of("192.0.2.53 transfer.", "192.0.2.55:5353"), OldConfig.peers(one.notifyTargets()));
     assertTrue(OldConfig.zone(server, "two.example.").mayTransfer().isNobody());
 
     var three = OldConfig.zone(server, "three.example.");

@@ -3,10 +3,10 @@ package io.swarmdns.ctl.config.plan;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.swarmdns.ctl.config.AddressSet;
-import io.swarmdns.ctl.config.Askers;
-import io.swarmdns.ctl.config.OldServer;
-import io.swarmdns.ctl.config.OldZone;
-import io.swarmdns.ctl.config.Peer;
+import io.swarmdns.ctl.config.Requesters;
+import io.swarmdns.ctl.config.LegacyServer;
+import io.swarmdns.ctl.config.LegacyZone;
+import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.outcome.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,11 +24,11 @@ record OldConfig(Path directory) {
     return this;
   }
 
-  OldServer read(String name) {
+  LegacyServer read(String name) {
     return read(name, "");
   }
 
-  OldServer read(String name, String view) {
+  LegacyServer read(String name, String view) {
     return OldServers.read(directory.resolve(name).toString(), view);
   }
 
@@ -38,37 +38,37 @@ record OldConfig(Path directory) {
         .replace(directory + "/", "");
   }
 
-  static OldZone zone(OldServer server, String origin) {
+  static LegacyZone zone(LegacyServer server, String origin) {
     return server.zones().stream()
         .filter(zone -> zone.origin().equals(origin))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no " + origin + " in " + server.zones()));
   }
 
-  static List<String> names(OldServer server) {
-    return server.zones().stream().map(OldZone::origin).toList();
+  static List<String> names(LegacyServer server) {
+    return server.zones().stream().map(LegacyZone::origin).toList();
   }
 
   /// Who may, in words.
-  static String who(Askers askers) {
+  static String who(Requesters askers) {
     return Condition.of(askers, AddressSet.NONE).stream()
         .map(Condition::text)
         .collect(Collectors.joining("; "));
   }
 
-  static List<String> peers(Collection<Peer> peers) {
-    return peers.stream().map(peer -> (peer.shown() + " " + peer.key()).strip()).toList();
+  static List<String> peers(Collection<RemoteServer> peers) {
+    return peers.stream().map(peer -> (peer.displayText() + " " + peer.key()).strip()).toList();
   }
 
   /// Who may update which records.
-  static List<String> parts(OldZone zone) {
-    return zone.updates().parts().stream()
-        .map(part -> who(part.who()) + ": " + UpdatePlan.records(part.records()))
+  static List<String> parts(LegacyZone zone) {
+    return zone.updates().restricted().stream()
+        .map(part -> who(part.requesters()) + ": " + UpdatePlan.records(part.records()))
         .toList();
   }
 
   /// All remarks, without their places.
-  static String remarks(OldServer server) {
-    return String.join("\n", server.remarks().sentences().keySet());
+  static String remarks(LegacyServer server) {
+    return String.join("\n", server.remarks().messages().keySet());
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.swarmdns.ctl.config.OldServer;
+import io.swarmdns.ctl.config.LegacyServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ class PdnsConfigTest {
         Metadata items: None
         """);
     var server = config.read("pdns.txt");
-    assertEquals(OldServer.Program.PDNS, server.program());
+    assertEquals(LegacyServer.Software.PDNS, server.program());
     assertEquals(
         List.of("one.example.", "two.example.", "cat.example.", "three.example."),
         OldConfig.names(server));
@@ -73,20 +73,20 @@ class PdnsConfigTest {
 
     var one = OldConfig.zone(server, "one.example.");
     assertTrue(one.isSigned());
-    assertTrue(one.tellsNameServers());
+    assertTrue(one.notifiesNameServers());
     assertEquals(
         "10.0.0.0/8, 127.0.0.0/8, 192.0.2.53; whoever signs with key transfer.",
         OldConfig.who(one.mayTransfer()));
     assertEquals(
-        List.of("192.0.2.53 transfer.", "192.0.2.54:5353 transfer."), OldConfig.peers(one.told()));
+        List.of("192.0.2.53 transfer.", "192.0.2.54:5353 transfer."), OldConfig.peers(one.notifyTargets()));
     assertTrue(OldConfig.remarks(server).contains("AUTO-NS"));
-    assertEquals("10.0.0.1 with key transfer.", OldConfig.who(one.updates().whole()));
+    assertEquals("10.0.0.1 with key transfer.", OldConfig.who(one.updates().unrestricted()));
 
     assertEquals(
         List.of("203.0.113.1 transfer.", "[2001:db8::1]:5300 transfer."),
         OldConfig.peers(OldConfig.zone(server, "two.example.").primaries()));
     assertTrue(OldConfig.zone(server, "cat.example.").isCatalog());
-    assertTrue(OldConfig.zone(server, "three.example.").told().isEmpty());
+    assertTrue(OldConfig.zone(server, "three.example.").notifyTargets().isEmpty());
   }
 
   @Test

@@ -6,14 +6,14 @@ import java.util.stream.Stream;
 
 /// Lines that belong together, such as those of one zone.
 ///
-/// @param word what they are about, without its colon
-public record Section(Place place, String word, List<Setting> settings) {
-  public Stream<Setting> all(String wanted) {
-    return settings.stream().filter(setting -> setting.word().equals(wanted));
+/// @param keyword what they are about, without its colon
+public record LegacyConfigSection(ConfigLocation place, String keyword, List<LegacyConfigLine> settings) {
+  public Stream<LegacyConfigLine> all(String wanted) {
+    return settings.stream().filter(setting -> setting.keyword().equals(wanted));
   }
 
   /// The last one counts.
-  public Optional<Setting> find(String wanted) {
+  public Optional<LegacyConfigLine> find(String wanted) {
     return all(wanted).reduce((_, later) -> later);
   }
 

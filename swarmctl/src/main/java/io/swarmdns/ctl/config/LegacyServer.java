@@ -7,14 +7,14 @@ import java.util.List;
 /// @param program whose it is
 /// @param keys that it shares with other servers
 /// @param addresses where it answers queries, as far as that is said
-public record OldServer(
-    Program program,
-    List<OldKey> keys,
-    List<OldZone> zones,
-    List<Peer> addresses,
-    Remarks remarks) {
+public record LegacyServer(
+    Software program,
+    List<LegacyTsigKey> keys,
+    List<LegacyZone> zones,
+    List<RemoteServer> addresses,
+    ImportNotes remarks) {
   /// Other servers.
-  public enum Program {
+  public enum Software {
     BIND("BIND"),
     KNOT("Knot DNS"),
     NSD("NSD"),
@@ -22,7 +22,7 @@ public record OldServer(
 
     private final String title;
 
-    Program(String title) {
+    Software(String title) {
       this.title = title;
     }
 

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 
 /// A key that the other server shares (TSIG).
-public record OldKey(Place place, NewKey key) {
+public record LegacyTsigKey(ConfigLocation place, NewKey key) {
   /// Adds a key, or says what is wrong with it.
   ///
   /// @param secret in base64
   public static void add(
-      List<OldKey> keys,
-      Remarks remarks,
-      Place place,
+      List<LegacyTsigKey> keys,
+      ImportNotes remarks,
+      ConfigLocation place,
       String name,
       String algorithm,
       String secret) {
@@ -25,7 +25,7 @@ public record OldKey(Place place, NewKey key) {
     }
     try {
       var found = FoundKey.of(place.line(), name, algorithm, secret);
-      keys.add(new OldKey(place, found.request()));
+      keys.add(new LegacyTsigKey(place, found.request()));
     } catch (IllegalArgumentException e) {
       remarks.add(place, "key " + name + " cannot be used: " + e.getMessage());
     }

@@ -21,15 +21,15 @@ import java.util.List;
 /// @param name as people know it
 /// @param directory where it lies
 /// @param depth how many files include each other above it
-public record SourceFile(String name, Path directory, String text, int depth) {
+public record LegacyConfigFile(String name, Path directory, String text, int depth) {
   private static final int BYTES_MAX = 64 << 20;
   private static final int DEPTH_MAX = 20;
 
   /// @param file `-`: standard input
-  public static SourceFile read(String file) {
+  public static LegacyConfigFile read(String file) {
     if (file.equals(StandardInput.ARGUMENT)) {
       try (var in = new FileInputStream(FileDescriptor.in)) {
-        return new SourceFile(StandardInput.NAME, Path.of(""), text(in, StandardInput.NAME), 0);
+        return new LegacyConfigFile(StandardInput.NAME, Path.of(""), text(in, StandardInput.NAME), 0);
       } catch (IOException e) {
         throw Failure.failed("standard input cannot be read: " + e.getMessage());
       }
@@ -41,10 +41,10 @@ public record SourceFile(String name, Path directory, String text, int depth) {
     }
   }
 
-  private static SourceFile read(Path path, int depth) throws IOException {
+  private static LegacyConfigFile read(Path path, int depth) throws IOException {
     try (var in = Files.newInputStream(path)) {
       var directory = path.toAbsolutePath().getParent();
-      return new SourceFile(
+      return new LegacyConfigFile(
           path.toString(),
           directory == null ? path.toAbsolutePath() : directory,
           text(in, path.toString()),
@@ -60,20 +60,20 @@ public record SourceFile(String name, Path directory, String text, int depth) {
     return TextFileDecoder.decode(bytes);
   }
 
-  public Place at(int line) {
-    return new Place(name, line);
+  public ConfigLocation at(int line) {
+    return new ConfigLocation(name, line);
   }
 
   /// The files that an `include` names.
   ///
   /// @param pattern a file, or several: `/etc/bind/*.conf`
   /// @param base what it is relative to
-  public List<SourceFile> included(Place from, String pattern, Path base) {
+  public List<LegacyConfigFile> included(ConfigLocation from, String pattern, Path base) {
     if (depth >= DEPTH_MAX) {
       throw from.failure(
           "files that include each other, " + DEPTH_MAX + " deep: remove the circle");
     }
-    var files = new ArrayList<SourceFile>();
+    var files = new ArrayList<LegacyConfigFile>();
     try {
       for (var path : matching(base.resolve(pattern))) {
         files.add(read(path, depth + 1));
@@ -88,15 +88,15 @@ public record SourceFile(String name, Path directory, String text, int depth) {
   private static List<Path> matching(Path pattern) throws IOException {
     var last = String.valueOf(pattern.getFileName());
     if (Files.isDirectory(pattern)) {
-      return inside(pattern, "*");
+      return listFiles(pattern, "*");
     }
     var directory = pattern.getParent();
     return directory == null || !last.matches(".*[*?\\[].*")
         ? List.of(pattern)
-        : inside(directory, last);
+        : listFiles(directory, last);
   }
 
-  private static List<Path> inside(Path directory, String pattern) throws IOException {
+  private static List<Path> listFiles(Path directory, String pattern) throws IOException {
     var files = new ArrayList<Path>();
     try (var found = Files.newDirectoryStream(directory, pattern)) {
       found.forEach(files::add);

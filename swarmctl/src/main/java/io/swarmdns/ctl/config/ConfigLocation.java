@@ -6,9 +6,9 @@ import java.util.Comparator;
 /// Where something stands.
 ///
 /// @param line 0: it is no line of a file
-public record Place(String file, int line) implements Comparable<Place> {
-  private static final Comparator<Place> IN_ORDER =
-      Comparator.comparing(Place::file).thenComparingInt(Place::line);
+public record ConfigLocation(String file, int line) implements Comparable<ConfigLocation> {
+  private static final Comparator<ConfigLocation> IN_ORDER =
+      Comparator.comparing(ConfigLocation::file).thenComparingInt(ConfigLocation::line);
 
   /// What ends the command, because it is unclear what is meant here.
   ///
@@ -18,7 +18,7 @@ public record Place(String file, int line) implements Comparable<Place> {
   }
 
   @Override
-  public int compareTo(Place other) {
+  public int compareTo(ConfigLocation other) {
     return IN_ORDER.compare(this, other);
   }
 

@@ -12,51 +12,51 @@ import java.util.regex.Pattern;
 ///
 /// @param key that signs what it is asked and told; empty: none
 /// @param trust it is asked by TLS, and must prove this
-public record Peer(InetAddress ip, int port, String key, Optional<Trust> trust)
-    implements Comparable<Peer> {
-  private static final int USUAL_PORT = 53;
+public record RemoteServer(InetAddress ip, int port, String key, Optional<Trust> trust)
+    implements Comparable<RemoteServer> {
+  private static final int DEFAULT_PORT = 53;
   private static final int TLS_PORT = 853;
   private static final int PORT_MAX = 65_535;
   private static final Pattern WITH_PORT =
       Pattern.compile("\\[?([0-9.]+|(?<=\\[)[0-9a-fA-F:.]+(?=]))]?:(\\d+)");
 
   /// @param port 0: the usual one
-  public static Peer of(Place place, String address, int port, String key, Optional<Trust> trust) {
-    int usual = trust.isPresent() ? TLS_PORT : USUAL_PORT;
+  public static RemoteServer of(ConfigLocation place, String address, int port, String key, Optional<Trust> trust) {
+    int fallbackPort = trust.isPresent() ? TLS_PORT : DEFAULT_PORT;
     try {
-      return new Peer(Prefix.address(address), port == 0 ? usual : port, key, trust);
+      return new RemoteServer(Prefix.address(address), port == 0 ? fallbackPort : port, key, trust);
     } catch (IllegalArgumentException e) {
       throw place.failure("'" + address + "' is no address such as 192.0.2.53");
     }
   }
 
-  public static Peer of(Place place, String address, int port) {
+  public static RemoteServer of(ConfigLocation place, String address, int port) {
     return of(place, address, port, "", Optional.empty());
   }
 
   /// From an address as the swarm and PowerDNS write it: `192.0.2.53:5353`, `[2001:db8::53]:5353`.
   ///
-  /// @param usualPort where it has none; 0: the usual one
-  public static Peer parse(Place place, String text, int usualPort, String key) {
+  /// @param defaultPort where it has none; 0: the usual one
+  public static RemoteServer parse(ConfigLocation place, String text, int defaultPort, String key) {
     var parts = WITH_PORT.matcher(text);
     return parts.matches()
         ? of(place, parts.group(1), port(place, parts.group(2)), key, Optional.empty())
-        : of(place, text, usualPort, key, Optional.empty());
+        : of(place, text, defaultPort, key, Optional.empty());
   }
 
   /// From an address as Knot and NSD write it: `192.0.2.53@5353`.
   ///
-  /// @param usualPort where it has none; 0: the usual one
-  public static Peer withAt(
-      Place place, String text, int usualPort, String key, Optional<Trust> trust) {
+  /// @param defaultPort where it has none; 0: the usual one
+  public static RemoteServer parseAtSyntax(
+      ConfigLocation place, String text, int defaultPort, String key, Optional<Trust> trust) {
     int at = text.indexOf('@');
     return at < 0
-        ? of(place, text, usualPort, key, trust)
+        ? of(place, text, defaultPort, key, trust)
         : of(place, text.substring(0, at), port(place, text.substring(at + 1)), key, trust);
   }
 
   /// @throws io.swarmdns.ctl.outcome.Failure when it is none
-  public static int port(Place place, String text) {
+  public static int port(ConfigLocation place, String text) {
     if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > PORT_MAX) {
       throw place.failure("'" + text + "' is no port");
     }
@@ -70,8 +70,8 @@ public record Peer(InetAddress ip, int port, String key, Optional<Trust> trust)
   }
 
   /// As people read it: with the port only where that is an unusual one.
-  public String shown() {
-    return port == (trust.isPresent() ? TLS_PORT : USUAL_PORT) ? AddressText.of(ip) : address();
+  public String displayText() {
+    return port == (trust.isPresent() ? TLS_PORT : DEFAULT_PORT) ? AddressText.of(ip) : address();
   }
 
   public AddressSet host() {
@@ -79,7 +79,7 @@ public record Peer(InetAddress ip, int port, String key, Optional<Trust> trust)
   }
 
   @Override
-  public int compareTo(Peer other) {
+  public int compareTo(RemoteServer other) {
     int byAddress = address().compareTo(other.address());
     return byAddress != 0 ? byAddress : key.compareTo(other.key);
   }

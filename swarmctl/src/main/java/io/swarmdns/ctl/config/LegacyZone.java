@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 /// @param mayTransfer who may transfer it
 /// @param mayNotify who may tell of changes, beside the primaries
 /// @param updates who may change records of it
-/// @param told who is told of changes
-/// @param tellsNameServers whether those in its NS records are, too
-public record OldZone(
-    Place place,
+/// @param notifyTargets who is told of changes
+/// @param notifiesNameServers whether those in its NS records are, too
+public record LegacyZone(
+    ConfigLocation place,
     String origin,
-    List<Peer> primaries,
+    List<RemoteServer> primaries,
     boolean isCatalog,
     boolean isSigned,
-    Askers mayTransfer,
-    Askers mayNotify,
-    Updates updates,
-    Set<Peer> told,
-    boolean tellsNameServers) {
+    Requesters mayTransfer,
+    Requesters mayNotify,
+    UpdateAcl updates,
+    Set<RemoteServer> notifyTargets,
+    boolean notifiesNameServers) {
   /// Names of the keys that it needs.
   public Stream<String> keys() {
     return Stream.concat(
@@ -35,30 +35,30 @@ public record OldZone(
                 Stream.of(mayTransfer, mayNotify)
                     .flatMap(askers -> askers.byKey().keySet().stream()),
                 updates.keys()),
-            Stream.concat(primaries.stream(), told.stream()).map(Peer::key))
+            Stream.concat(primaries.stream(), notifyTargets.stream()).map(RemoteServer::key))
         .filter(key -> !key.isEmpty());
   }
 
   /// Without servers and rights that need other keys than these; nothing where no primary is left.
-  public Optional<OldZone> knowing(Set<String> known) {
+  public Optional<LegacyZone> retainKeys(Set<String> known) {
     var itsPrimaries = primaries.stream().filter(peer -> isKnown(peer, known)).toList();
     return itsPrimaries.isEmpty() && !primaries.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new OldZone(
+            new LegacyZone(
                 place,
                 origin,
                 itsPrimaries,
                 isCatalog,
                 isSigned,
-                mayTransfer.knowing(known),
-                mayNotify.knowing(known),
-                updates.knowing(known),
-                told.stream().filter(peer -> isKnown(peer, known)).collect(Collectors.toSet()),
-                tellsNameServers));
+                mayTransfer.retainKeys(known),
+                mayNotify.retainKeys(known),
+                updates.retainKeys(known),
+                notifyTargets.stream().filter(peer -> isKnown(peer, known)).collect(Collectors.toSet()),
+                notifiesNameServers));
   }
 
-  private static boolean isKnown(Peer peer, Set<String> known) {
+  private static boolean isKnown(RemoteServer peer, Set<String> known) {
     return peer.key().isEmpty() || known.contains(peer.key());
   }
 }

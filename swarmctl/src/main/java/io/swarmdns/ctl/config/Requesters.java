@@ -1,0 +1,70 @@
+package io.swarmdns.ctl.config;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+
+/// Who asks, by what servers know of them: from where, and signed with which key.
+///
+/// @param byKey addresses of those who sign with these keys
+/// @param others addresses of all who sign with another key, or do not sign
+public record Requesters(SortedMap<String, AddressSet> byKey, AddressSet others) {
+  public static final Requesters NOBODY = from(AddressSet.NONE);
+  public static final Requesters ANYBODY = from(AddressSet.ALL);
+
+  public Requesters {
+    byKey = Collections.unmodifiableSortedMap(new TreeMap<>(byKey));
+  }
+
+  public static Requesters from(AddressSet addresses) {
+    return new Requesters(new TreeMap<>(), addresses);
+  }
+
+  public static Requesters withKey(String key) {
+    return new Requesters(new TreeMap<>(Map.of(key, AddressSet.ALL)), AddressSet.NONE);
+  }
+
+  /// From where those may ask who sign with this key.
+  public AddressSet addressesFor(String key) {
+    return byKey.getOrDefault(key, others);
+  }
+
+  private Requesters combine(Requesters other, BinaryOperator<AddressSet> rule) {
+    var keys = new TreeSet<>(byKey.keySet());
+    keys.addAll(other.byKey.keySet());
+    var combined = new TreeMap<String, AddressSet>();
+    keys.forEach(key -> combined.put(key, rule.apply(addressesFor(key), other.addressesFor(key))));
+    return new Requesters(combined, rule.apply(others, other.others));
+  }
+
+  public Requesters or(Requesters other) {
+    return combine(other, AddressSet::or);
+  }
+
+  public Requesters and(Requesters other) {
+    return combine(other, AddressSet::and);
+  }
+
+  public Requesters minus(Requesters other) {
+    return combine(other, AddressSet::minus);
+  }
+
+  public boolean isNobody() {
+    return others.isEmpty() && byKey.values().stream().allMatch(AddressSet::isEmpty);
+  }
+
+  public boolean isWithin(Requesters other) {
+    return minus(other).isNobody();
+  }
+
+  /// Without those who sign with other keys than these.
+  Requesters retainKeys(Set<String> known) {
+    var theirs = new TreeMap<>(byKey);
+    theirs.keySet().retainAll(known);
+    return new Requesters(theirs, others);
+  }
+}
