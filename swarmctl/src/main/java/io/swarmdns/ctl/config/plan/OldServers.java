@@ -2,7 +2,7 @@ package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyConfigFile;
-import io.swarmdns.ctl.config.bind.BindReader;
+import io.swarmdns.ctl.config.bind.BindConfigReader;
 import io.swarmdns.ctl.config.knot.KnotReader;
 import io.swarmdns.ctl.config.nsd.NsdReader;
 import io.swarmdns.ctl.config.pdns.PdnsReader;
@@ -28,7 +28,7 @@ final class OldServers {
       throw Failure.usage("--view is for BIND, and " + file.name() + " is of " + program.title());
     }
     return switch (program) {
-      case BIND -> BindReader.read(file, view);
+      case BIND -> BindConfigReader.read(file, view);
       case KNOT -> KnotReader.read(file);
       case NSD -> NsdReader.read(file);
       case PDNS -> PdnsReader.read(file);

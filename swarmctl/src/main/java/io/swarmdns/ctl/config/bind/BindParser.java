@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Reads statements, with those of included files in their place.
-final class Statements {
+final class BindParser {
   private final LegacyConfigFile file;
   private final List<Token> tokens;
   private int at;
@@ -17,7 +17,7 @@ final class Statements {
   /// What included files are relative to: BIND goes there once it has read `directory`.
   private Path directory;
 
-  private Statements(LegacyConfigFile file, Path directory) {
+  private BindParser(LegacyConfigFile file, Path directory) {
     this.file = file;
     this.directory = directory;
     var read = new BindTokens(file.text());
@@ -29,19 +29,19 @@ final class Statements {
     tokens = read.all();
   }
 
-  static List<Statement> of(LegacyConfigFile file) {
-    return new Statements(file, file.directory()).all();
+  static List<BindStatement> of(LegacyConfigFile file) {
+    return new BindParser(file, file.directory()).all();
   }
 
-  private List<Statement> all() {
+  private List<BindStatement> all() {
     var found = statements();
     if (at < tokens.size()) {
-      throw here().failure("there is a } too many");
+      throw currentLocation().failure("there is a } too many");
     }
     return found;
   }
 
-  private ConfigLocation here() {
+  private ConfigLocation currentLocation() {
     return file.at(tokens.isEmpty() ? 1 : tokens.get(Math.min(at, tokens.size() - 1)).line());
   }
 
@@ -50,8 +50,8 @@ final class Statements {
   }
 
   /// Up to the end of the block or the file.
-  private List<Statement> statements() {
-    var found = new ArrayList<Statement>();
+  private List<BindStatement> statements() {
+    var found = new ArrayList<BindStatement>();
     while (at < tokens.size() && !is("}")) {
       if (is(";")) {
         at++;
@@ -70,20 +70,20 @@ final class Statements {
     return found;
   }
 
-  private List<Statement> included(Statement include) {
-    var found = new ArrayList<Statement>();
+  private List<BindStatement> included(BindStatement include) {
+    var found = new ArrayList<BindStatement>();
     for (var other : file.included(include.place(), include.word(1), directory)) {
-      var reader = new Statements(other, directory);
+      var reader = new BindParser(other, directory);
       found.addAll(reader.all());
       directory = reader.directory;
     }
     return found;
   }
 
-  private Statement statement() {
-    var begin = here();
+  private BindStatement statement() {
+    var begin = currentLocation();
     var words = new ArrayList<Token>();
-    var blocks = new ArrayList<List<Statement>>();
+    var blocks = new ArrayList<List<BindStatement>>();
     var blockAt = new ArrayList<Integer>();
     while (!is(";")) {
       if (at >= tokens.size() || is("}")) {
@@ -97,11 +97,11 @@ final class Statements {
       }
     }
     at++;
-    return new Statement(begin, List.copyOf(words), List.copyOf(blocks), List.copyOf(blockAt));
+    return new BindStatement(begin, List.copyOf(words), List.copyOf(blocks), List.copyOf(blockAt));
   }
 
-  private List<Statement> block() {
-    var begin = here();
+  private List<BindStatement> block() {
+    var begin = currentLocation();
     at++;
     var inside = statements();
     if (!is("}")) {

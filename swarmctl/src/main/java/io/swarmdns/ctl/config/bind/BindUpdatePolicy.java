@@ -15,11 +15,11 @@ import java.util.Set;
 /// decides: whoever a `deny` stands before cannot be let in here.
 ///
 /// @param origin of the zone
-record UpdatePolicy(String origin, ImportNotes remarks) {
+record BindUpdatePolicy(String origin, ImportNotes remarks) {
   private static final String ANY_KEY = "*";
-  private static final Set<String> OF_THE_KEY = Set.of("self", "selfsub");
+  private static final Set<String> SELF_RULE_TYPES = Set.of("self", "selfsub");
 
-  UpdateAcl read(Statement policy) {
+  UpdateAcl read(BindStatement policy) {
     if (!policy.hasBlock()) {
       remarks.add(
           policy.place(), "update-policy local is for programs of the old machine: it is left out");
@@ -32,7 +32,7 @@ record UpdatePolicy(String origin, ImportNotes remarks) {
             rule.place(), "deny cannot be said here: it and the rules behind it are left out");
         break;
       }
-      part(rule)
+      parseRule(rule)
           .ifPresentOrElse(
               parts::add,
               () ->
@@ -43,10 +43,10 @@ record UpdatePolicy(String origin, ImportNotes remarks) {
     return new UpdateAcl(Requesters.NOBODY, parts);
   }
 
-  private Optional<UpdateAcl.RestrictedRule> part(Statement rule) {
+  private Optional<UpdateAcl.RestrictedRule> parseRule(BindStatement rule) {
     var kind = rule.word(2).toLowerCase(Locale.ROOT);
     boolean isForAnyKey = rule.word(1).equals(ANY_KEY);
-    if (isForAnyKey ? !OF_THE_KEY.contains(kind) : rule.word(1).contains(ANY_KEY)) {
+    if (isForAnyKey ? !SELF_RULE_TYPES.contains(kind) : rule.word(1).contains(ANY_KEY)) {
       return Optional.empty();
     }
     var records = Grant.newBuilder();

@@ -17,19 +17,19 @@ import java.util.regex.Pattern;
 /// Some elements cannot be known here, such as the addresses of the old machine. So a list is
 /// looked at in two ways: who surely is meant, and who possibly is. Behind a `!` they change
 /// places.
-final class MatchLists {
+final class BindAddressMatchLists {
   private static final int DEPTH_MAX = 50;
   private static final Pattern SHORT_NETWORK = Pattern.compile("(\\d+(?:\\.\\d+){0,2})(/\\d+)");
 
-  private final Map<String, Statement> named;
+  private final Map<String, BindStatement> named;
   private final ImportNotes remarks;
 
-  private MatchLists(Map<String, Statement> named, ImportNotes remarks) {
+  private BindAddressMatchLists(Map<String, BindStatement> named, ImportNotes remarks) {
     this.named = named;
     this.remarks = remarks;
   }
 
-  MatchLists(List<Statement> statements, ImportNotes remarks) {
+  BindAddressMatchLists(List<BindStatement> statements, ImportNotes remarks) {
     this(new TreeMap<>(), remarks);
     statements.stream()
         .filter(statement -> statement.is("acl"))
@@ -37,13 +37,13 @@ final class MatchLists {
   }
 
   /// Whether an option is for everybody.
-  boolean isForAll(Statement option) {
-    var silent = new MatchLists(named, new ImportNotes());
+  boolean matchesEveryone(BindStatement option) {
+    var silent = new BindAddressMatchLists(named, new ImportNotes());
     return Requesters.ANYBODY.isWithin(silent.of(option.block(), false, 0));
   }
 
   /// Those who surely are meant by an option's list.
-  Requesters surely(Statement option) {
+  Requesters certainMatches(BindStatement option) {
     if (option.words().size() > 1) { // allow-transfer port 853 transport tls { … }
       remarks.add(
           option.place(),
@@ -53,11 +53,11 @@ final class MatchLists {
     return of(option.block(), false, 0);
   }
 
-  private Requesters of(List<Statement> list, boolean possibly, int depth) {
+  private Requesters of(List<BindStatement> list, boolean possibly, int depth) {
     var meant = Requesters.NOBODY;
     var undecided = Requesters.ANYBODY;
     for (var statement : list) {
-      var element = ListElement.of(statement);
+      var element = BindMatchElement.of(statement);
       var fitting = of(element, element.isNegated() != possibly, depth).and(undecided);
       meant = element.isNegated() ? meant : meant.or(fitting);
       undecided = undecided.minus(fitting);
@@ -65,7 +65,7 @@ final class MatchLists {
     return meant;
   }
 
-  private Requesters of(ListElement element, boolean possibly, int depth) {
+  private Requesters of(BindMatchElement element, boolean possibly, int depth) {
     if (depth > DEPTH_MAX) {
       throw element.place().failure("acls that name each other in a circle");
     }
@@ -99,14 +99,14 @@ final class MatchLists {
   private static AddressSet network(ConfigLocation place, String text) {
     var parts = SHORT_NETWORK.matcher(text);
     try {
-      return AddressSet.network(parts.matches() ? whole(parts.group(1)) + parts.group(2) : text);
+      return AddressSet.network(parts.matches() ? padAddress(parts.group(1)) + parts.group(2) : text);
     } catch (IllegalArgumentException e) {
       throw place.failure("'" + text + "' is neither a network nor the name of an acl");
     }
   }
 
   /// BIND takes 10/8 for 10.0.0.0/8.
-  private static String whole(String address) {
+  private static String padAddress(String address) {
     int numbers = address.split("\\.", -1).length;
     return address + ".0".repeat(4 - numbers);
   }

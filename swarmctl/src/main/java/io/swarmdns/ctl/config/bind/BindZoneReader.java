@@ -15,13 +15,13 @@ import java.util.TreeSet;
 /// Zones, with the options that hold for each.
 ///
 /// @param catalogs names of zones that BIND takes other zones from
-record BindZones(
-    MatchLists matchLists, ServerLists serverLists, Set<String> catalogs, ImportNotes remarks) {
+record BindZoneReader(
+    BindAddressMatchLists matchLists, BindServerLists serverLists, Set<String> catalogs, ImportNotes remarks) {
   private static final Set<String> PRIMARY = Set.of("primary", "master");
   private static final Set<String> SECONDARY = Set.of("secondary", "slave");
 
   /// RFC 6303: what every resolver has by itself, and distributions put into their files.
-  private static final Set<String> OF_EVERY_RESOLVER =
+  private static final Set<String> LOCALLY_SERVED_ZONES =
       Set.of(
           "localhost.",
           "localhost.localdomain.",
@@ -37,11 +37,11 @@ record BindZones(
   /// The zone, if it can be had here.
   ///
   /// @param levels options of the zone, the view and the server
-  Optional<LegacyZone> zone(Statement statement, List<List<Statement>> levels) {
-    var scope = new Scope(levels);
+  Optional<LegacyZone> zone(BindStatement statement, List<List<BindStatement>> levels) {
+    var scope = new BindOptionScope(levels);
     var origin = ZoneNames.kept(statement.word(1));
     var type = scope.word("type").toLowerCase(Locale.ROOT);
-    if (OF_EVERY_RESOLVER.contains(origin) || EMPTY_FILES.contains(fileName(scope))) {
+    if (LOCALLY_SERVED_ZONES.contains(origin) || EMPTY_FILES.contains(fileName(scope))) {
       remarks.add(statement.place(), "zones that every resolver has by itself are left out");
       return Optional.empty();
     }
@@ -55,7 +55,7 @@ record BindZones(
       }
       return Optional.empty();
     }
-    if (scope.find("allow-query").filter(option -> !matchLists.isForAll(option)).isPresent()) {
+    if (scope.find("allow-query").filter(option -> !matchLists.matchesEveryone(option)).isPresent()) {
       remarks.add(
           statement.place(),
           "zones that not everybody may ask for (allow-query) are left out: nodes answer everybody");
@@ -70,56 +70,56 @@ record BindZones(
     return Optional.of(zone(statement, origin, scope, primaries));
   }
 
-  private List<RemoteServer> primaries(Scope scope) {
+  private List<RemoteServer> primaries(BindOptionScope scope) {
     return scope.find("primaries", "masters").map(serverLists::of).orElse(List.of());
   }
 
-  private static String fileName(Scope scope) {
+  private static String fileName(BindOptionScope scope) {
     return scope.word("file").replaceFirst(".*/", "");
   }
 
-  private LegacyZone zone(Statement statement, String origin, Scope scope, List<RemoteServer> primaries) {
+  private LegacyZone zone(BindStatement statement, String origin, BindOptionScope scope, List<RemoteServer> primaries) {
     boolean isPrimary = primaries.isEmpty();
     var notify = scope.word("notify").toLowerCase(Locale.ROOT);
-    boolean tells = !notify.equals("no") && !(notify.endsWith("-only") && !isPrimary);
+    boolean notifies = !notify.equals("no") && !(notify.endsWith("-only") && !isPrimary);
     return new LegacyZone(
         statement.place(),
         origin,
         primaries,
         catalogs.contains(origin),
         isPrimary && isSigned(scope),
-        transfer(statement, scope),
-        isPrimary ? Requesters.NOBODY : may(scope, "allow-notify"),
-        isPrimary ? updates(statement, scope) : UpdateAcl.NONE,
-        tells
+        transferAcl(statement, scope),
+        isPrimary ? Requesters.NOBODY : acl(scope, "allow-notify"),
+        isPrimary ? updateAcl(statement, scope) : UpdateAcl.NONE,
+        notifies
             ? new TreeSet<>(scope.find("also-notify").map(serverLists::of).orElse(List.of()))
             : Set.of(),
-        tells && !notify.equals("explicit"));
+        notifies && !notify.equals("explicit"));
   }
 
   /// Without the option BIND 9.18 lets everybody transfer, and later versions nobody.
-  private Requesters transfer(Statement statement, Scope scope) {
+  private Requesters transferAcl(BindStatement statement, BindOptionScope scope) {
     if (scope.find("allow-transfer").isEmpty()) {
       remarks.add(
           statement.place(),
           "allow-transfer is not there, which lets everybody transfer up to BIND 9.18: here nobody"
               + " may; to let a secondary: swarmctl grant transfer ZONE --from ADDRESS");
     }
-    return may(scope, "allow-transfer");
+    return acl(scope, "allow-transfer");
   }
 
-  private UpdateAcl updates(Statement statement, Scope scope) {
-    return new Scope(List.of(statement.block()))
+  private UpdateAcl updateAcl(BindStatement statement, BindOptionScope scope) {
+    return new BindOptionScope(List.of(statement.block()))
         .find("update-policy")
-        .map(policy -> new UpdatePolicy(ZoneNames.kept(statement.word(1)), remarks).read(policy))
-        .orElseGet(() -> UpdateAcl.unrestricted(may(scope, "allow-update")));
+        .map(policy -> new BindUpdatePolicy(ZoneNames.kept(statement.word(1)), remarks).read(policy))
+        .orElseGet(() -> UpdateAcl.unrestricted(acl(scope, "allow-update")));
   }
 
-  private Requesters may(Scope scope, String option) {
-    return scope.find(option).map(matchLists::surely).orElse(Requesters.NOBODY);
+  private Requesters acl(BindOptionScope scope, String option) {
+    return scope.find(option).map(matchLists::certainMatches).orElse(Requesters.NOBODY);
   }
 
-  private static boolean isSigned(Scope scope) {
+  private static boolean isSigned(BindOptionScope scope) {
     var policy = scope.word("dnssec-policy").toLowerCase(Locale.ROOT);
     return !Set.of("", "none").contains(policy)
         || scope.word("inline-signing").equalsIgnoreCase("yes")

@@ -8,27 +8,27 @@ import java.util.stream.Collectors;
 /// The views of a server: nodes answer everybody alike, so they can have the zones of one.
 ///
 /// @param chosen what is in that one; empty where there are no views
-record Views(List<Statement> all, List<Statement> chosen) {
+record BindViews(List<BindStatement> all, List<BindStatement> chosen) {
   /// @param view that the zone is in
-  record FoundZone(Statement zone, List<Statement> view) {}
+  record FoundZone(BindStatement zone, List<BindStatement> view) {}
 
   /// @param wanted by name; empty: not said
   /// @throws Failure where people must choose
-  static Views of(List<Statement> statements, MatchLists lists, String wanted) {
+  static BindViews of(List<BindStatement> statements, BindAddressMatchLists lists, String wanted) {
     var all = statements.stream().filter(each -> each.is("view")).toList();
     if (wanted.isEmpty()) {
-      mustBeClear(all, lists);
-      return new Views(all, all.stream().flatMap(view -> view.block().stream()).toList());
+      requireUnambiguous(all, lists);
+      return new BindViews(all, all.stream().flatMap(view -> view.block().stream()).toList());
     }
     return all.stream()
         .filter(view -> view.word(1).equalsIgnoreCase(wanted))
         .findFirst()
-        .map(view -> new Views(all, view.block()))
+        .map(view -> new BindViews(all, view.block()))
         .orElseThrow(
             () -> Failure.usage("there is no view " + wanted + ", but these: " + names(all)));
   }
 
-  private static void mustBeClear(List<Statement> all, MatchLists lists) {
+  private static void requireUnambiguous(List<BindStatement> all, BindAddressMatchLists lists) {
     if (all.size() > 1) {
       throw all.get(1)
           .place()
@@ -38,8 +38,8 @@ record Views(List<Statement> all, List<Statement> chosen) {
                   + names(all));
     }
     for (var view : all) {
-      var clients = new Scope(List.of(view.block())).find("match-clients");
-      if (clients.filter(option -> !lists.isForAll(option)).isPresent()) {
+      var clients = new BindOptionScope(List.of(view.block())).find("match-clients");
+      if (clients.filter(option -> !lists.matchesEveryone(option)).isPresent()) {
         throw clients
             .get()
             .place()
@@ -51,24 +51,24 @@ record Views(List<Statement> all, List<Statement> chosen) {
     }
   }
 
-  private static String names(List<Statement> views) {
+  private static String names(List<BindStatement> views) {
     return views.stream().map(view -> view.word(1)).collect(Collectors.joining(", "));
   }
 
   /// `zone "example.org" { in-view "internal"; };` is that of the other view.
-  FoundZone find(Statement zone) {
-    var other = new Scope(List.of(zone.block())).word("in-view");
+  FoundZone find(BindStatement zone) {
+    var other = new BindOptionScope(List.of(zone.block())).word("in-view");
     if (other.isEmpty()) {
       return new FoundZone(zone, chosen);
     }
     return all.stream()
         .filter(view -> view.word(1).equalsIgnoreCase(other))
-        .flatMap(view -> inside(view, zone.word(1)).stream())
+        .flatMap(view -> findInView(view, zone.word(1)).stream())
         .findFirst()
         .orElseThrow(() -> zone.place().failure("view " + other + " has no such zone"));
   }
 
-  private static Optional<FoundZone> inside(Statement view, String name) {
+  private static Optional<FoundZone> findInView(BindStatement view, String name) {
     return view.block().stream()
         .filter(each -> each.is("zone") && each.word(1).equalsIgnoreCase(name))
         .map(each -> new FoundZone(each, view.block()))

@@ -8,20 +8,20 @@ import java.util.List;
 /// One of a list such as `{ !192.0.2.5; key "transfer"; }`.
 ///
 /// @param words without the `!`; none: a list in the list
-record ListElement(ConfigLocation place, boolean isNegated, List<Token> words, List<Statement> block) {
+record BindMatchElement(ConfigLocation place, boolean isNegated, List<Token> words, List<BindStatement> block) {
   private static final String NOT = "!";
 
-  static ListElement of(Statement statement) {
+  static BindMatchElement of(BindStatement statement) {
     var words = statement.words();
     if (words.isEmpty() || !words.getFirst().text().startsWith(NOT)) {
-      return new ListElement(statement.place(), false, words, statement.block());
+      return new BindMatchElement(statement.place(), false, words, statement.block());
     }
     var first = words.getFirst();
     var rest = new ArrayList<>(words.subList(1, words.size()));
     if (first.text().length() > 1) {
       rest.addFirst(new Token(first.line(), first.text().substring(1), first.isQuoted()));
     }
-    return new ListElement(statement.place(), true, rest, statement.block());
+    return new BindMatchElement(statement.place(), true, rest, statement.block());
   }
 
   boolean isKey() {

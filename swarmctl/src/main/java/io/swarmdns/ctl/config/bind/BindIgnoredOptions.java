@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /// Options that are not about what moves.
-final class Unused {
-  private static final Set<String> READ =
+final class BindIgnoredOptions {
+  private static final Set<String> SUPPORTED =
       Set.of(
           "acl",
           "allow-notify",
@@ -41,15 +41,15 @@ final class Unused {
           "view",
           "zone");
 
-  private Unused() {}
+  private BindIgnoredOptions() {}
 
   /// @param statements of all levels; the blocks of zones are looked into
-  static void note(List<Statement> statements, ImportNotes remarks) {
+  static void report(List<BindStatement> statements, ImportNotes remarks) {
     for (var statement : statements) {
       var word = statement.word(0).toLowerCase(Locale.ROOT);
       if (statement.is("zone") || statement.is("options")) {
-        note(statement.block(), remarks);
-      } else if (!READ.contains(word)) {
+        report(statement.block(), remarks);
+      } else if (!SUPPORTED.contains(word)) {
         remarks.addIgnoredSetting(statement.place(), word);
       }
     }

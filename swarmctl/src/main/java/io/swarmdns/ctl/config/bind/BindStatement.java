@@ -7,9 +7,9 @@ import java.util.Optional;
 
 /// What stands before a semicolon: words, and blocks of further statements.
 ///
-/// @param blockAt behind how many of the words each block stands
-record Statement(
-    ConfigLocation place, List<Token> words, List<List<Statement>> blocks, List<Integer> blockAt) {
+/// @param blockPositions behind how many of the words each block stands
+record BindStatement(
+    ConfigLocation place, List<Token> words, List<List<BindStatement>> blocks, List<Integer> blockPositions) {
   boolean is(String word) {
     return !words.isEmpty() && words.getFirst().is(word);
   }
@@ -24,14 +24,14 @@ record Statement(
   }
 
   /// The statements of its first block.
-  List<Statement> block() {
+  List<BindStatement> block() {
     return blocks.isEmpty() ? List.of() : blocks.getFirst();
   }
 
   /// The block that follows this word, as in `controls { … } keys { … }`.
-  Optional<List<Statement>> blockBehind(String word) {
+  Optional<List<BindStatement>> blockAfter(String word) {
     for (int i = 0; i < blocks.size(); i++) {
-      int at = blockAt.get(i);
+      int at = blockPositions.get(i);
       if (at > 0 && words.get(at - 1).is(word)) {
         return Optional.of(blocks.get(i));
       }
@@ -40,7 +40,7 @@ record Statement(
   }
 
   /// The word behind this one, as in `port 53`; empty where it is not there.
-  String behind(String word) {
+  String wordAfter(String word) {
     for (int i = 0; i + 1 < words.size(); i++) {
       if (words.get(i).is(word)) {
         return word(i + 1);
@@ -50,8 +50,8 @@ record Statement(
   }
 
   /// The number behind this word; 0 where it is not there.
-  int numberBehind(String word) {
-    var text = behind(word);
+  int numberAfter(String word) {
+    var text = wordAfter(word);
     if (!text.isEmpty() && !text.matches("\\d{1,5}")) {
       throw place.failure("'" + text + "' is no number");
     }

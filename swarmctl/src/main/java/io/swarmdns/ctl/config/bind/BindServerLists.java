@@ -14,20 +14,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// Other servers, in lists such as `{ 192.0.2.1 port 5353 key "transfer"; others; }`.
-final class ServerLists {
+final class BindServerLists {
   private static final int DEPTH_MAX = 50;
   private static final Set<String> KINDS =
       Set.of("primaries", "masters", "remote-servers", "parental-agents");
 
-  private final Map<String, Statement> named = new TreeMap<>();
-  private final Map<String, Statement> tls = new TreeMap<>();
+  private final Map<String, BindStatement> named = new TreeMap<>();
+  private final Map<String, BindStatement> tls = new TreeMap<>();
 
   /// `server 192.0.2.1 { keys { "transfer"; }; };`.
-  private final List<Statement> servers = new ArrayList<>();
+  private final List<BindStatement> servers = new ArrayList<>();
 
   private final ImportNotes remarks;
 
-  ServerLists(List<Statement> statements, ImportNotes remarks) {
+  BindServerLists(List<BindStatement> statements, ImportNotes remarks) {
     this.remarks = remarks;
     for (var statement : statements) {
       var name = statement.word(1).toLowerCase(Locale.ROOT);
@@ -42,11 +42,11 @@ final class ServerLists {
   }
 
   /// @param list an option such as `also-notify`, or a list with a name
-  List<RemoteServer> of(Statement list) {
+  List<RemoteServer> of(BindStatement list) {
     return of(list, 0);
   }
 
-  private List<RemoteServer> of(Statement list, int depth) {
+  private List<RemoteServer> of(BindStatement list, int depth) {
     if (depth > DEPTH_MAX) {
       throw list.place().failure("lists of servers that name each other in a circle");
     }
@@ -62,14 +62,14 @@ final class ServerLists {
     return peers;
   }
 
-  private Optional<RemoteServer> peer(Statement list, Statement element) {
+  private Optional<RemoteServer> peer(BindStatement list, BindStatement element) {
     var address = element.word(0);
     try {
       var host = AddressSet.network(address);
-      var key = element.behind("key").isEmpty() ? usualKey(host) : element.behind("key");
-      int own = element.numberBehind("port");
-      int port = own == 0 ? list.numberBehind("port") : own;
-      var name = element.behind("tls");
+      var key = element.wordAfter("key").isEmpty() ? defaultKey(host) : element.wordAfter("key");
+      int own = element.numberAfter("port");
+      int port = own == 0 ? list.numberAfter("port") : own;
+      var name = element.wordAfter("tls");
       var trust = name.isEmpty() ? Optional.<Trust>empty() : trust(name);
       if (!name.isEmpty() && trust.isEmpty()) {
         remarks.add(
@@ -88,7 +88,7 @@ final class ServerLists {
     }
   }
 
-  private String usualKey(AddressSet host) {
+  private String defaultKey(AddressSet host) {
     return servers.stream()
         .filter(server -> host.isWithin(AddressSet.network(server.word(1))))
         .flatMap(server -> server.block().stream())

@@ -14,30 +14,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads a whole `named.conf`.
-public final class BindReader {
+public final class BindConfigReader {
   private final ImportNotes remarks = new ImportNotes();
-  private final List<Statement> all;
-  private final List<Statement> options;
-  private final MatchLists matchLists;
-  private final Views views;
+  private final List<BindStatement> all;
+  private final List<BindStatement> options;
+  private final BindAddressMatchLists matchLists;
+  private final BindViews views;
 
   /// What is in the view that moves, and what stands outside of views.
-  private final List<Statement> statements;
+  private final List<BindStatement> statements;
 
-  private BindReader(LegacyConfigFile file, String viewName) {
-    all = Statements.of(file);
+  private BindConfigReader(LegacyConfigFile file, String viewName) {
+    all = BindParser.of(file);
     options = blocks("options").toList();
-    matchLists = new MatchLists(all, remarks);
-    views = Views.of(all, matchLists, viewName);
+    matchLists = new BindAddressMatchLists(all, remarks);
+    views = BindViews.of(all, matchLists, viewName);
     statements = Stream.concat(views.chosen().stream(), all.stream()).toList();
   }
 
   /// @param view which one, where there are several; empty: not said
   public static LegacyServer read(LegacyConfigFile file, String view) {
-    return new BindReader(file, view).server();
+    return new BindConfigReader(file, view).server();
   }
 
-  private Stream<Statement> blocks(String word) {
+  private Stream<BindStatement> blocks(String word) {
     return all.stream()
         .filter(statement -> statement.is(word))
         .flatMap(statement -> statement.block().stream());
@@ -45,14 +45,14 @@ public final class BindReader {
 
   private LegacyServer server() {
     var zones = zones();
-    Unused.note(statements, remarks);
+    BindIgnoredOptions.report(statements, remarks);
     return new LegacyServer(
-        LegacyServer.Software.BIND, keys(zones), zones, Listeners.of(options), remarks);
+        LegacyServer.Software.BIND, keys(zones), zones, BindListenAddresses.of(options), remarks);
   }
 
   private List<LegacyZone> zones() {
     var reader =
-        new BindZones(matchLists, new ServerLists(statements, remarks), catalogs(), remarks);
+        new BindZoneReader(matchLists, new BindServerLists(statements, remarks), catalogs(), remarks);
     return statements.stream()
         .filter(statement -> statement.is("zone"))
         .map(views::find)
@@ -64,7 +64,7 @@ public final class BindReader {
   }
 
   private Set<String> catalogs() {
-    return new Scope(List.of(views.chosen(), options))
+    return new BindOptionScope(List.of(views.chosen(), options))
         .find("catalog-zones").stream()
             .flatMap(option -> option.block().stream())
             .filter(each -> each.is("zone"))
@@ -74,7 +74,7 @@ public final class BindReader {
 
   /// All but those that are only for `rndc`.
   private List<LegacyTsigKey> keys(List<LegacyZone> zones) {
-    var ofControls = ofControls();
+    var ofControls = rndcKeys();
     var used = zones.stream().flatMap(LegacyZone::keys).collect(Collectors.toSet());
     var keys = new ArrayList<LegacyTsigKey>();
     for (var key : statements.stream().filter(each -> each.is("key")).toList()) {
@@ -83,15 +83,15 @@ public final class BindReader {
         remarks.add(key.place(), "key " + name + " is left out: it is only for rndc");
         continue;
       }
-      var inside = new Scope(List.of(key.block()));
+      var inside = new BindOptionScope(List.of(key.block()));
       LegacyTsigKey.add(keys, remarks, key.place(), name, inside.word("algorithm"), inside.word("secret"));
     }
     return keys;
   }
 
-  private Set<String> ofControls() {
+  private Set<String> rndcKeys() {
     return blocks("controls")
-        .map(inet -> inet.blockBehind("keys"))
+        .map(inet -> inet.blockAfter("keys"))
         .flatMap(Optional::stream)
         .flatMap(List::stream)
         .map(key -> ZoneNames.kept(key.word(0)))

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Options as they hold for one zone: its own first, then those of its view, then those for all.
-record Scope(List<List<Statement>> levels) {
+record BindOptionScope(List<List<BindStatement>> levels) {
   /// @param names that the option has had over the years
-  Optional<Statement> find(String... names) {
+  Optional<BindStatement> find(String... names) {
     return levels.stream()
         .flatMap(List::stream)
         .filter(option -> Stream.of(names).anyMatch(option::is))
