@@ -3,7 +3,7 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.bind.BindConfigReader;
-import io.swarmdns.ctl.config.knot.KnotReader;
+import io.swarmdns.ctl.config.knot.KnotConfigReader;
 import io.swarmdns.ctl.config.nsd.NsdReader;
 import io.swarmdns.ctl.config.pdns.PdnsReader;
 import io.swarmdns.ctl.outcome.Failure;
@@ -29,7 +29,7 @@ final class OldServers {
     }
     return switch (program) {
       case BIND -> BindConfigReader.read(file, view);
-      case KNOT -> KnotReader.read(file);
+      case KNOT -> KnotConfigReader.read(file);
       case NSD -> NsdReader.read(file);
       case PDNS -> PdnsReader.read(file);
     };

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Reads a whole `knot.conf`.
-public final class KnotReader {
-  private static final Set<String> READ =
+public final class KnotConfigReader {
+  private static final Set<String> SUPPORTED =
       Set.of(
           "acl",
           "automatic-acl",
@@ -39,19 +39,19 @@ public final class KnotReader {
 
   private final ImportNotes remarks = new ImportNotes();
   private final List<LegacyConfigSection> items;
-  private final Remotes remotes;
-  private final Rules rules;
+  private final KnotRemotes remotes;
+  private final KnotAcls acls;
 
-  private KnotReader(LegacyConfigFile file) {
-    items = Items.of(file);
-    remotes = new Remotes(items, remarks);
+  private KnotConfigReader(LegacyConfigFile file) {
+    items = KnotParser.of(file);
+    remotes = new KnotRemotes(items, remarks);
     boolean isAutomatic =
         all("server").stream().anyMatch(s -> s.value("automatic-acl").equals("on"));
-    rules = new Rules(items, remotes, isAutomatic, remarks);
+    acls = new KnotAcls(items, remotes, isAutomatic, remarks);
   }
 
   public static LegacyServer read(LegacyConfigFile file) {
-    return new KnotReader(file).server();
+    return new KnotConfigReader(file).server();
   }
 
   private List<LegacyConfigSection> all(String word) {
@@ -61,11 +61,11 @@ public final class KnotReader {
   }
 
   private LegacyServer server() {
-    var zones = all("zone").stream().flatMap(zone -> zone(whole(zone)).stream()).toList();
+    var zones = all("zone").stream().flatMap(zone -> zone(withTemplate(zone)).stream()).toList();
     items.stream()
         .filter(item -> Set.of("server", "zone", "template").contains(item.keyword()))
         .flatMap(item -> item.settings().stream())
-        .filter(setting -> !READ.contains(setting.keyword()))
+        .filter(setting -> !SUPPORTED.contains(setting.keyword()))
         .forEach(setting -> remarks.addIgnoredSetting(setting.place(), setting.keyword()));
     return new LegacyServer(LegacyServer.Software.KNOT, keys(), zones, addresses(), remarks);
   }
@@ -90,7 +90,7 @@ public final class KnotReader {
   }
 
   /// A zone with what its template says and itself does not.
-  private LegacyConfigSection whole(LegacyConfigSection zone) {
+  private LegacyConfigSection withTemplate(LegacyConfigSection zone) {
     var name = zone.find("template");
     var wanted = name.map(line -> line.value(0)).orElse("default");
     var template =
@@ -108,7 +108,7 @@ public final class KnotReader {
   }
 
   private Optional<LegacyZone> zone(LegacyConfigSection zone) {
-    var obstacle = obstacle(zone);
+    var obstacle = unsupportedReason(zone);
     if (!obstacle.isEmpty()) {
       remarks.add(zone.place(), obstacle);
       return Optional.empty();
@@ -125,15 +125,15 @@ public final class KnotReader {
             isSigned ? List.of() : primaries, // only the server itself has the signatures
             zone.value("catalog-role").equals("interpret"),
             isSigned,
-            rules.may(zone, "transfer"),
-            primaries.isEmpty() ? Requesters.NOBODY : rules.may(zone, "notify"),
-            primaries.isEmpty() ? new UpdateRules(rules, remarks).of(zone) : UpdateAcl.NONE,
+            acls.allowed(zone, "transfer"),
+            primaries.isEmpty() ? Requesters.NOBODY : acls.allowed(zone, "notify"),
+            primaries.isEmpty() ? new KnotUpdateAcls(acls, remarks).of(zone) : UpdateAcl.NONE,
             new TreeSet<RemoteServer>(remotes.peers(zone, "notify")),
             false));
   }
 
   /// Why a zone cannot be had; empty: it can.
-  private static String obstacle(LegacyConfigSection zone) {
+  private static String unsupportedReason(LegacyConfigSection zone) {
     var modules = zone.all("module").flatMap(line -> line.values().stream()).toList();
     if (zone.value("catalog-role").equals("generate")) {
       return "catalogs that Knot makes are left out; once the zones are the cluster's own:"

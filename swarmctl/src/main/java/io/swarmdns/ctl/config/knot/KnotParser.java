@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /// Reads the part of YAML that Knot reads: sections without an indent, in them items that begin
 /// with a dash, and values that end with their line. Items of included files come in their place.
-final class Items {
+final class KnotParser {
   private static final Pattern LINE =
       Pattern.compile("( *)(- *)?([A-Za-z0-9-]+):(?:\\s+(.*))?\\s*");
   private static final Pattern VALUE =
@@ -23,10 +23,10 @@ final class Items {
 
   private String section = "";
 
-  private Items() {}
+  private KnotParser() {}
 
   static List<LegacyConfigSection> of(LegacyConfigFile file) {
-    var reader = new Items();
+    var reader = new KnotParser();
     reader.read(file);
     return reader.found;
   }

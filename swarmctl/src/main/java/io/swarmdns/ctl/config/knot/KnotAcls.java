@@ -13,28 +13,28 @@ import java.util.Set;
 /// Who may do what by the rules in `acl:`: of those that a zone names, the first that fits decides.
 ///
 /// @param isAutomatic whether secondaries that are told of changes may transfer without a rule
-record Rules(List<LegacyConfigSection> items, Remotes remotes, boolean isAutomatic, ImportNotes remarks) {
+record KnotAcls(List<LegacyConfigSection> items, KnotRemotes remotes, boolean isAutomatic, ImportNotes remarks) {
   /// Conditions that grants do not have.
-  private static final Set<String> UNKNOWN = Set.of("protocol", "cert-key", "cert-hostname");
+  private static final Set<String> UNSUPPORTED = Set.of("protocol", "cert-key", "cert-hostname");
 
   /// A rule that is about some records alone, and whom it lets change them.
-  record Narrow(LegacyConfigSection rule, Requesters who) {}
+  record RestrictedRule(LegacyConfigSection rule, Requesters requesters) {}
 
   /// @param action as Knot calls it: transfer, notify or update
-  Requesters may(LegacyConfigSection zone, String action) {
-    return may(zone, action, new ArrayList<>());
+  Requesters allowed(LegacyConfigSection zone, String action) {
+    return allowed(zone, action, new ArrayList<>());
   }
 
-  /// @param narrow gets the rules that are about some records alone
-  Requesters may(LegacyConfigSection zone, String action, List<Narrow> narrow) {
-    var allowed = action.equals("transfer") ? automatic(zone) : Requesters.NOBODY;
+  /// @param restricted gets the rules that are about some records alone
+  Requesters allowed(LegacyConfigSection zone, String action, List<RestrictedRule> restricted) {
+    var allowed = action.equals("transfer") ? automaticAcl(zone) : Requesters.NOBODY;
     var undecided = Requesters.ANYBODY.minus(allowed);
     for (var rule : rules(zone)) {
       boolean isDenial = rule.value("deny").equals("on");
-      if (isAbout(rule, action, isDenial)) {
-        var fitting = askers(rule, isDenial).and(undecided);
-        if (!isDenial && isNarrow(rule)) {
-          narrow.add(new Narrow(rule, fitting)); // other records are for the rules behind it
+      if (appliesTo(rule, action, isDenial)) {
+        var fitting = requesters(rule, isDenial).and(undecided);
+        if (!isDenial && isRestricted(rule)) {
+          restricted.add(new RestrictedRule(rule, fitting)); // other records are for the rules behind it
           continue;
         }
         allowed = isDenial ? allowed : allowed.or(fitting);
@@ -50,13 +50,13 @@ record Rules(List<LegacyConfigSection> items, Remotes remotes, boolean isAutomat
         .toList();
   }
 
-  private static boolean isNarrow(LegacyConfigSection rule) {
+  private static boolean isRestricted(LegacyConfigSection rule) {
     return rule.find("update-type").isPresent() || rule.find("update-owner").isPresent();
   }
 
-  private Requesters automatic(LegacyConfigSection zone) {
+  private Requesters automaticAcl(LegacyConfigSection zone) {
     return isAutomatic
-        ? remotes.askers(
+        ? remotes.requesters(
             zone.all("notify")
                 .flatMap(remotes::named)
                 .filter(remote -> !remote.value("automatic-acl").equals("off")))
@@ -70,20 +70,20 @@ record Rules(List<LegacyConfigSection> items, Remotes remotes, boolean isAutomat
         .orElseThrow(() -> line.place().failure("there is no acl with the id " + id));
   }
 
-  private static boolean isAbout(LegacyConfigSection rule, String action, boolean isDenial) {
+  private static boolean appliesTo(LegacyConfigSection rule, String action, boolean isDenial) {
     var actions = rule.all("action").flatMap(line -> line.values().stream()).toList();
     return actions.contains(action) || (isDenial && actions.isEmpty());
   }
 
-  private Requesters askers(LegacyConfigSection rule, boolean isDenial) {
-    if (UNKNOWN.stream().anyMatch(word -> rule.find(word).isPresent()) && !isDenial) {
+  private Requesters requesters(LegacyConfigSection rule, boolean isDenial) {
+    if (UNSUPPORTED.stream().anyMatch(word -> rule.find(word).isPresent()) && !isDenial) {
       remarks.add(
           rule.place(),
           "rules for a protocol or certificate cannot be said here: they let nobody in");
       return Requesters.NOBODY;
     }
     if (rule.find("remote").isPresent()) {
-      return remotes.askers(rule.all("remote").flatMap(remotes::named));
+      return remotes.requesters(rule.all("remote").flatMap(remotes::named));
     }
     var from =
         rule.all("address")

@@ -8,18 +8,18 @@ import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 
 /// Rules for updates, which may be about some records only.
-record UpdateRules(Rules rules, ImportNotes remarks) {
+record KnotUpdateAcls(KnotAcls acls, ImportNotes remarks) {
   UpdateAcl of(LegacyConfigSection zone) {
     var parts = new ArrayList<UpdateAcl.RestrictedRule>();
-    var rulesForSome = new ArrayList<Rules.Narrow>();
-    var whole = rules.may(zone, "update", rulesForSome);
+    var rulesForSome = new ArrayList<KnotAcls.RestrictedRule>();
+    var whole = acls.allowed(zone, "update", rulesForSome);
     for (var narrow : rulesForSome) {
       var records = records(zone, narrow.rule());
       if (records.equals(Grant.getDefaultInstance())) {
         remarks.add(
             narrow.rule().place(), "updates below a name, and not of it, cannot be said here");
       } else {
-        parts.add(new UpdateAcl.RestrictedRule(narrow.who(), records));
+        parts.add(new UpdateAcl.RestrictedRule(narrow.requesters(), records));
       }
     }
     return new UpdateAcl(whole, parts);
@@ -33,27 +33,27 @@ record UpdateRules(Rules rules, ImportNotes remarks) {
       grant.addTypes("ANY");
     }
     var match = rule.value("update-owner-match");
-    boolean isAlone = match.equals("equal");
+    boolean isExact = match.equals("equal");
     if (match.equals("sub")) {
       return Grant.getDefaultInstance();
     }
     var origin = ZoneNames.kept(zone.value("domain"));
     switch (rule.value("update-owner")) {
       case "key" -> {
-        grant.setKeyName(isAlone).setKeyTree(!isAlone);
+        grant.setKeyName(isExact).setKeyTree(!isExact);
       }
-      case "zone" -> add(grant, isAlone, origin);
+      case "zone" -> add(grant, isExact, origin);
       case "name" ->
           rule.all("update-owner-name")
               .flatMap(line -> line.values().stream())
-              .forEach(name -> add(grant, isAlone, absolute(name, origin)));
+              .forEach(name -> add(grant, isExact, absolute(name, origin)));
       default -> {}
     }
     return grant.build();
   }
 
-  private static void add(Grant.Builder grant, boolean isAlone, String name) {
-    if (isAlone) {
+  private static void add(Grant.Builder grant, boolean isExact, String name) {
+    if (isExact) {
       grant.addNames(name);
     } else {
       grant.addTrees(name);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Other servers, by the names that they have in `remote:` and `remotes:`.
-record Remotes(List<LegacyConfigSection> items, ImportNotes remarks) {
+record KnotRemotes(List<LegacyConfigSection> items, ImportNotes remarks) {
   /// The servers that a line names, such as `master: [one, two]`.
   List<RemoteServer> peers(LegacyConfigSection zone, String word) {
     return zone.all(word).flatMap(this::named).flatMap(this::peers).toList();
@@ -90,11 +90,11 @@ record Remotes(List<LegacyConfigSection> items, ImportNotes remarks) {
   }
 
   /// Who asks as one of these remotes would.
-  Requesters askers(Stream<LegacyConfigSection> remotes) {
-    return remotes.map(Remotes::askers).reduce(Requesters.NOBODY, Requesters::or);
+  Requesters requesters(Stream<LegacyConfigSection> remotes) {
+    return remotes.map(KnotRemotes::requesters).reduce(Requesters.NOBODY, Requesters::or);
   }
 
-  private static Requesters askers(LegacyConfigSection remote) {
+  private static Requesters requesters(LegacyConfigSection remote) {
     var from =
         addresses(remote)
             .map(address -> AddressSet.network(address.replaceFirst("@.*", "")))
