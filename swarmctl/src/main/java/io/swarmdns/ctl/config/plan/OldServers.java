@@ -4,7 +4,7 @@ import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.bind.BindConfigReader;
 import io.swarmdns.ctl.config.knot.KnotConfigReader;
-import io.swarmdns.ctl.config.nsd.NsdReader;
+import io.swarmdns.ctl.config.nsd.NsdConfigReader;
 import io.swarmdns.ctl.config.pdns.PdnsReader;
 import io.swarmdns.ctl.outcome.Failure;
 import java.util.regex.Pattern;
@@ -30,7 +30,7 @@ final class OldServers {
     return switch (program) {
       case BIND -> BindConfigReader.read(file, view);
       case KNOT -> KnotConfigReader.read(file);
-      case NSD -> NsdReader.read(file);
+      case NSD -> NsdConfigReader.read(file);
       case PDNS -> PdnsReader.read(file);
     };
   }

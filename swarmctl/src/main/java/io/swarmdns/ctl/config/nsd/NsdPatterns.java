@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Lines that zones share: `include-pattern` has them at its place.
-record Patterns(List<LegacyConfigSection> patterns) {
+record NsdPatterns(List<LegacyConfigSection> patterns) {
   private static final int DEPTH_MAX = 20;
 
   /// A zone with all lines that hold for it.
-  LegacyConfigSection applied(LegacyConfigSection zone) {
+  LegacyConfigSection expand(LegacyConfigSection zone) {
     return new LegacyConfigSection(zone.place(), zone.keyword(), lines(zone, 0));
   }
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /// Reads NSD's sections, with those of included files in their place. Lines and their ends mean
 /// nothing to NSD: a word with a colon begins what follows it.
-final class Sections {
+final class NsdParser {
   private static final Pattern TOKEN =
       Pattern.compile("\"([^\"\n]*)\"|#[^\n]*|([^\\s\"]+)|(\")|\n");
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9-]*:");
@@ -21,10 +21,10 @@ final class Sections {
 
   private final List<LegacyConfigSection> found = new ArrayList<>();
 
-  private Sections() {}
+  private NsdParser() {}
 
   static List<LegacyConfigSection> of(LegacyConfigFile file) {
-    var reader = new Sections();
+    var reader = new NsdParser();
     reader.read(file);
     return reader.found;
   }

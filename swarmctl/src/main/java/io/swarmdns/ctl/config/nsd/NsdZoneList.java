@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 
 /// Zones that `nsd-control addzone` has made, in lines such as `add example.org pattern`. They are
 /// in a file of their own.
-record AddedZones(LegacyConfigFile file, Patterns patterns, ImportNotes remarks) {
-  private static final String USUAL = "/var/lib/nsd/zone.list";
+record NsdZoneList(LegacyConfigFile file, NsdPatterns patterns, ImportNotes remarks) {
+  private static final String DEFAULT_PATH = "/var/lib/nsd/zone.list";
   private static final Pattern LINE = Pattern.compile("add (\\S+) (\\S+)");
 
   /// @param server may say where the file is
   List<LegacyConfigSection> read(LegacyConfigSection server) {
     var place = server.find("zonelistfile").map(LegacyConfigLine::place).orElse(server.place());
-    var path = server.value("zonelistfile").isEmpty() ? USUAL : server.value("zonelistfile");
+    var path = server.value("zonelistfile").isEmpty() ? DEFAULT_PATH : server.value("zonelistfile");
     if (patterns.patterns().isEmpty()) {
       return List.of();
     }

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads a whole `nsd.conf`.
-public final class NsdReader {
+public final class NsdConfigReader {
   private static final Set<String> TRANSFER_KINDS = Set.of("AXFR", "UDP");
-  private static final Set<String> READ =
+  private static final Set<String> SUPPORTED =
       Set.of(
           "name",
           "zonefile",
@@ -40,19 +40,19 @@ public final class NsdReader {
           "zonelistfile");
 
   private final ImportNotes remarks = new ImportNotes();
-  private final AccessLists accessLists = new AccessLists(remarks);
+  private final NsdAcls acls = new NsdAcls(remarks);
   private final List<LegacyConfigSection> sections;
-  private final Patterns patterns;
+  private final NsdPatterns patterns;
   private final LegacyConfigFile file;
 
-  private NsdReader(LegacyConfigFile file) {
+  private NsdConfigReader(LegacyConfigFile file) {
     this.file = file;
-    sections = Sections.of(file);
-    patterns = new Patterns(all("pattern"));
+    sections = NsdParser.of(file);
+    patterns = new NsdPatterns(all("pattern"));
   }
 
   public static LegacyServer read(LegacyConfigFile file) {
-    return new NsdReader(file).server();
+    return new NsdConfigReader(file).server();
   }
 
   private List<LegacyConfigSection> all(String word) {
@@ -62,16 +62,16 @@ public final class NsdReader {
   private LegacyServer server() {
     var settings = all("server").stream().flatMap(each -> each.settings().stream()).toList();
     var server = new LegacyConfigSection(file.at(1), "server", settings);
-    var added = new AddedZones(file, patterns, remarks).read(server);
+    var added = new NsdZoneList(file, patterns, remarks).read(server);
     var zones =
         Stream.concat(all("zone").stream(), added.stream())
-            .map(patterns::applied)
+            .map(patterns::expand)
             .flatMap(zone -> zone(zone).stream())
             .toList();
     for (var section : sections) {
       if (Set.of("server", "zone", "pattern").contains(section.keyword())) {
         section.settings().stream()
-            .filter(setting -> !READ.contains(setting.keyword()))
+            .filter(setting -> !SUPPORTED.contains(setting.keyword()))
             .forEach(setting -> remarks.addIgnoredSetting(setting.place(), setting.keyword()));
       }
     }
@@ -95,7 +95,7 @@ public final class NsdReader {
 
   private List<RemoteServer> addresses() {
     var settings = all("server").stream().flatMap(section -> section.settings().stream()).toList();
-    int usual =
+    int defaultPort =
         settings.stream()
             .filter(setting -> setting.keyword().equals("port"))
             .mapToInt(setting -> RemoteServer.port(setting.place(), setting.value()))
@@ -104,7 +104,7 @@ public final class NsdReader {
     return settings.stream()
         .filter(setting -> Set.of("ip-address", "interface").contains(setting.keyword()))
         .filter(setting -> setting.value().matches("[0-9a-fA-F:.]+(@\\d+)?"))
-        .map(setting -> RemoteServer.parseAtSyntax(setting.place(), setting.value(), usual, "", Optional.empty()))
+        .map(setting -> RemoteServer.parseAtSyntax(setting.place(), setting.value(), defaultPort, "", Optional.empty()))
         .toList();
   }
 
@@ -112,7 +112,7 @@ public final class NsdReader {
     return text.isEmpty() || text.equals("NOKEY") ? "" : ZoneNames.kept(text);
   }
 
-  private static RemoteServer told(LegacyConfigLine line) {
+  private static RemoteServer notifyTarget(LegacyConfigLine line) {
     return RemoteServer.parseAtSyntax(line.place(), line.value(), 0, key(line.value(1)), Optional.empty());
   }
 
@@ -122,7 +122,7 @@ public final class NsdReader {
       throw zone.place().failure("this zone has no name:");
     }
     if (zone.find("allow-query").isPresent()
-        && !Requesters.ANYBODY.isWithin(accessLists.of(zone, "allow-query"))) {
+        && !Requesters.ANYBODY.isWithin(acls.of(zone, "allow-query"))) {
       remarks.add(
           zone.place(),
           "zones that not everybody may ask for (allow-query) are left out: nodes answer everybody");
@@ -139,10 +139,10 @@ public final class NsdReader {
             primaries,
             zone.value("catalog").equals("consumer"),
             false,
-            accessLists.of(zone, "provide-xfr"),
-            primaries.isEmpty() ? Requesters.NOBODY : accessLists.of(zone, "allow-notify"),
+            acls.of(zone, "provide-xfr"),
+            primaries.isEmpty() ? Requesters.NOBODY : acls.of(zone, "allow-notify"),
             UpdateAcl.NONE,
-            zone.all("notify").map(NsdReader::told).collect(Collectors.toCollection(TreeSet::new)),
+            zone.all("notify").map(NsdConfigReader::notifyTarget).collect(Collectors.toCollection(TreeSet::new)),
             false));
   }
 

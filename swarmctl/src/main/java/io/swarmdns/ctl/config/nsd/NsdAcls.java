@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /// Who is meant by lines such as `provide-xfr: 192.0.2.0/24 transfer`: one must fit, and none that
 /// is `BLOCKED`.
-record AccessLists(ImportNotes remarks) {
+record NsdAcls(ImportNotes remarks) {
   private static final Pattern MASK = Pattern.compile("([0-9.]+)&([0-9.]+)");
   private static final Pattern RANGE = Pattern.compile("([^-]+)-([^-]+)");
 
@@ -27,13 +27,13 @@ record AccessLists(ImportNotes remarks) {
             line.place(),
             word + " for one port or TLS cannot be said here: nobody is let in for it");
       } else {
-        allowed = allowed.or(one(line));
+        allowed = allowed.or(parseEntry(line));
       }
     }
     return allowed.minus(blocked);
   }
 
-  private static Requesters one(LegacyConfigLine line) {
+  private static Requesters parseEntry(LegacyConfigLine line) {
     var from = Requesters.from(addresses(line));
     if (line.value(1).isEmpty()) {
       throw line.place().failure(line.keyword() + ": a key is missing behind the address, or NOKEY");
