@@ -5,7 +5,7 @@ import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.bind.BindConfigReader;
 import io.swarmdns.ctl.config.knot.KnotConfigReader;
 import io.swarmdns.ctl.config.nsd.NsdConfigReader;
-import io.swarmdns.ctl.config.pdns.PdnsReader;
+import io.swarmdns.ctl.config.pdns.PdnsConfigReader;
 import io.swarmdns.ctl.outcome.Failure;
 import java.util.regex.Pattern;
 
@@ -31,7 +31,7 @@ final class OldServers {
       case BIND -> BindConfigReader.read(file, view);
       case KNOT -> KnotConfigReader.read(file);
       case NSD -> NsdConfigReader.read(file);
-      case PDNS -> PdnsReader.read(file);
+      case PDNS -> PdnsConfigReader.read(file);
     };
   }
 

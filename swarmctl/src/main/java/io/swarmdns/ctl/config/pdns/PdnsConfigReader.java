@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads `pdns.conf` with what `pdnsutil` prints of zones and keys: these are in a database.
-public final class PdnsReader {
-  private static final Set<String> READ =
+public final class PdnsConfigReader {
+  private static final Set<String> SUPPORTED =
       Set.of(
           "allow-axfr-ips",
           "allow-dnsupdate-from",
@@ -35,16 +35,16 @@ public final class PdnsReader {
           "secondary",
           "slave");
 
-  private final Lines lines;
+  private final PdnsParser lines;
   private final LegacyConfigSection settings;
 
-  private PdnsReader(LegacyConfigFile file) {
-    lines = Lines.of(file);
+  private PdnsConfigReader(LegacyConfigFile file) {
+    lines = PdnsParser.of(file);
     settings = lines.settings();
   }
 
   public static LegacyServer read(LegacyConfigFile file) {
-    return new PdnsReader(file).server();
+    return new PdnsConfigReader(file).server();
   }
 
   private LegacyServer server() {
@@ -57,7 +57,7 @@ public final class PdnsReader {
     }
     var zones = lines.zones().stream().flatMap(zone -> zone(zone).stream()).toList();
     settings.settings().stream()
-        .filter(setting -> !READ.contains(setting.keyword()))
+        .filter(setting -> !SUPPORTED.contains(setting.keyword()))
         .forEach(setting -> lines.remarks().addIgnoredSetting(setting.place(), setting.keyword()));
     int port =
         settings.find("local-port").map(line -> RemoteServer.port(line.place(), line.value())).orElse(0);
@@ -69,21 +69,21 @@ public final class PdnsReader {
     return section.all(word).flatMap(line -> line.values().stream()).filter(v -> !v.isEmpty());
   }
 
-  private static Stream<RemoteServer> peers(LegacyConfigSection section, String word, int usualPort, String key) {
+  private static Stream<RemoteServer> peers(LegacyConfigSection section, String word, int defaultPort, String key) {
     return section
         .all(word)
         .flatMap(line ->
             line.values().stream()
                 .filter(text -> !text.isEmpty())
-                .map(text -> RemoteServer.parse(line.place(), text, usualPort, key)));
+                .map(text -> RemoteServer.parse(line.place(), text, defaultPort, key)));
   }
 
-  private boolean is(String... words) {
+  private boolean isEnabled(String... words) {
     return Stream.of(words).anyMatch(word -> settings.value(word).equals("yes"));
   }
 
   private Optional<LegacyZone> zone(LegacyConfigSection zone) {
-    var kind = zone.value(Lines.KIND);
+    var kind = zone.value(PdnsParser.KIND);
     if (kind.isEmpty()) {
       throw zone.place().failure("what pdnsutil show-zone " + zone.keyword() + " prints is missing");
     }
@@ -99,26 +99,26 @@ public final class PdnsReader {
     var key = words(zone, "axfr-master-tsig").map(ZoneNames::kept).findFirst().orElse("");
     // Only PowerDNS itself has the signatures that it makes.
     var primaries =
-        zone.value(Lines.SIGNED).equals(Lines.HERE)
+        zone.value(PdnsParser.SIGNED).equals(PdnsParser.SIGNED_BY_PDNS)
             ? List.<RemoteServer>of()
-            : peers(zone, Lines.PRIMARIES, 0, key).toList();
-    boolean tells = Set.of("master", "primary").contains(kind) && is("master", "primary");
+            : peers(zone, PdnsParser.PRIMARIES, 0, key).toList();
+    boolean notifies = Set.of("master", "primary").contains(kind) && isEnabled("master", "primary");
     return Optional.of(
         new LegacyZone(
             zone.place(),
             ZoneNames.kept(zone.keyword()),
             primaries,
             kind.equals("consumer"),
-            zone.find(Lines.SIGNED).isPresent(),
+            zone.find(PdnsParser.SIGNED).isPresent(),
             mayTransfer(zone),
             Requesters.NOBODY,
             primaries.isEmpty() ? UpdateAcl.unrestricted(mayUpdate(zone)) : UpdateAcl.NONE,
-            tells ? told(zone) : Set.of(),
-            tells && settings.find("only-notify").isEmpty()));
+            notifies ? notifyTargets(zone) : Set.of(),
+            notifies && settings.find("only-notify").isEmpty()));
   }
 
   /// PowerDNS signs what it tells with the first key that lets somebody transfer the zone.
-  private Set<RemoteServer> told(LegacyConfigSection zone) {
+  private Set<RemoteServer> notifyTargets(LegacyConfigSection zone) {
     var key = words(zone, "tsig-allow-axfr").map(ZoneNames::kept).findFirst().orElse("");
     return Stream.of(settings, zone)
         .flatMap(section -> peers(section, "also-notify", 0, key))
@@ -127,22 +127,22 @@ public final class PdnsReader {
 
   /// By address, or signed with a key of the zone.
   private Requesters mayTransfer(LegacyConfigSection zone) {
-    if (is("disable-axfr")) {
+    if (isEnabled("disable-axfr")) {
       return Requesters.NOBODY;
     }
     var byAddress = Requesters.from(addresses("allow-axfr-ips", zone, "allow-axfr-from"));
-    return signed(zone, "tsig-allow-axfr").reduce(byAddress, Requesters::or);
+    return tsigRequesters(zone, "tsig-allow-axfr").reduce(byAddress, Requesters::or);
   }
 
   /// By address, and signed where the zone has a key for that.
   private Requesters mayUpdate(LegacyConfigSection zone) {
-    return is("dnsupdate")
+    return isEnabled("dnsupdate")
         ? Requesters.from(addresses("allow-dnsupdate-from", zone, "allow-dnsupdate-from"))
-            .and(signed(zone, "tsig-allow-dnsupdate").reduce(Requesters::or).orElse(Requesters.ANYBODY))
+            .and(tsigRequesters(zone, "tsig-allow-dnsupdate").reduce(Requesters::or).orElse(Requesters.ANYBODY))
         : Requesters.NOBODY;
   }
 
-  private static Stream<Requesters> signed(LegacyConfigSection zone, String word) {
+  private static Stream<Requesters> tsigRequesters(LegacyConfigSection zone, String word) {
     return words(zone, word).map(key -> Requesters.withKey(ZoneNames.kept(key)));
   }
 

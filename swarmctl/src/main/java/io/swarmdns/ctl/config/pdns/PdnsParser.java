@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 ///
 /// @param settings of the server
 /// @param zones with what `pdnsutil show-zone` prints, and metadata by their names
-record Lines(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<LegacyConfigSection> zones, ImportNotes remarks) {
+record PdnsParser(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<LegacyConfigSection> zones, ImportNotes remarks) {
   static final String KIND = "kind";
   static final String PRIMARIES = "primaries";
   static final String SIGNED = "signed";
 
   /// By PowerDNS itself.
-  static final String HERE = "here";
+  static final String SIGNED_BY_PDNS = "here";
 
   private static final Pattern SETTING = Pattern.compile("([a-z][a-z0-9-]*)\\s*\\+?=\\s*(.*)");
   private static final Pattern KEY = Pattern.compile("(\\S+) (hmac-[a-z0-9-]+)\\.? (\\S+=*)");
@@ -31,9 +31,9 @@ record Lines(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<Legacy
   private static final Pattern PRIMARIES_LINE = Pattern.compile("(?:Primar|Master)\\w*: (.*)");
   private static final Pattern METADATA = Pattern.compile("\\t([A-Z][A-Z0-9-]+)\\t(.*)");
 
-  static Lines of(LegacyConfigFile file) {
+  static PdnsParser of(LegacyConfigFile file) {
     var settings = new LegacyConfigSection(file.at(1), "", new ArrayList<>());
-    var lines = new Lines(settings, new ArrayList<>(), new ArrayList<>(), new ImportNotes());
+    var lines = new PdnsParser(settings, new ArrayList<>(), new ArrayList<>(), new ImportNotes());
     lines.read(file);
     return lines;
   }
@@ -58,7 +58,7 @@ record Lines(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<Legacy
     } else if (key.matches()) {
       LegacyTsigKey.add(keys, remarks, place, key.group(1), key.group(2), key.group(3));
     } else if (!zones.isEmpty() && !setting.matches()) {
-      ofZone(new LegacyConfigLine(place, "", List.of(text)), text);
+      readZoneLine(new LegacyConfigLine(place, "", List.of(text)), text);
     } else if (setting.matches()) {
       var values = setting.group(2).replaceFirst("\\s#.*", "").strip();
       var word = setting.group(1);
@@ -83,7 +83,7 @@ record Lines(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<Legacy
   }
 
   /// What is not known is for people.
-  private void ofZone(LegacyConfigLine line, String text) {
+  private void readZoneLine(LegacyConfigLine line, String text) {
     var kind = KIND_LINE.matcher(text);
     var primaries = PRIMARIES_LINE.matcher(text);
     var metadata = METADATA.matcher(text);
@@ -94,7 +94,7 @@ record Lines(LegacyConfigSection settings, List<LegacyTsigKey> keys, List<Legacy
     } else if (metadata.matches()) {
       add(line, metadata.group(1).toLowerCase(Locale.ROOT), metadata.group(2));
     } else if (text.startsWith("ID = ")) {
-      add(line, SIGNED, HERE);
+      add(line, SIGNED, SIGNED_BY_PDNS);
     } else if (text.equals("Zone is presigned")) {
       add(line, SIGNED, "elsewhere");
     }
