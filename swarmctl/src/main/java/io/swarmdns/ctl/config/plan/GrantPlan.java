@@ -29,51 +29,51 @@ record GrantPlan(
   private static final int CONDITIONS_MAX = 1_000;
 
   /// What is not there yet.
-  List<Grant> missing(List<Grant> there) {
+  List<Grant> missing(List<Grant> existing) {
     var granted = new HashSet<String>();
-    wanted.forEach((zone, askers) -> {
-      if (Condition.of(askers, nodes).stream().allMatch(who -> isGranted(who, zone, there))) {
+    wanted.forEach((zone, requesters) -> {
+      if (GrantCondition.of(requesters, nodes).stream().allMatch(who -> isGranted(who, zone, existing))) {
         granted.add(zone);
       }
     });
-    var below = ZonesBelow.of(wanted, others, granted, nodes, notes);
+    var below = SubzoneExceptions.of(wanted, others, granted, nodes, notes);
     var missing = new ArrayList<Grant>();
-    below.exceptions().forEach((who, zones) -> missing.addAll(grants(who, zones, true, there)));
+    below.exceptions().forEach((who, zones) -> missing.addAll(grants(who, zones, true, existing)));
     byCondition(below.wanted())
-        .forEach((who, zones) -> missing.addAll(grants(who, zones, false, there)));
+        .forEach((who, zones) -> missing.addAll(grants(who, zones, false, existing)));
     return missing;
   }
 
-  private Map<Condition, List<String>> byCondition(Map<String, Requesters> askers) {
-    var zones = new TreeMap<Condition, List<String>>();
-    askers.forEach((zone, who) -> {
-      if (!Condition.unsigned(who).equals(who.others())) {
+  private Map<GrantCondition, List<String>> byCondition(Map<String, Requesters> requesters) {
+    var zones = new TreeMap<GrantCondition, List<String>>();
+    requesters.forEach((zone, who) -> {
+      if (!GrantCondition.unsigned(who).equals(who.others())) {
         notes.add(zone, "a key that is refused where others are not cannot be said here");
       }
-      Condition.of(who, nodes)
+      GrantCondition.of(who, nodes)
           .forEach(each -> zones.computeIfAbsent(each, _ -> new ArrayList<>()).add(zone));
     });
     return zones;
   }
 
-  private boolean isGranted(Condition who, String zone, List<Grant> there) {
-    return grants(who, List.of(zone), false, there).isEmpty();
+  private boolean isGranted(GrantCondition who, String zone, List<Grant> existing) {
+    return grants(who, List.of(zone), false, existing).isEmpty();
   }
 
   private List<Grant> grants(
-      Condition who, Collection<String> zones, boolean isException, List<Grant> there) {
+      GrantCondition who, Collection<String> zones, boolean isException, List<Grant> existing) {
     if (who.networks().size() > CONDITIONS_MAX) {
       zones.forEach(zone -> notes.add(zone, "too many networks for one grant"));
       return List.of();
     }
     var covering =
-        there.stream()
-            .filter(grant -> grant.getException() == isException && !UpdatePlan.isForSome(grant))
+        existing.stream()
+            .filter(grant -> grant.getException() == isException && !UpdateGrantPlan.isRestricted(grant))
             .filter(grant -> grant.getVerbsList().contains(verb) && who.isWithin(grant))
             .toList();
     var missing =
-        Names.topmost(zones).stream()
-            .filter(zone -> covering.stream().noneMatch(grant -> isOf(grant, zone)))
+        ZoneHierarchy.topmost(zones).stream()
+            .filter(zone -> covering.stream().noneMatch(grant -> covers(grant, zone)))
             .toList();
     var grants = new ArrayList<Grant>();
     for (int at = 0; at < missing.size(); at += CONDITIONS_MAX) {
@@ -89,8 +89,8 @@ record GrantPlan(
     return grants;
   }
 
-  private static boolean isOf(Grant grant, String zone) {
+  private static boolean covers(Grant grant, String zone) {
     var zones = grant.getZonesList();
-    return zones.isEmpty() || zones.contains(zone) || Names.above(zone).anyMatch(zones::contains);
+    return zones.isEmpty() || zones.contains(zone) || ZoneHierarchy.ancestors(zone).anyMatch(zones::contains);
   }
 }

@@ -76,24 +76,24 @@ public final class ImportConfigCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var server = OldServers.read(file, view);
+    var server = LegacyConfigReader.read(file, view);
     var plan =
-        new Planner(
+        new MigrationPlanner(
                 session,
                 server,
-                SwarmNow.ask(session),
+                ExistingClusterState.fetch(session),
                 address(),
                 key.isEmpty() ? "" : ZoneNames.kept(key))
             .plan();
-    var report = new PlanReport(session, file, plan);
+    var report = new MigrationReport(session, file, plan);
     report.show();
     if (dryRun || plan.steps().isEmpty() || !session.confirmed("Go on?", yes)) {
-      report.write(List.of());
+      report.writeJson(List.of());
       return dryRun || plan.steps().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
-    var execution = new Execution(session);
+    var execution = new MigrationExecutor(session);
     var code = execution.run(plan);
-    report.write(execution.problems());
+    report.writeJson(execution.problems());
     return code;
   }
 

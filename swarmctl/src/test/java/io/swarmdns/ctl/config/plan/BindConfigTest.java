@@ -23,15 +23,15 @@ class BindConfigTest {
   private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
 
   @TempDir Path directory;
-  private OldConfig config;
+  private ConfigFixture config;
 
   @BeforeEach
   void start() {
-    config = new OldConfig(directory);
+    config = new ConfigFixture(directory);
   }
 
   @Test
-  void aServerThatGrewOverTheYears() throws IOException {
+  void aConfigurationWithIncludesAndLegacySyntaxIsRead() throws IOException {
     config
         .with(
             "named.conf",
@@ -82,31 +82,31 @@ class BindConfigTest {
     assertEquals(LegacyServer.Software.BIND, server.program());
     assertEquals(
         List.of("one.example.", "two.example.", "three.example.", "four.example."),
-        OldConfig.names(server));
-    assertEquals(List.of("127.0.0.1", "192.0.2.1"), OldConfig.peers(server.addresses()));
+        ConfigFixture.names(server));
+    assertEquals(List.of("127.0.0.1", "192.0.2.1"), ConfigFixture.peers(server.addresses()));
 
-    var one = OldConfig.zone(server, "one.example.");
-    assertEquals("192.0.2.53, 192.0.2.54", OldConfig.who(one.mayTransfer()));
-    assertEquals(List.of("192.0.2.53", "192.0.2.54:5353"), OldConfig.peers(one.notifyTargets()));
+    var one = ConfigFixture.zone(server, "one.example.");
+    assertEquals("192.0.2.53, 192.0.2.54", ConfigFixture.describe(one.mayTransfer()));
+    assertEquals(List.of("192.0.2.53", "192.0.2.54:5353"), ConfigFixture.peers(one.notifyTargets()));
     assertFalse(one.notifiesNameServers());
 
-    var two = OldConfig.zone(server, "two.example.");
+    var two = ConfigFixture.zone(server, "two.example.");
     assertTrue(two.mayTransfer().isNobody());
-    assertEquals(List.of(), OldConfig.peers(two.notifyTargets()));
+    assertEquals(List.of(), ConfigFixture.peers(two.notifyTargets()));
 
-    var three = OldConfig.zone(server, "three.example.");
+    var three = ConfigFixture.zone(server, "three.example.");
     assertEquals(
         List.of("203.0.113.1:5300 transfer.example.", "203.0.113.2:5300 transfer.example."),
-        OldConfig.peers(three.primaries()));
+        ConfigFixture.peers(three.primaries()));
 
-    var four = OldConfig.zone(server, "four.example.");
-    assertEquals("whoever signs with key transfer.example.", OldConfig.who(four.mayTransfer()));
-    assertEquals(List.of("192.0.2.99 transfer.example."), OldConfig.peers(four.notifyTargets()));
+    var four = ConfigFixture.zone(server, "four.example.");
+    assertEquals("whoever signs with key transfer.example.", ConfigFixture.describe(four.mayTransfer()));
+    assertEquals(List.of("192.0.2.99 transfer.example."), ConfigFixture.peers(four.notifyTargets()));
     assertTrue(four.notifiesNameServers());
 
     assertEquals(1, server.keys().size());
     assertEquals("HMAC-SHA512", server.keys().getFirst().key().getAlgorithm());
-    var remarks = OldConfig.remarks(server);
+    var remarks = ConfigFixture.remarks(server);
     assertTrue(remarks.contains("rndc-key. is left out"), remarks);
     assertTrue(remarks.contains("type forward"), remarks);
     assertTrue(server.remarks().ignoredSettings().containsKey("recursion"));
@@ -132,7 +132,7 @@ class BindConfigTest {
           10.0.0.1; !localnets; any;                | 10.0.0.1
           2001:db8::/32; 2001:db8:1::1;             | 2001:db8::/32
           """)
-  void theFirstElementThatFitsDecides(String list, String who) throws IOException {
+  void theFirstMatchingAclElementDecides(String list, String who) throws IOException {
     config.with(
         "named.conf",
         """
@@ -141,11 +141,11 @@ class BindConfigTest {
         """
             .formatted(list));
     var zone = config.read("named.conf").zones().getFirst();
-    assertEquals(who == null ? "" : who, OldConfig.who(zone.mayTransfer()));
+    assertEquals(who == null ? "" : who, ConfigFixture.describe(zone.mayTransfer()));
   }
 
   @Test
-  void aViewIsChosenByPeople() throws IOException {
+  void aViewMustBeSelectedExplicitly() throws IOException {
     config.with(
         "named.conf",
         """
@@ -162,16 +162,16 @@ class BindConfigTest {
         };
         """);
     assertTrue(
-        config.refusal("named.conf").startsWith("named.conf:7: nodes answer everybody alike"));
+        config.errorMessage("named.conf").startsWith("named.conf:7: nodes answer everybody alike"));
     var server = config.read("named.conf", "External");
-    assertEquals("192.0.2.53", OldConfig.who(OldConfig.zone(server, "z.example.").mayTransfer()));
-    assertEquals("10.0.0.1", OldConfig.who(OldConfig.zone(server, "only.example.").mayTransfer()));
+    assertEquals("192.0.2.53", ConfigFixture.describe(ConfigFixture.zone(server, "z.example.").mayTransfer()));
+    assertEquals("10.0.0.1", ConfigFixture.describe(ConfigFixture.zone(server, "only.example.").mayTransfer()));
     config.with("one.conf", "view v { match-clients { 10.0.0.0/8; }; zone z { type master; }; };");
-    assertTrue(config.refusal("one.conf").contains("--view v"));
+    assertTrue(config.errorMessage("one.conf").contains("--view v"));
   }
 
   @Test
-  void zonesThatAreNotForEverybodyAreLeftOut() throws IOException {
+  void zonesWithRestrictedQueriesAreSkipped() throws IOException {
     config.with(
         "named.conf",
         """
@@ -179,11 +179,11 @@ class BindConfigTest {
         zone "in.example" { type primary; file "in"; };
         zone "out.example" { type primary; file "out"; allow-query { any; }; };
         """);
-    assertEquals(List.of("out.example."), OldConfig.names(config.read("named.conf")));
+    assertEquals(List.of("out.example."), ConfigFixture.names(config.read("named.conf")));
   }
 
   @Test
-  void rulesForUpdatesAreAsNarrowAsBefore() throws IOException {
+  void updatePolicyRestrictionsArePreserved() throws IOException {
     config.with(
         "named.conf",
         """
@@ -205,20 +205,20 @@ class BindConfigTest {
     var server = config.read("named.conf");
     assertEquals(
         "10.0.0.1; whoever signs with key k.",
-        OldConfig.who(OldConfig.zone(server, "open.example.").updates().unrestricted()));
+        ConfigFixture.describe(ConfigFixture.zone(server, "open.example.").updates().unrestricted()));
     assertEquals(
         List.of(
             "whoever signs with key acme.: TXT of _acme-challenge.z.example. in ",
             "whoever signs with key dhcp.: A, AAAA of all below dyn.z.example. in ",
             "everybody: A of the name of the key in ",
             "whoever signs with key admin.: all below z.example. in "),
-        OldConfig.parts(OldConfig.zone(server, "z.example.")));
+        ConfigFixture.restrictedUpdates(ConfigFixture.zone(server, "z.example.")));
     assertEquals(
         3,
         server.remarks().messages().keySet().stream()
             .filter(BindConfigTest::isAboutUpdates)
             .count());
-    assertTrue(OldConfig.zone(server, "local.example.").updates().unrestricted().isNobody());
+    assertTrue(ConfigFixture.zone(server, "local.example.").updates().unrestricted().isNobody());
   }
 
   private static boolean isAboutUpdates(String remark) {
@@ -226,7 +226,7 @@ class BindConfigTest {
   }
 
   @Test
-  void catalogsAndSignedZonesAreKnown() throws IOException {
+  void catalogsAndSignedZonesAreRecognized() throws IOException {
     config.with(
         "named.conf",
         """
@@ -236,9 +236,9 @@ class BindConfigTest {
         zone "plain.example" { type primary; dnssec-policy "none"; file "plain"; };
         """);
     var server = config.read("named.conf");
-    assertTrue(OldConfig.zone(server, "cat.example.").isCatalog());
-    assertTrue(OldConfig.zone(server, "signed.example.").isSigned());
-    assertFalse(OldConfig.zone(server, "plain.example.").isSigned());
+    assertTrue(ConfigFixture.zone(server, "cat.example.").isCatalog());
+    assertTrue(ConfigFixture.zone(server, "signed.example.").isSigned());
+    assertFalse(ConfigFixture.zone(server, "plain.example.").isSigned());
   }
 
   @ParameterizedTest
@@ -257,13 +257,13 @@ class BindConfigTest {
           zone z { file "z"; };               | named.conf:2: zone z. has no type: say what it is
           /* never ended                      | named.conf:2: nothing ends the comment that begins here
           """)
-  void whatIsWrongIsNamedWithItsLine(String text, String message) throws IOException {
+  void errorsAreReportedWithTheirLine(String text, String message) throws IOException {
     config.with("named.conf", "// first\n" + text.replace("\\n", "\n"));
-    assertEquals(message, config.refusal("named.conf").replaceFirst("^.*/", ""));
+    assertEquals(message, config.errorMessage("named.conf").replaceFirst("^.*/", ""));
   }
 
   @Test
-  void windowsHasBeenThere() throws IOException {
+  void byteOrderMarkAndCrlfAreAccepted() throws IOException {
     var text =
         "\ufeffoptions {\r\n\tnotify no;\r\n};\r\nzone \"z.example\" { type primary; file \"z\"; };\r\n";
     Files.write(directory.resolve("named.conf"), text.getBytes(StandardCharsets.UTF_8));
@@ -275,20 +275,20 @@ class BindConfigTest {
       named = "user.name",
       matches = "root",
       disabledReason = "root can read every file")
-  void aKeyThatMayNotBeReadIsNamed() throws IOException {
+  void anUnreadableKeyFileIsReported() throws IOException {
     config.with("named.conf", "include \"$DIR/rndc.key\";").with("rndc.key", "");
     var key = directory.resolve("rndc.key");
     assertTrue(key.toFile().setReadable(false, false));
 
-    assertTrue(config.refusal("named.conf").contains("you may not read it"));
+    assertTrue(config.errorMessage("named.conf").contains("you may not read it"));
   }
 
   @Test
-  void whatDebianInstallsHasNothingToMove() {
+  void debiansDefaultConfigurationHasNoZonesToImport() {
     var file = Path.of("/etc/bind/named.conf");
     assumeTrue(Files.isReadable(file), "BIND is not installed");
-    var server = OldServers.read(file.toString(), "");
-    assertEquals(List.of(), OldConfig.names(server));
+    var server = LegacyConfigReader.read(file.toString(), "");
+    assertEquals(List.of(), ConfigFixture.names(server));
     assertTrue(server.remarks().ignoredSettings().containsKey("dnssec-validation"));
   }
 }

@@ -43,7 +43,7 @@ class GrantPlanTest {
     };
   }
 
-  private Requesters askers() {
+  private Requesters requesters() {
     var byKey = new TreeMap<String, AddressSet>();
     KEYS.stream()
         .filter(key -> !key.isEmpty() && random.nextBoolean())
@@ -52,7 +52,7 @@ class GrantPlanTest {
   }
 
   @Test
-  void nobodyMayWhoMightNotBefore() {
+  void grantsNeverAllowMoreThanTheOriginalAcls() {
     int allowed = 0;
     for (int round = 0; round < ROUNDS; round++) {
       var wanted = new TreeMap<String, Requesters>();
@@ -65,7 +65,7 @@ class GrantPlanTest {
               others.add(zone);
             }
           }
-          default -> wanted.put(zone, askers());
+          default -> wanted.put(zone, requesters());
         }
       }
       var nodes = random.nextBoolean() ? AddressSet.network("10.0.0.3") : AddressSet.NONE;
@@ -87,11 +87,11 @@ class GrantPlanTest {
       }
       for (var key : KEYS) {
         for (var zone : others) {
-          assertFalse(may(grants, zone, address, key), () -> zone + " was there: " + grants);
+          assertFalse(isAllowed(grants, zone, address, key), () -> zone + " was there: " + grants);
         }
         for (var zone : wanted.keySet()) {
           boolean might = AddressSet.network(address).isWithin(wanted.get(zone).addressesFor(key));
-          boolean may = may(grants, zone, address, key);
+          boolean may = isAllowed(grants, zone, address, key);
           assertTrue(
               might == may || might && !notes.isEmpty(),
               () -> zone + " from " + address + " with '" + key + "': " + wanted + grants + notes);
@@ -104,12 +104,12 @@ class GrantPlanTest {
   }
 
   /// As the swarm decides.
-  private static boolean may(List<Grant> grants, String zone, String address, String key) {
-    var fitting = grants.stream().filter(grant -> fits(grant, zone, address, key)).toList();
+  private static boolean isAllowed(List<Grant> grants, String zone, String address, String key) {
+    var fitting = grants.stream().filter(grant -> matches(grant, zone, address, key)).toList();
     return !fitting.isEmpty() && fitting.stream().noneMatch(Grant::getException);
   }
 
-  private static boolean fits(Grant grant, String zone, String address, String key) {
+  private static boolean matches(Grant grant, String zone, String address, String key) {
     return (grant.getKeysCount() == 0 || grant.getKeysList().contains(key))
         && (grant.getNetworksCount() == 0
             || grant.getNetworksList().stream()

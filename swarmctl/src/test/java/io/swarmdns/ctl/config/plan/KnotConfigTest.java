@@ -41,15 +41,15 @@ class KnotConfigTest {
       """;
 
   @TempDir Path directory;
-  private OldConfig config;
+  private ConfigFixture config;
 
   @BeforeEach
   void start() {
-    config = new OldConfig(directory);
+    config = new ConfigFixture(directory);
   }
 
   @Test
-  void templatesHoldWhereAZoneSaysNothingElse() throws IOException {
+  void templatesApplyUnlessAZoneOverridesThem() throws IOException {
     config
         .with(
             "knot.conf",
@@ -78,27 +78,27 @@ class KnotConfigTest {
     var server = config.read("knot.conf");
     assertEquals(LegacyServer.Software.KNOT, server.program());
     assertEquals(
-        List.of("three.example.", "one.example.", "two.example."), OldConfig.names(server));
-    assertEquals(List.of("0.0.0.0", "192.0.2.1:5300"), OldConfig.peers(server.addresses()));
+        List.of("three.example.", "one.example.", "two.example."), ConfigFixture.names(server));
+    assertEquals(List.of("0.0.0.0", "192.0.2.1:5300"), ConfigFixture.peers(server.addresses()));
 
-    var one = OldConfig.zone(server, "one.example.");
+    var one = ConfigFixture.zone(server, "one.example.");
     assertEquals(
         "192.0.2.54, 198.51.100.0/24; 2001:db8::53, 192.0.2.53, 192.0.2.54, 198.51.100.0/24 with"
             + " key transfer.example.",
-        OldConfig.who(one.mayTransfer()),
+        ConfigFixture.describe(one.mayTransfer()),
         "automatic-acl lets those transfer who are told");
     assertEquals(
         List.of(
             "192.0.2.53 transfer.example.", "192.0.2.54", "[2001:db8::53]:5353 transfer.example."),
-        OldConfig.peers(one.notifyTargets()));
+        ConfigFixture.peers(one.notifyTargets()));
 
-    var two = OldConfig.zone(server, "two.example.");
+    var two = ConfigFixture.zone(server, "two.example.");
     assertTrue(two.isSigned());
     assertTrue(two.mayTransfer().isNobody());
 
-    var three = OldConfig.zone(server, "three.example.");
-    assertEquals(List.of("203.0.113.1"), OldConfig.peers(three.primaries()));
-    assertEquals("192.0.2.54", OldConfig.who(three.mayTransfer()));
+    var three = ConfigFixture.zone(server, "three.example.");
+    assertEquals(List.of("203.0.113.1"), ConfigFixture.peers(three.primaries()));
+    assertEquals("192.0.2.54", ConfigFixture.describe(three.mayTransfer()));
   }
 
   @ParameterizedTest
@@ -114,7 +114,7 @@ class KnotConfigTest {
           queries          |
           remote           | 2001:db8::53, 192.0.2.53 with key transfer.example.
           """)
-  void theFirstRuleThatFitsDecides(String rules, String who) throws IOException {
+  void theFirstMatchingAclRuleDecides(String rules, String who) throws IOException {
     config.with(
         "knot.conf",
         COMMON.replace("automatic-acl: on", "automatic-acl: off")
@@ -145,14 +145,14 @@ class KnotConfigTest {
                 .formatted(rules));
     var may = config.read("knot.conf").zones().getFirst().mayTransfer();
     if (who != null && who.endsWith("is not in it")) {
-      assertTrue(OldConfig.who(may).startsWith("10.0.0.8/29, 10.0.0.16/28"), OldConfig.who(may));
+      assertTrue(ConfigFixture.describe(may).startsWith("10.0.0.8/29, 10.0.0.16/28"), ConfigFixture.describe(may));
     } else {
-      assertEquals(who == null ? "" : who, OldConfig.who(may));
+      assertEquals(who == null ? "" : who, ConfigFixture.describe(may));
     }
   }
 
   @Test
-  void rulesForUpdatesAreAsNarrowAsBefore() throws IOException {
+  void updateAclRestrictionsArePreserved() throws IOException {
     config.with(
         "knot.conf",
         COMMON
@@ -182,12 +182,12 @@ class KnotConfigTest {
             "whoever signs with key transfer.example.: TXT of _acme-challenge.z.example.,"
                 + " other.example. in ",
             "10.0.0.1: ANY of all below the name of the key in "),
-        OldConfig.parts(zone));
-    assertEquals("10.0.0.0/30", OldConfig.who(zone.updates().unrestricted()));
+        ConfigFixture.restrictedUpdates(zone));
+    assertEquals("10.0.0.0/30", ConfigFixture.describe(zone.updates().unrestricted()));
   }
 
   @Test
-  void catalogsAndModulesAreKnown() throws IOException {
+  void catalogsAndModulesAreRecognized() throws IOException {
     config.with(
         "knot.conf",
         COMMON
@@ -204,7 +204,7 @@ class KnotConfigTest {
                 module: mod-queryacl/inside
             """);
     var server = config.read("knot.conf");
-    assertEquals(List.of("cat.example."), OldConfig.names(server));
+    assertEquals(List.of("cat.example."), ConfigFixture.names(server));
     assertTrue(server.zones().getFirst().isCatalog());
     assertEquals(3, server.remarks().messages().size());
   }
@@ -223,17 +223,17 @@ class KnotConfigTest {
           zone:\\n  - domain: a\\n    acl: x y | knot.conf:3: several values stand in brackets: [one, two]
           remote:\\n  - id: x\\n    address: ns1\\nzone:\\n  - domain: a\\n    notify: x | knot.conf:2: 'ns1' is no address such as 192.0.2.53
           """)
-  void whatIsWrongIsNamedWithItsLine(String text, String message) throws IOException {
+  void errorsAreReportedWithTheirLine(String text, String message) throws IOException {
     config.with("knot.conf", text.replace("\\n", "\n").replace("\\t", "\t"));
-    assertEquals(message, config.refusal("knot.conf"));
+    assertEquals(message, config.errorMessage("knot.conf"));
   }
 
   @Test
-  void whatDebianInstallsHasNothingToMove() {
+  void debiansDefaultConfigurationHasNoZonesToImport() {
     var file = Path.of("/etc/knot/knot.conf");
     assumeTrue(Files.isReadable(file), "Knot is not installed");
-    var server = OldServers.read(file.toString(), "");
-    assertEquals(List.of(), OldConfig.names(server));
+    var server = LegacyConfigReader.read(file.toString(), "");
+    assertEquals(List.of(), ConfigFixture.names(server));
     assertFalse(server.remarks().ignoredSettings().isEmpty());
   }
 }

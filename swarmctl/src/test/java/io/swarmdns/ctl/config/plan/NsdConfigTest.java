@@ -18,11 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// `nsd.conf` as people write it.
 class NsdConfigTest {
   @TempDir Path directory;
-  private OldConfig config;
+  private ConfigFixture config;
 
   @BeforeEach
   void start() {
-    config = new OldConfig(directory);
+    config = new ConfigFixture(directory);
   }
 
   @Test
@@ -75,25 +75,25 @@ class NsdConfigTest {
     assertEquals(LegacyServer.Software.NSD, server.program());
     assertEquals(
         List.of("one.example.", "two.example.", "three.example.", "four.example."),
-        OldConfig.names(server));
+        ConfigFixture.names(server));
     assertEquals(
         "192.0.2.53 with key transfer.",
-        OldConfig.who(OldConfig.zone(server, "four.example.").mayTransfer()));
-    assertEquals(List.of("192.0.2.1", "[2001:db8::1]:5300"), OldConfig.peers(server.addresses()));
+        ConfigFixture.describe(ConfigFixture.zone(server, "four.example.").mayTransfer()));
+    assertEquals(List.of("192.0.2.1", "[2001:db8::1]:5300"), ConfigFixture.peers(server.addresses()));
     assertEquals("hmac-sha256", server.keys().getFirst().key().getAlgorithm());
 
-    var one = OldConfig.zone(server, "one.example.");
+    var one = ConfigFixture.zone(server, "one.example.");
     var free = "10.0.0.0/30, 10.0.0.8/29, 10.0.0.16/28, 10.0.0.32/27, 10.0.0.64/26, 10.0.0.128/25";
     assertEquals(
-        free + "; " + free + ", 192.0.2.53 with key transfer.", OldConfig.who(one.mayTransfer()));
-    assertEquals(List.of("192.0.2.53 transfer.", "192.0.2.55:5353"), OldConfig.peers(one.notifyTargets()));
-    assertTrue(OldConfig.zone(server, "two.example.").mayTransfer().isNobody());
+        free + "; " + free + ", 192.0.2.53 with key transfer.", ConfigFixture.describe(one.mayTransfer()));
+    assertEquals(List.of("192.0.2.53 transfer.", "192.0.2.55:5353"), ConfigFixture.peers(one.notifyTargets()));
+    assertTrue(ConfigFixture.zone(server, "two.example.").mayTransfer().isNobody());
 
-    var three = OldConfig.zone(server, "three.example.");
+    var three = ConfigFixture.zone(server, "three.example.");
     assertEquals(
         List.of("203.0.113.1 transfer.", "2001:db8::53 transfer."),
-        OldConfig.peers(three.primaries()));
-    assertEquals("203.0.113.0/24 with key transfer.", OldConfig.who(three.mayNotify()));
+        ConfigFixture.peers(three.primaries()));
+    assertEquals("203.0.113.0/24 with key transfer.", ConfigFixture.describe(three.mayNotify()));
   }
 
   @ParameterizedTest
@@ -109,15 +109,15 @@ class NsdConfigTest {
           zone:\\n name: "a               | nsd.conf:2: nothing ends the quotes that begin here
           zone:\\n name: a\\ninclude: "no.conf" | nsd.conf:3: cannot read no.conf: there is no such file on this machine; copy it here, or run this where the server runs
           """)
-  void whatIsWrongIsNamedWithItsLine(String text, String message) throws IOException {
+  void errorsAreReportedWithTheirLine(String text, String message) throws IOException {
     config.with("nsd.conf", text.replace("\\n", "\n"));
-    assertEquals(message, config.refusal("nsd.conf"));
+    assertEquals(message, config.errorMessage("nsd.conf"));
   }
 
   @Test
-  void whatDebianInstallsHasNothingToMove() {
+  void debiansDefaultConfigurationHasNoZonesToImport() {
     var file = Path.of("/etc/nsd/nsd.conf");
     assumeTrue(Files.isReadable(file), "NSD is not installed");
-    assertEquals(List.of(), OldConfig.names(OldServers.read(file.toString(), "")));
+    assertEquals(List.of(), ConfigFixture.names(LegacyConfigReader.read(file.toString(), "")));
   }
 }

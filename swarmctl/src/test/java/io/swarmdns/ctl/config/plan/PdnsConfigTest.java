@@ -16,15 +16,15 @@ import org.junit.jupiter.api.io.TempDir;
 /// `pdns.conf` with what `pdnsutil` prints.
 class PdnsConfigTest {
   @TempDir Path directory;
-  private OldConfig config;
+  private ConfigFixture config;
 
   @BeforeEach
   void start() {
-    config = new OldConfig(directory);
+    config = new ConfigFixture(directory);
   }
 
   @Test
-  void settingsKeysAndZonesStandInOneFile() throws IOException {
+  void settingsKeysAndZonesAreReadFromOneFile() throws IOException {
     config.with(
         "pdns.txt",
         """
@@ -67,34 +67,34 @@ class PdnsConfigTest {
     assertEquals(LegacyServer.Software.PDNS, server.program());
     assertEquals(
         List.of("one.example.", "two.example.", "cat.example.", "three.example."),
-        OldConfig.names(server));
-    assertEquals(List.of("0.0.0.0:5300", "192.0.2.1:5300"), OldConfig.peers(server.addresses()));
+        ConfigFixture.names(server));
+    assertEquals(List.of("0.0.0.0:5300", "192.0.2.1:5300"), ConfigFixture.peers(server.addresses()));
     assertEquals("transfer.", server.keys().getFirst().key().getName());
 
-    var one = OldConfig.zone(server, "one.example.");
+    var one = ConfigFixture.zone(server, "one.example.");
     assertTrue(one.isSigned());
     assertTrue(one.notifiesNameServers());
     assertEquals(
         "10.0.0.0/8, 127.0.0.0/8, 192.0.2.53; whoever signs with key transfer.",
-        OldConfig.who(one.mayTransfer()));
+        ConfigFixture.describe(one.mayTransfer()));
     assertEquals(
-        List.of("192.0.2.53 transfer.", "192.0.2.54:5353 transfer."), OldConfig.peers(one.notifyTargets()));
-    assertTrue(OldConfig.remarks(server).contains("AUTO-NS"));
-    assertEquals("10.0.0.1 with key transfer.", OldConfig.who(one.updates().unrestricted()));
+        List.of("192.0.2.53 transfer.", "192.0.2.54:5353 transfer."), ConfigFixture.peers(one.notifyTargets()));
+    assertTrue(ConfigFixture.remarks(server).contains("AUTO-NS"));
+    assertEquals("10.0.0.1 with key transfer.", ConfigFixture.describe(one.updates().unrestricted()));
 
     assertEquals(
         List.of("203.0.113.1 transfer.", "[2001:db8::1]:5300 transfer."),
-        OldConfig.peers(OldConfig.zone(server, "two.example.").primaries()));
-    assertTrue(OldConfig.zone(server, "cat.example.").isCatalog());
-    assertTrue(OldConfig.zone(server, "three.example.").notifyTargets().isEmpty());
+        ConfigFixture.peers(ConfigFixture.zone(server, "two.example.").primaries()));
+    assertTrue(ConfigFixture.zone(server, "cat.example.").isCatalog());
+    assertTrue(ConfigFixture.zone(server, "three.example.").notifyTargets().isEmpty());
   }
 
   @Test
-  void zonesAreNotInTheConfiguration() throws IOException {
+  void aFileWithoutZonesIsRejected() throws IOException {
     config.with("pdns.conf", "launch=gsqlite3\n");
-    assertTrue(config.refusal("pdns.conf").contains("has them in its database"));
+    assertTrue(config.errorMessage("pdns.conf").contains("has them in its database"));
     var file = Path.of("/etc/powerdns/pdns.conf");
     assumeTrue(Files.isReadable(file), "PowerDNS is not installed");
-    assertTrue(new OldConfig(Path.of("/etc/powerdns")).refusal("pdns.conf").contains("database"));
+    assertTrue(new ConfigFixture(Path.of("/etc/powerdns")).errorMessage("pdns.conf").contains("database"));
   }
 }

@@ -12,41 +12,41 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /// Shows a plan, for people or for programs.
-record PlanReport(CommandSession session, String file, ImportPlan plan) {
+record MigrationReport(CommandSession session, String file, MigrationPlan plan) {
   private static final int PLACES_MAX = 4;
 
   /// For people.
   void show() {
     var remarks = plan.remarks();
-    say(
+    print(
         (file.equals(StandardInput.ARGUMENT) ? StandardInput.NAME : file)
             + " is a configuration of "
             + plan.program().title()
             + ".");
-    section(title(), plan.steps().stream().map(Step::text).toList());
-    if (!plan.late().isEmpty()) {
+    section(title(), plan.steps().stream().map(MigrationStep::text).toList());
+    if (!plan.pendingZones().isEmpty()) {
       section(
-          "Not here yet: " + Names.list(plan.late().keySet()) + ", because:",
-          plan.late().values().stream().distinct().limit(PLACES_MAX).toList());
+          "Not here yet: " + ZoneHierarchy.abbreviate(plan.pendingZones().keySet()) + ", because:",
+          plan.pendingZones().values().stream().distinct().limit(PLACES_MAX).toList());
     }
     if (!remarks.messages().isEmpty()) {
       section("Left out, or different here:", List.of());
       remarks
           .messages()
           .forEach((text, places) -> {
-            say("  " + text);
-            say("      " + Values.few(places));
+            print("  " + text);
+            print("      " + Values.few(places));
           });
     }
     if (!remarks.ignoredSettings().isEmpty()) {
       section("About the server, not its zones (for nodes there is docs/configure.md):", List.of());
-      say("  " + settings(remarks.ignoredSettings()));
+      print("  " + settings(remarks.ignoredSettings()));
     }
-    if (!plan.closed().isEmpty()) {
+    if (!plan.inaccessibleZones().isEmpty()) {
       section(
-          "At the old server, so that the nodes get " + Names.list(plan.closed()) + ":",
-          plan.atOldServer().text().lines().toList());
-      say("  then: " + plan.atOldServer().reload());
+          "At the old server, so that the nodes get " + ZoneHierarchy.abbreviate(plan.inaccessibleZones()) + ":",
+          plan.legacySnippet().text().lines().toList());
+      print("  then: " + plan.legacySnippet().reloadCommand());
     }
   }
 
@@ -54,19 +54,19 @@ record PlanReport(CommandSession session, String file, ImportPlan plan) {
     if (!plan.steps().isEmpty()) {
       return "To do here:";
     }
-    return plan.late().isEmpty()
+    return plan.pendingZones().isEmpty()
         ? "Nothing to do: all of it is here."
         : "Nothing to do here but to wait:";
   }
 
-  private void say(String line) {
+  private void print(String line) {
     session.print(Printable.of(line));
   }
 
   private void section(String title, List<String> lines) {
-    say("");
-    say(title);
-    lines.forEach(line -> say("  " + line));
+    print("");
+    print(title);
+    lines.forEach(line -> print("  " + line));
   }
 
   private static String settings(Map<String, SortedSet<ConfigLocation>> settings) {
@@ -78,22 +78,22 @@ record PlanReport(CommandSession session, String file, ImportPlan plan) {
   /// For programs.
   ///
   /// @param problems of what was done
-  void write(List<String> problems) {
+  void writeJson(List<String> problems) {
     if (!session.isJson()) {
       return;
     }
     var json = session.json().object().field("program", plan.program().title());
-    json.field("steps", plan.steps().stream().map(Step::text).toList());
-    write(json, "left_out", plan.remarks().messages());
-    write(json, "settings", plan.remarks().ignoredSettings());
-    json.field("closed_zones", plan.closed())
-        .field("at_old_server", plan.closed().isEmpty() ? null : plan.atOldServer().text())
+    json.field("steps", plan.steps().stream().map(MigrationStep::text).toList());
+    writeJson(json, "left_out", plan.remarks().messages());
+    writeJson(json, "settings", plan.remarks().ignoredSettings());
+    json.field("closed_zones", plan.inaccessibleZones())
+        .field("at_old_server", plan.inaccessibleZones().isEmpty() ? null : plan.legacySnippet().text())
         .field("problems", problems)
         .endObject()
         .end();
   }
 
-  private static void write(Json json, String key, Map<String, SortedSet<ConfigLocation>> remarks) {
+  private static void writeJson(Json json, String key, Map<String, SortedSet<ConfigLocation>> remarks) {
     json.array(key);
     remarks.forEach((text, places) ->
         json.object()

@@ -6,12 +6,12 @@ import java.util.List;
 /// Something to do, in one or more calls. Each can be made twice.
 ///
 /// @param text for people: what is done
-record Step(String text, List<Task> tasks) {
+record MigrationStep(String text, List<Task> tasks) {
   /// @param subject for people: what it is about
   /// @param call returns why it was not done; empty: it was
   record Task(String subject, Question<String> call) {}
 
-  static Step of(String text, Question<String> call) {
-    return new Step(text, List.of(new Task(text, call)));
+  static MigrationStep of(String text, Question<String> call) {
+    return new MigrationStep(text, List.of(new Task(text, call)));
   }
 }

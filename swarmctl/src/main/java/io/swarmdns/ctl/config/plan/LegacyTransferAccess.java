@@ -9,27 +9,27 @@ import java.util.Optional;
 ///
 /// @param nodes where they ask from
 /// @param key that people want them to sign with; empty: not said
-record OldAccess(Software program, AddressSet nodes, String key) {
+record LegacyTransferAccess(Software program, AddressSet nodes, String key) {
   /// The key that a zone is asked for with, out of those that the old server takes from all nodes;
   /// an empty one is none. Nothing where it refuses them.
   Optional<String> keyFor(LegacyZone zone) {
     var may = zone.mayTransfer();
     if (!key.isEmpty()) {
-      return Optional.of(key).filter(wanted -> letsIn(may.addressesFor(wanted)));
+      return Optional.of(key).filter(wanted -> allowsAllNodes(may.addressesFor(wanted)));
     }
-    var unsigned = Optional.of("").filter(_ -> letsIn(may.others()));
-    var signed = may.byKey().keySet().stream().filter(each -> letsIn(may.addressesFor(each))).findFirst();
+    var unsigned = Optional.of("").filter(_ -> allowsAllNodes(may.others()));
+    var signed = may.byKey().keySet().stream().filter(each -> allowsAllNodes(may.addressesFor(each))).findFirst();
     // To Knot and NSD, a rule without a key is for nobody who signs.
     boolean isForUnsigned = program == Software.KNOT || program == Software.NSD;
     return isForUnsigned ? unsigned.or(() -> signed) : signed.or(() -> unsigned);
   }
 
-  private boolean letsIn(AddressSet from) {
+  private boolean allowsAllNodes(AddressSet from) {
     return !from.isEmpty() && nodes.isWithin(from);
   }
 
   /// Whether any of them is told of changes.
-  boolean isTold(LegacyZone zone) {
+  boolean notifiesCluster(LegacyZone zone) {
     return zone.notifyTargets().stream().anyMatch(peer -> peer.host().isWithin(nodes));
   }
 }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// The servers that a zone comes from: here they all have one key, and prove the same by TLS.
-record Source(List<String> addresses, String key, Optional<Trust> trust) {
+record ZonePrimaries(List<String> addresses, String key, Optional<Trust> trust) {
   private static final int ADDRESSES_MAX = 8;
 
   /// Those that have the first one's key.
-  static Source of(List<RemoteServer> peers) {
+  static ZonePrimaries of(List<RemoteServer> peers) {
     var first = peers.getFirst();
-    return new Source(
+    return new ZonePrimaries(
         peers.stream()
-            .filter(peer -> isLike(first, peer))
+            .filter(peer -> hasSameCredentials(first, peer))
             .limit(ADDRESSES_MAX)
             .map(RemoteServer::address)
             .toList(),
@@ -23,7 +23,7 @@ record Source(List<String> addresses, String key, Optional<Trust> trust) {
         first.trust());
   }
 
-  static boolean isLike(RemoteServer first, RemoteServer other) {
+  static boolean hasSameCredentials(RemoteServer first, RemoteServer other) {
     return other.key().equals(first.key()) && other.trust().equals(first.trust());
   }
 
@@ -40,7 +40,7 @@ record Source(List<String> addresses, String key, Optional<Trust> trust) {
 
   /// For people.
   String text() {
-    return Names.list(addresses.stream().map(address -> address.replaceFirst(":53$", "")).toList())
+    return ZoneHierarchy.abbreviate(addresses.stream().map(address -> address.replaceFirst(":53$", "")).toList())
         + (key.isEmpty() ? "" : " with key " + key)
         + (trust.isPresent() ? " by TLS" : "");
   }

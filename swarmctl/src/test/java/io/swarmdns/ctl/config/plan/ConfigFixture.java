@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// A configuration of another server, in files of a test.
-record OldConfig(Path directory) {
-  OldConfig with(String name, String text) throws IOException {
+record ConfigFixture(Path directory) {
+  ConfigFixture with(String name, String text) throws IOException {
     Path file = directory.resolve(name);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text.replace("$DIR", directory.toString()));
@@ -29,11 +29,11 @@ record OldConfig(Path directory) {
   }
 
   LegacyServer read(String name, String view) {
-    return OldServers.read(directory.resolve(name).toString(), view);
+    return LegacyConfigReader.read(directory.resolve(name).toString(), view);
   }
 
   /// What people are told who try to read it.
-  String refusal(String name) {
+  String errorMessage(String name) {
     return String.join("\n", assertThrows(Failure.class, () -> read(name)).lines())
         .replace(directory + "/", "");
   }
@@ -50,9 +50,9 @@ record OldConfig(Path directory) {
   }
 
   /// Who may, in words.
-  static String who(Requesters askers) {
-    return Condition.of(askers, AddressSet.NONE).stream()
-        .map(Condition::text)
+  static String describe(Requesters requesters) {
+    return GrantCondition.of(requesters, AddressSet.NONE).stream()
+        .map(GrantCondition::text)
         .collect(Collectors.joining("; "));
   }
 
@@ -61,9 +61,9 @@ record OldConfig(Path directory) {
   }
 
   /// Who may update which records.
-  static List<String> parts(LegacyZone zone) {
+  static List<String> restrictedUpdates(LegacyZone zone) {
     return zone.updates().restricted().stream()
-        .map(part -> who(part.requesters()) + ": " + UpdatePlan.records(part.records()))
+        .map(part -> describe(part.requesters()) + ": " + UpdateGrantPlan.records(part.records()))
         .toList();
   }
 

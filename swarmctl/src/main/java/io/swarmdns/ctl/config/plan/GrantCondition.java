@@ -13,38 +13,38 @@ import java.util.TreeMap;
 ///
 /// @param keys none: signed or not
 /// @param networks none: from anywhere
-record Condition(List<String> keys, List<String> networks) implements Comparable<Condition> {
-  static final Condition EVERYBODY = new Condition(List.of(), List.of());
+record GrantCondition(List<String> keys, List<String> networks) implements Comparable<GrantCondition> {
+  static final GrantCondition EVERYBODY = new GrantCondition(List.of(), List.of());
 
   /// Conditions that together fit nobody else than these. They may fit fewer: who signs can always
   /// be refused by a list, and not by a grant.
   ///
   /// @param nodes of the swarm, who need no grants
-  static List<Condition> of(Requesters askers, AddressSet nodes) {
-    var unsigned = unsigned(askers);
-    var conditions = new ArrayList<Condition>();
+  static List<GrantCondition> of(Requesters requesters, AddressSet nodes) {
+    var unsigned = unsigned(requesters);
+    var conditions = new ArrayList<GrantCondition>();
     add(conditions, List.of(), unsigned, nodes);
     SortedMap<String, List<String>> keys = new TreeMap<>();
-    askers
+    requesters
         .byKey()
         .forEach((key, from) -> {
           if (!from.isWithin(unsigned)) {
             keys.computeIfAbsent(from.toString(), _ -> new ArrayList<>()).add(key);
           }
         });
-    keys.values().forEach(same -> add(conditions, same, askers.addressesFor(same.getFirst()), nodes));
+    keys.values().forEach(same -> add(conditions, same, requesters.addressesFor(same.getFirst()), nodes));
     return conditions;
   }
 
   /// Where nobody is refused for his key.
-  static AddressSet unsigned(Requesters askers) {
-    return askers.byKey().values().stream().reduce(askers.others(), AddressSet::and);
+  static AddressSet unsigned(Requesters requesters) {
+    return requesters.byKey().values().stream().reduce(requesters.others(), AddressSet::and);
   }
 
   private static void add(
-      List<Condition> conditions, List<String> keys, AddressSet from, AddressSet nodes) {
+      List<GrantCondition> conditions, List<String> keys, AddressSet from, AddressSet nodes) {
     if (from.equals(AddressSet.ALL)) {
-      conditions.add(new Condition(keys, List.of()));
+      conditions.add(new GrantCondition(keys, List.of()));
       return;
     }
     var networks =
@@ -52,7 +52,7 @@ record Condition(List<String> keys, List<String> networks) implements Comparable
             .filter(network -> !AddressSet.network(network).isWithin(nodes))
             .toList();
     if (!networks.isEmpty()) {
-      conditions.add(new Condition(keys, networks));
+      conditions.add(new GrantCondition(keys, networks));
     }
   }
 
@@ -71,20 +71,20 @@ record Condition(List<String> keys, List<String> networks) implements Comparable
     return networks.stream().map(AddressSet::network).reduce(AddressSet.NONE, AddressSet::or);
   }
 
-  Requesters askers() {
+  Requesters toRequesters() {
     var signing = keys.stream().map(Requesters::withKey).reduce(Requesters::or).orElse(Requesters.ANYBODY);
     return networks.isEmpty() ? signing : signing.and(Requesters.from(set(networks)));
   }
 
   @Override
-  public int compareTo(Condition other) {
+  public int compareTo(GrantCondition other) {
     return toString().compareTo(other.toString());
   }
 
   /// For people.
   String text() {
     var who =
-        networks.isEmpty() ? "" : Names.list(networks.stream().map(Condition::shown).toList());
+        networks.isEmpty() ? "" : ZoneHierarchy.abbreviate(networks.stream().map(GrantCondition::displayText).toList());
     if (keys.isEmpty()) {
       return who.isEmpty() ? "everybody" : who;
     }
@@ -92,7 +92,7 @@ record Condition(List<String> keys, List<String> networks) implements Comparable
   }
 
   /// A lone address without its length.
-  private static String shown(String network) {
+  private static String displayText(String network) {
     return network.replaceFirst(network.contains(":") ? "/128$" : "/32$", "");
   }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /// @param zones by their names
 /// @param catalogs that it follows
 /// @param nodes where they answer queries, as far as that is known
-record SwarmNow(
+record ExistingClusterState(
     Map<String, ZoneInfo> zones,
     Set<String> keys,
     List<Grant> grants,
@@ -41,15 +41,15 @@ record SwarmNow(
     List<NodeAddress> nodes) {
   private static final int PAGE_SIZE = 10_000;
 
-  static SwarmNow ask(CommandSession session) throws InterruptedException {
-    var swarm = session.cluster();
-    var keys = swarm.ask(admin -> admin.listKeys(ListKeysRequest.getDefaultInstance()));
-    var grants = swarm.ask(admin -> admin.listGrants(ListGrantsRequest.getDefaultInstance()));
+  static ExistingClusterState fetch(CommandSession session) throws InterruptedException {
+    var cluster = session.cluster();
+    var keys = cluster.ask(admin -> admin.listKeys(ListKeysRequest.getDefaultInstance()));
+    var grants = cluster.ask(admin -> admin.listGrants(ListGrantsRequest.getDefaultInstance()));
     var secondaries =
-        swarm.ask(admin -> admin.listSecondaries(ListSecondariesRequest.getDefaultInstance()));
-    var catalogs = swarm.ask(admin -> admin.listCatalogs(ListCatalogsRequest.getDefaultInstance()));
-    var status = swarm.ask(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
-    return new SwarmNow(
+        cluster.ask(admin -> admin.listSecondaries(ListSecondariesRequest.getDefaultInstance()));
+    var catalogs = cluster.ask(admin -> admin.listCatalogs(ListCatalogsRequest.getDefaultInstance()));
+    var status = cluster.ask(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
+    return new ExistingClusterState(
         zones(session),
         keys.getKeysList().stream().map(SharedKeyInfo::getName).collect(Collectors.toSet()),
         grants.getGrantsList().stream().map(GrantInfo::getGrant).toList(),
@@ -78,7 +78,7 @@ record SwarmNow(
   }
 
   /// Whether a zone is to come from a primary that has not given it yet.
-  static boolean isExpected(CommandSession session, String origin) throws InterruptedException {
+  static boolean awaitsFirstTransfer(CommandSession session, String origin) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
       session.cluster().ask(admin -> admin.getPrimaries(request));
@@ -92,12 +92,12 @@ record SwarmNow(
   }
 
   /// Those of the zones that have not come from their primaries yet, with the reason.
-  Map<String, String> late(List<LegacyZone> wanted) {
+  Map<String, String> pendingZones(List<LegacyZone> wanted) {
     var late = new TreeMap<String, String>();
     for (var zone : wanted) {
-      var there = zones.get(zone.origin());
-      if (there != null && there.getAwaited()) {
-        late.put(zone.origin(), there.getFailure().isEmpty() ? "on its way" : there.getFailure());
+      var existing = zones.get(zone.origin());
+      if (existing != null && existing.getAwaited()) {
+        late.put(zone.origin(), existing.getFailure().isEmpty() ? "on its way" : existing.getFailure());
       }
     }
     return late;

@@ -10,20 +10,20 @@ import io.swarmdns.ctl.outcome.Failure;
 import java.util.regex.Pattern;
 
 /// Reads a configuration in whichever language it is.
-final class OldServers {
+final class LegacyConfigReader {
   private static final Pattern COMMENTS = Pattern.compile("(?s)/\\*.*?\\*/|(?m)(^|\\s)(#|//).*?$");
   private static final Pattern SETTING = Pattern.compile("\\s*[a-z0-9-]+\\s*\\+?=.*");
   private static final Pattern SECTION = Pattern.compile("\\s*[A-Za-z0-9-]+:(\\s.*)?");
-  private static final Pattern SHOWN_ZONE = Pattern.compile("(?m)^This is an? \\w+ zone$");
-  private static final Pattern ITEM = Pattern.compile("(?m)^ *- *(id|domain|target):");
-  private static final Pattern OF_NSD = Pattern.compile("(?m)^\\s*(name|ip-address|zonesdir):");
+  private static final Pattern PDNS_ZONE_LINE = Pattern.compile("(?m)^This is an? \\w+ zone$");
+  private static final Pattern KNOT_ITEM = Pattern.compile("(?m)^ *- *(id|domain|target):");
+  private static final Pattern NSD_KEYWORD = Pattern.compile("(?m)^\\s*(name|ip-address|zonesdir):");
 
-  private OldServers() {}
+  private LegacyConfigReader() {}
 
   /// @param view of BIND; empty: not said
   static LegacyServer read(String path, String view) {
     var file = LegacyConfigFile.read(path);
-    var program = program(file);
+    var program = detectSoftware(file);
     if (!view.isEmpty() && program != LegacyServer.Software.BIND) {
       throw Failure.usage("--view is for BIND, and " + file.name() + " is of " + program.title());
     }
@@ -35,24 +35,24 @@ final class OldServers {
     };
   }
 
-  private static LegacyServer.Software program(LegacyConfigFile file) {
+  private static LegacyServer.Software detectSoftware(LegacyConfigFile file) {
     var text = COMMENTS.matcher(file.text()).replaceAll("");
     var first = text.lines().filter(line -> !line.isBlank()).findFirst().orElse("");
     if (first.isEmpty()) {
       throw Failure.usage(file.name() + " says nothing: it has only comments, or is empty");
     }
-    if (SETTING.matcher(first).matches() || SHOWN_ZONE.matcher(text).find()) {
+    if (SETTING.matcher(first).matches() || PDNS_ZONE_LINE.matcher(text).find()) {
       return LegacyServer.Software.PDNS;
     }
-    return SECTION.matcher(first).matches() ? sections(file, text) : LegacyServer.Software.BIND;
+    return SECTION.matcher(first).matches() ? detectKnotOrNsd(file, text) : LegacyServer.Software.BIND;
   }
 
   /// Knot and NSD both have sections. Where nothing tells them apart, the file's name does.
-  private static LegacyServer.Software sections(LegacyConfigFile file, String text) {
-    if (ITEM.matcher(text).find() || file.name().contains("knot")) {
+  private static LegacyServer.Software detectKnotOrNsd(LegacyConfigFile file, String text) {
+    if (KNOT_ITEM.matcher(text).find() || file.name().contains("knot")) {
       return LegacyServer.Software.KNOT;
     }
-    if (OF_NSD.matcher(text).find() || file.name().contains("nsd")) {
+    if (NSD_KEYWORD.matcher(text).find() || file.name().contains("nsd")) {
       return LegacyServer.Software.NSD;
     }
     throw Failure.usage(file.name() + " can be of Knot DNS or NSD: name it knot.conf or nsd.conf");

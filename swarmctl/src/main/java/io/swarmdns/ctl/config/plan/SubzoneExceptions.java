@@ -18,17 +18,17 @@ import java.util.stream.Stream;
 ///
 /// @param exceptions who may not, and for which zones
 /// @param wanted what is left for grants, by zone
-record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Requesters> wanted) {
+record SubzoneExceptions(Map<GrantCondition, List<String>> exceptions, Map<String, Requesters> wanted) {
   /// @param wanted who may, by zone
   /// @param others zones that the swarm has already: what holds for them stays as it is
   /// @param granted zones that need no new grant
-  static ZonesBelow of(
+  static SubzoneExceptions of(
       Map<String, Requesters> wanted,
       Set<String> others,
       Set<String> granted,
       AddressSet nodes,
       GrantPlan.Notes notes) {
-    return new Search(wanted, others, granted, Requesters.from(nodes), notes).found();
+    return new Search(wanted, others, granted, Requesters.from(nodes), notes).compute();
   }
 
   private static final class Search {
@@ -37,8 +37,8 @@ record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Requester
     private final Set<String> granted;
     private final Requesters nodes;
     private final GrantPlan.Notes notes;
-    private final Map<Condition, List<String>> exceptions = new TreeMap<>();
-    private final Map<String, Requesters> left;
+    private final Map<GrantCondition, List<String>> exceptions = new TreeMap<>();
+    private final Map<String, Requesters> remaining;
 
     /// By zone all of them below it.
     private final Map<String, List<String>> below = new HashMap<>();
@@ -54,39 +54,39 @@ record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Requester
       this.granted = granted;
       this.nodes = nodes;
       this.notes = notes;
-      left = new TreeMap<>(wanted);
+      remaining = new TreeMap<>(wanted);
       Stream.concat(wanted.keySet().stream(), others.stream())
           .forEach(zone ->
-              Names.above(zone)
+              ZoneHierarchy.ancestors(zone)
                   .forEach(
                       above -> below.computeIfAbsent(above, _ -> new ArrayList<>()).add(zone)));
     }
 
-    ZonesBelow found() {
-      wanted.forEach((zone, askers) ->
-          Names.above(zone)
+    SubzoneExceptions compute() {
+      wanted.forEach((zone, requesters) ->
+          ZoneHierarchy.ancestors(zone)
               .filter(wanted::containsKey)
-              .forEach(above -> compare(above, zone, askers)));
+              .forEach(above -> compare(above, zone, requesters)));
       for (var zone : others) {
-        Names.above(zone).filter(left::containsKey).forEach(above -> narrow(above, zone));
+        ZoneHierarchy.ancestors(zone).filter(remaining::containsKey).forEach(above -> narrow(above, zone));
       }
-      return new ZonesBelow(exceptions, left);
+      return new SubzoneExceptions(exceptions, remaining);
     }
 
-    private Requesters may(String zone) {
+    private Requesters allowed(String zone) {
       return wanted.getOrDefault(zone, Requesters.NOBODY);
     }
 
-    private void compare(String above, String zone, Requesters askers) {
-      var tooMany = may(above).minus(nodes).minus(askers);
+    private void compare(String above, String zone, Requesters requesters) {
+      var tooMany = allowed(above).minus(nodes).minus(requesters);
       if (tooMany.isNobody()) {
         return;
       }
       var conditions =
           isAllowed(zone, Requesters.ANYBODY)
-              ? Condition.of(tooMany, AddressSet.NONE)
-              : List.of(Condition.EVERYBODY);
-      var refused = conditions.stream().map(Condition::askers).reduce(Requesters.NOBODY, Requesters::or);
+              ? GrantCondition.of(tooMany, AddressSet.NONE)
+              : List.of(GrantCondition.EVERYBODY);
+      var refused = conditions.stream().map(GrantCondition::toRequesters).reduce(Requesters.NOBODY, Requesters::or);
       if (!tooMany.isWithin(refused) || isAllowed(zone, refused) || hasOthers(zone)) {
         narrow(above, zone);
         return;
@@ -102,7 +102,7 @@ record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Requester
     /// Whether any of these may do it to the zone or one below it.
     private boolean isAllowed(String zone, Requesters these) {
       return Stream.concat(Stream.of(zone), below.getOrDefault(zone, List.of()).stream())
-          .anyMatch(each -> !may(each).minus(nodes).and(these).isNobody());
+          .anyMatch(each -> !allowed(each).minus(nodes).and(these).isNobody());
     }
 
     private boolean hasOthers(String zone) {
@@ -110,10 +110,10 @@ record ZonesBelow(Map<Condition, List<String>> exceptions, Map<String, Requester
     }
 
     private void narrow(String above, String zone) {
-      var before = left.getOrDefault(above, Requesters.NOBODY);
-      if (!granted.contains(above) && !before.minus(nodes).isWithin(may(zone))) {
+      var before = remaining.getOrDefault(above, Requesters.NOBODY);
+      if (!granted.contains(above) && !before.minus(nodes).isWithin(allowed(zone))) {
         notes.add(above, "a grant would hold for " + zone + ", too");
-        left.put(above, before.and(may(zone)));
+        remaining.put(above, before.and(allowed(zone)));
       }
     }
   }

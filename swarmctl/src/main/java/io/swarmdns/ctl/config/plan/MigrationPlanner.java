@@ -18,49 +18,49 @@ import java.util.Set;
 ///
 /// @param from the old server's address; not there: what its configuration says
 /// @param key that nodes are to sign with; empty: one that the old server takes
-record Planner(CommandSession session, LegacyServer server, SwarmNow now, Optional<RemoteServer> from, String key) {
+record MigrationPlanner(CommandSession session, LegacyServer server, ExistingClusterState cluster, Optional<RemoteServer> from, String key) {
   private static final AddressSet LOOPBACK =
       AddressSet.network("127.0.0.0/8").or(AddressSet.network("::1"));
 
-  ImportPlan plan() throws InterruptedException {
+  MigrationPlan plan() throws InterruptedException {
     var remarks = server.remarks();
-    var keys = new KeyPlan(session, now.keys(), remarks);
-    var zones = zones(keys.different(server.keys()));
+    var keys = new TsigKeyPlan(session, cluster.keys(), remarks);
+    var zones = zones(keys.conflictingKeys(server.keys()));
     boolean isAsked = zones.stream().anyMatch(zone -> zone.primaries().isEmpty());
     var zonePlan =
-        new ZonePlan(
+        new ZoneTransferPlan(
             session,
-            now,
+            cluster,
             isAsked ? Optional.of(address()) : Optional.empty(),
-            new OldAccess(server.program(), now.hosts(), key),
+            new LegacyTransferAccess(server.program(), cluster.hosts(), key),
             remarks);
     var arriving = zonePlan.steps(zones);
     var steps = new ArrayList<>(keys.steps(server.keys()));
     steps.addAll(arriving);
-    steps.addAll(new RightsPlan(zones, now, remarks).steps());
-    new SecondaryPlan(now, remarks).missing(zones).forEach(each -> steps.add(step(each)));
+    steps.addAll(new AclPlan(zones, cluster, remarks).steps());
+    new NotifyPlan(cluster, remarks).missing(zones).forEach(each -> steps.add(step(each)));
     zones.stream().filter(LegacyZone::isSigned).forEach(zone -> noteSignatures(zone, remarks));
-    return new ImportPlan(
+    return new MigrationPlan(
         server.program(),
         steps,
         remarks,
-        new OldServerLines(server.program(), now.nodes(), key),
-        zonePlan.closed(zones),
-        arriving.stream().flatMap(step -> step.tasks().stream()).map(Step.Task::subject).toList(),
-        now.late(zones));
+        new LegacyConfigSnippet(server.program(), cluster.nodes(), key),
+        zonePlan.inaccessibleZones(zones),
+        arriving.stream().flatMap(step -> step.tasks().stream()).map(MigrationStep.Task::subject).toList(),
+        cluster.pendingZones(zones));
   }
 
   /// Without what needs keys that nobody has, and what comes from here.
   ///
   /// @param different names of keys that are others here
   private List<LegacyZone> zones(Set<String> different) {
-    var known = new HashSet<>(now.keys());
-    server.keys().forEach(each -> known.add(KeyPlan.name(each)));
+    var known = new HashSet<>(cluster.keys());
+    server.keys().forEach(each -> known.add(TsigKeyPlan.name(each)));
     known.removeAll(different);
     var zones = new ArrayList<LegacyZone>();
     for (var zone : server.zones()) {
-      zone.keys().filter(name -> !known.contains(name)).forEach(name -> note(zone, name));
-      if (isOurs(zone)) {
+      zone.keys().filter(name -> !known.contains(name)).forEach(name -> noteMissingKey(zone, name));
+      if (isSecondaryOfCluster(zone)) {
         server.remarks().add(zone.place(), "zones that the old server has from these nodes stay");
       } else {
         zone.retainKeys(known).ifPresent(zones::add);
@@ -69,12 +69,12 @@ record Planner(CommandSession session, LegacyServer server, SwarmNow now, Option
     return zones;
   }
 
-  private boolean isOurs(LegacyZone zone) {
+  private boolean isSecondaryOfCluster(LegacyZone zone) {
     return !zone.primaries().isEmpty()
-        && zone.primaries().stream().allMatch(peer -> peer.host().isWithin(now.hosts()));
+        && zone.primaries().stream().allMatch(peer -> peer.host().isWithin(cluster.hosts()));
   }
 
-  private void note(LegacyZone zone, String key) {
+  private void noteMissingKey(LegacyZone zone, String key) {
     server
         .remarks()
         .add(zone.place(), "key " + key + " is not there: what needs it is left out for this zone");
@@ -86,7 +86,7 @@ record Planner(CommandSession session, LegacyServer server, SwarmNow now, Option
             server.addresses().stream()
                 .filter(address -> !address.ip().isAnyLocalAddress())
                 .filter(
-                    address -> !address.host().isWithin(LOOPBACK) || now.hosts().isWithin(LOOPBACK))
+                    address -> !address.host().isWithin(LOOPBACK) || cluster.hosts().isWithin(LOOPBACK))
                 .findFirst())
         .orElseThrow(() ->
             Failure.usage(
@@ -94,9 +94,9 @@ record Planner(CommandSession session, LegacyServer server, SwarmNow now, Option
                     + " --from 192.0.2.1"));
   }
 
-  private static Step step(SecondarySetting setting) {
-    return Step.of(
-        SecondaryPlan.text(setting),
+  private static MigrationStep step(SecondarySetting setting) {
+    return MigrationStep.of(
+        NotifyPlan.text(setting),
         admin -> {
           admin.addSecondary(setting);
           return "";

@@ -7,15 +7,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Names of zones.
-final class Names {
+final class ZoneHierarchy {
   private static final int SHOWN_MAX = 8;
   private static final Pattern FIRST_LABEL = Pattern.compile("^(?:[^.\\\\]|\\\\.)*\\.");
 
-  private Names() {}
+  private ZoneHierarchy() {}
 
   /// All names above one, the nearest first.
-  static Stream<String> above(String name) {
-    return Stream.iterate(parent(name), parent -> !parent.isEmpty(), Names::parent);
+  static Stream<String> ancestors(String name) {
+    return Stream.iterate(parent(name), parent -> !parent.isEmpty(), ZoneHierarchy::parent);
   }
 
   /// Empty above the root.
@@ -30,11 +30,11 @@ final class Names {
   /// Without those that are below others: what holds for a zone holds for all below it.
   static List<String> topmost(Collection<String> names) {
     var all = Set.copyOf(names);
-    return names.stream().filter(name -> above(name).noneMatch(all::contains)).sorted().toList();
+    return names.stream().filter(name -> ancestors(name).noneMatch(all::contains)).sorted().toList();
   }
 
   /// For people: not all where there are thousands.
-  static String list(Collection<String> names) {
+  static String abbreviate(Collection<String> names) {
     if (names.size() <= SHOWN_MAX) {
       return String.join(", ", names);
     }

@@ -10,36 +10,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Does what a plan says, all of it that can be done.
-final class Execution {
+final class MigrationExecutor {
   private static final int SHOWN_MAX = 10;
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
 
   private final CommandSession session;
   private final List<String> problems = new ArrayList<>();
   private int waiting;
 
-  Execution(CommandSession session) {
+  MigrationExecutor(CommandSession session) {
     this.session = session;
   }
 
-  ExitCode run(ImportPlan plan) throws InterruptedException {
+  ExitCode run(MigrationPlan plan) throws InterruptedException {
     for (var step : plan.steps()) {
       for (var task : step.tasks()) {
-        make(task);
+        execute(task);
       }
     }
     int before = problems.size();
-    await(plan.arriving());
+    await(plan.newZones());
     int failed = problems.size() - before;
-    if (!plan.arriving().isEmpty()) {
-      int here = plan.arriving().size() - failed - waiting;
-      session.print(here + " of " + plan.arriving().size() + " new zones are here");
+    if (!plan.newZones().isEmpty()) {
+      int here = plan.newZones().size() - failed - waiting;
+      session.print(here + " of " + plan.newZones().size() + " new zones are here");
     }
     if (failed + waiting > 0) {
       session.print(
           "the cluster goes on to ask for the others: swarmctl zone refresh ZONE tells why");
     }
-    tell();
+    printProblems();
     return problems.isEmpty() ? waiting == 0 ? ExitCode.DONE : ExitCode.NOT_LIVE : ExitCode.FAILED;
   }
 
@@ -47,7 +47,7 @@ final class Execution {
     return problems;
   }
 
-  private void make(Step.Task task) throws InterruptedException {
+  private void execute(MigrationStep.Task task) throws InterruptedException {
     try {
       var problem = session.cluster().ask(task.call());
       if (!problem.isEmpty()) {
@@ -67,18 +67,18 @@ final class Execution {
     var open = new ArrayList<>(zones);
     while (!open.isEmpty() && System.nanoTime() < end) {
       for (var zone : List.copyOf(open)) {
-        if (hasAnswered(zone)) {
+        if (isRefreshDone(zone)) {
           open.remove(zone);
         }
       }
       if (!open.isEmpty()) {
-        Thread.sleep(LOOK_MILLIS);
+        Thread.sleep(POLL_MILLIS);
       }
     }
     waiting = open.size();
   }
 
-  private boolean hasAnswered(String zone) throws InterruptedException {
+  private boolean isRefreshDone(String zone) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone).build();
     PrimaryStatus now;
     try {
@@ -98,7 +98,7 @@ final class Execution {
     return true;
   }
 
-  private void tell() {
+  private void printProblems() {
     session.terminal().out().flush();
     var err = session.terminal().err();
     problems.stream()

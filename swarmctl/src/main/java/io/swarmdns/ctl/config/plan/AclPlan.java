@@ -15,20 +15,20 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// Who may transfer zones, tell of changes to them, and update them.
-record RightsPlan(List<LegacyZone> zones, SwarmNow now, ImportNotes remarks) {
-  List<Step> steps() {
+record AclPlan(List<LegacyZone> zones, ExistingClusterState cluster, ImportNotes remarks) {
+  List<MigrationStep> steps() {
     var grants = new ArrayList<Grant>();
     grants.addAll(grants(zones, Verb.TRANSFER, LegacyZone::mayTransfer));
     grants.addAll(
         grants(
             zones.stream().filter(zone -> !zone.primaries().isEmpty()).toList(),
             Verb.NOTIFY,
-            RightsPlan::mayNotify));
+            AclPlan::mayNotify));
     grants.addAll(grants(zones, Verb.UPDATE, zone -> zone.updates().unrestricted()));
-    var known = new HashSet<>(now.zones().keySet());
+    var known = new HashSet<>(cluster.zones().keySet());
     zones.forEach(zone -> known.add(zone.origin()));
-    grants.addAll(new UpdatePlan(known, now.hosts(), remarks).missing(zones, now.grants()));
-    return grants.stream().map(RightsPlan::step).toList();
+    grants.addAll(new UpdateGrantPlan(known, cluster.hosts(), remarks).missing(zones, cluster.grants()));
+    return grants.stream().map(AclPlan::step).toList();
   }
 
   /// Primaries need no grant.
@@ -45,19 +45,19 @@ record RightsPlan(List<LegacyZone> zones, SwarmNow now, ImportNotes remarks) {
       wanted.put(zone.origin(), may.apply(zone));
       places.put(zone.origin(), zone.place());
     }
-    var others = new HashSet<>(now.zones().keySet());
+    var others = new HashSet<>(cluster.zones().keySet());
     others.removeAll(wanted.keySet());
     GrantPlan.Notes notes =
         (zone, why) -> {
           var place = places.get(zone);
           if (place != null) {
-            remarks.add(place, "some may " + words(verb) + zone + " there and not here: " + why);
+            remarks.add(place, "some may " + verbText(verb) + zone + " there and not here: " + why);
           }
         };
-    return new GrantPlan(verb, wanted, others, now.hosts(), notes).missing(now.grants());
+    return new GrantPlan(verb, wanted, others, cluster.hosts(), notes).missing(cluster.grants());
   }
 
-  private static String words(Verb verb) {
+  private static String verbText(Verb verb) {
     return switch (verb) {
       case TRANSFER -> "transfer ";
       case NOTIFY -> "tell of changes to ";
@@ -66,17 +66,17 @@ record RightsPlan(List<LegacyZone> zones, SwarmNow now, ImportNotes remarks) {
     };
   }
 
-  private static Step step(Grant grant) {
-    var who = new Condition(grant.getKeysList(), grant.getNetworksList());
+  private static MigrationStep step(Grant grant) {
+    var who = new GrantCondition(grant.getKeysList(), grant.getNetworksList());
     var text =
         grant.getException()
-            ? who.equals(Condition.EVERYBODY) ? "let nobody " : "do not let " + who.text() + " "
+            ? who.equals(GrantCondition.EVERYBODY) ? "let nobody " : "do not let " + who.text() + " "
             : "let " + who.text() + " ";
-    return Step.of(
+    return MigrationStep.of(
         text
-            + words(grant.getVerbs(0))
-            + UpdatePlan.records(grant)
-            + Names.list(grant.getZonesList()),
+            + verbText(grant.getVerbs(0))
+            + UpdateGrantPlan.records(grant)
+            + ZoneHierarchy.abbreviate(grant.getZonesList()),
         admin -> {
           admin.addGrant(grant);
           return "";

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Who is to be told of changes: a secondary has one key here, and its zones are a list.
-record SecondaryPlan(SwarmNow now, ImportNotes remarks) {
+record NotifyPlan(ExistingClusterState cluster, ImportNotes remarks) {
   /// As the swarm calls the servers in each zone's NS records.
   private static final String NAME_SERVERS = "ns";
 
@@ -22,18 +22,18 @@ record SecondaryPlan(SwarmNow now, ImportNotes remarks) {
     var wanted = new TreeMap<String, SecondarySetting.Builder>();
     for (var zone : zones) {
       for (var peer : zone.notifyTargets()) {
-        if (!peer.host().isWithin(now.hosts())) {
+        if (!peer.host().isWithin(cluster.hosts())) {
           add(wanted, zone, peer);
         }
       }
       if (zone.notifiesNameServers()) {
-        at(wanted, NAME_SERVERS).addZones(zone.origin());
+        settingFor(wanted, NAME_SERVERS).addZones(zone.origin());
       }
     }
     return wanted.values().stream().flatMap(setting -> missing(setting).stream()).toList();
   }
 
-  private static SecondarySetting.Builder at(
+  private static SecondarySetting.Builder settingFor(
       Map<String, SecondarySetting.Builder> wanted, String address) {
     return wanted.computeIfAbsent(address, _ -> SecondarySetting.newBuilder().setAddress(address));
   }
@@ -45,7 +45,7 @@ record SecondaryPlan(SwarmNow now, ImportNotes remarks) {
       return;
     }
     boolean isNew = !wanted.containsKey(peer.address());
-    var setting = at(wanted, peer.address());
+    var setting = settingFor(wanted, peer.address());
     if (isNew) {
       setting.setKey(peer.key());
     }
@@ -62,16 +62,16 @@ record SecondaryPlan(SwarmNow now, ImportNotes remarks) {
   /// What is there stays, with more zones.
   private List<SecondarySetting> missing(SecondarySetting.Builder wanted) {
     var zones = new TreeSet<String>(wanted.getZonesList());
-    for (var there : now.secondaries()) {
-      if (there.getAddress().equals(wanted.getAddress())) {
-        if (there.getZonesCount() == 0 || areWithin(zones, there.getZonesList())) {
+    for (var existing : cluster.secondaries()) {
+      if (existing.getAddress().equals(wanted.getAddress())) {
+        if (existing.getZonesCount() == 0 || areWithin(zones, existing.getZonesList())) {
           return List.of();
         }
-        zones.addAll(there.getZonesList());
-        wanted.setKey(there.getKey());
+        zones.addAll(existing.getZonesList());
+        wanted.setKey(existing.getKey());
       }
     }
-    var topmost = Names.topmost(zones);
+    var topmost = ZoneHierarchy.topmost(zones);
     return List.of(
         wanted.clearZones().addAllZones(topmost.size() > ZONES_MAX ? List.of() : topmost).build());
   }
@@ -80,7 +80,7 @@ record SecondaryPlan(SwarmNow now, ImportNotes remarks) {
     return new ArrayList<>(zones)
         .stream()
             .allMatch(
-                zone -> others.contains(zone) || Names.above(zone).anyMatch(others::contains));
+                zone -> others.contains(zone) || ZoneHierarchy.ancestors(zone).anyMatch(others::contains));
   }
 
   /// For people.
@@ -92,7 +92,7 @@ record SecondaryPlan(SwarmNow now, ImportNotes remarks) {
     return "tell "
         + who
         + " of changes to "
-        + (setting.getZonesCount() == 0 ? "every zone" : Names.list(setting.getZonesList()))
+        + (setting.getZonesCount() == 0 ? "every zone" : ZoneHierarchy.abbreviate(setting.getZonesList()))
         + (setting.getKey().isEmpty() ? "" : ", with key " + setting.getKey());
   }
 }

@@ -12,17 +12,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Keys that the swarm shall share, too.
-record KeyPlan(CommandSession session, Set<String> there, ImportNotes remarks) {
+record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes remarks) {
   /// One step, or none where all are there.
-  List<Step> steps(List<LegacyTsigKey> keys) {
-    var missing = keys.stream().filter(key -> !there.contains(name(key))).toList();
+  List<MigrationStep> steps(List<LegacyTsigKey> keys) {
+    var missing = keys.stream().filter(key -> !existing.contains(name(key))).toList();
     if (missing.isEmpty()) {
       return List.of();
     }
-    var names = missing.stream().map(KeyPlan::name).toList();
+    var names = missing.stream().map(TsigKeyPlan::name).toList();
     return List.of(
-        Step.of(
-            "know the key" + (names.size() == 1 ? " " : "s ") + Names.list(names),
+        MigrationStep.of(
+            "know the key" + (names.size() == 1 ? " " : "s ") + ZoneHierarchy.abbreviate(names),
             admin ->
                 admin.putKeys(request(missing)).getOutcomesList().stream()
                     .filter(outcome -> !outcome.getRefused().isEmpty())
@@ -40,8 +40,8 @@ record KeyPlan(CommandSession session, Set<String> there, ImportNotes remarks) {
 
   /// The names of keys that are others here: who has one of the two must not get what the other
   /// may. To put what is there changes nothing, and a secret need not be shown to anybody for that.
-  Set<String> different(List<LegacyTsigKey> all) throws InterruptedException {
-    var keys = all.stream().filter(key -> there.contains(name(key))).toList();
+  Set<String> conflictingKeys(List<LegacyTsigKey> all) throws InterruptedException {
+    var keys = all.stream().filter(key -> existing.contains(name(key))).toList();
     if (keys.isEmpty()) {
       return Set.of();
     }

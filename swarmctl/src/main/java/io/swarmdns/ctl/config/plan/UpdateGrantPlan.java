@@ -14,32 +14,32 @@ import java.util.List;
 /// that has other zones with such names.
 ///
 /// @param known all zones, those of the swarm as well
-record UpdatePlan(Collection<String> known, AddressSet nodes, ImportNotes remarks) {
-  List<Grant> missing(List<LegacyZone> zones, List<Grant> there) {
+record UpdateGrantPlan(Collection<String> known, AddressSet nodes, ImportNotes remarks) {
+  List<Grant> missing(List<LegacyZone> zones, List<Grant> existing) {
     var missing = new ArrayList<Grant>();
     for (var zone : zones) {
       for (var part : zone.updates().restricted()) {
-        if (reachesBelow(zone.origin(), part.records())) {
+        if (affectsSubzones(zone.origin(), part.records())) {
           remarks.add(
               zone.place(),
               "rules for updates that would hold for zones below this one, too, are left out");
           continue;
         }
         grants(zone, part).stream()
-            .filter(grant -> there.stream().noneMatch(each -> isSame(each, grant)))
+            .filter(grant -> existing.stream().noneMatch(each -> isSame(each, grant)))
             .forEach(missing::add);
       }
     }
     return missing;
   }
 
-  private boolean reachesBelow(String origin, Grant records) {
+  private boolean affectsSubzones(String origin, Grant records) {
     return known.stream()
-        .filter(zone -> Names.above(zone).anyMatch(origin::equals))
-        .anyMatch(zone -> reaches(zone, records));
+        .filter(zone -> ZoneHierarchy.ancestors(zone).anyMatch(origin::equals))
+        .anyMatch(zone -> affects(zone, records));
   }
 
-  private static boolean reaches(String zone, Grant records) {
+  private static boolean affects(String zone, Grant records) {
     boolean isAnywhere = records.getNamesCount() + records.getTreesCount() == 0;
     return isAnywhere
         || records.getNamesList().stream().anyMatch(name -> isWithin(name, zone))
@@ -48,11 +48,11 @@ record UpdatePlan(Collection<String> known, AddressSet nodes, ImportNotes remark
   }
 
   private static boolean isWithin(String name, String other) {
-    return name.equals(other) || Names.above(name).anyMatch(other::equals);
+    return name.equals(other) || ZoneHierarchy.ancestors(name).anyMatch(other::equals);
   }
 
   private List<Grant> grants(LegacyZone zone, UpdateAcl.RestrictedRule part) {
-    return Condition.of(part.requesters(), nodes).stream()
+    return GrantCondition.of(part.requesters(), nodes).stream()
         .map(who ->
             part.records().toBuilder()
                 .addVerbs(Verb.UPDATE)
@@ -63,12 +63,12 @@ record UpdatePlan(Collection<String> known, AddressSet nodes, ImportNotes remark
         .toList();
   }
 
-  private static boolean isSame(Grant there, Grant wanted) {
-    return there.toBuilder().clearCreatedMillis().build().equals(wanted);
+  private static boolean isSame(Grant existing, Grant wanted) {
+    return existing.toBuilder().clearCreatedMillis().build().equals(wanted);
   }
 
   /// Whether a grant is for some records only.
-  static boolean isForSome(Grant grant) {
+  static boolean isRestricted(Grant grant) {
     return grant.getNamesCount() + grant.getTreesCount() + grant.getTypesCount() > 0
         || grant.getKeyName()
         || grant.getKeyTree();
@@ -84,7 +84,7 @@ record UpdatePlan(Collection<String> known, AddressSet nodes, ImportNotes remark
     if (grant.getKeyTree()) {
       names.add("all below the name of the key");
     }
-    if (!isForSome(grant)) {
+    if (!isRestricted(grant)) {
       return "";
     }
     var types = grant.getTypesCount() == 0 ? "" : String.join(", ", grant.getTypesList()) + " of ";

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 /// What to add at the old server, so that nodes may transfer zones and hear of changes.
 ///
 /// @param key that they sign with; empty: none
-record OldServerLines(Software program, List<NodeAddress> nodes, String key) {
-  OldServerLines {
+record LegacyConfigSnippet(Software program, List<NodeAddress> nodes, String key) {
+  LegacyConfigSnippet {
     key = key.replaceFirst("\\.$", ""); // NSD knows no other form
   }
 
@@ -24,7 +24,7 @@ record OldServerLines(Software program, List<NodeAddress> nodes, String key) {
   }
 
   /// What has to be done for the lines to count.
-  String reload() {
+  String reloadCommand() {
     return switch (program) {
       case BIND -> "rndc reconfig";
       case KNOT -> "knotc reload";
@@ -33,19 +33,19 @@ record OldServerLines(Software program, List<NodeAddress> nodes, String key) {
     };
   }
 
-  private String all(String between, Function<NodeAddress, String> text) {
+  private String joinNodes(String between, Function<NodeAddress, String> text) {
     return nodes.stream().map(text).distinct().collect(Collectors.joining(between));
   }
 
   private String bind() {
-    var who = key.isEmpty() ? all(" ", node -> node.ip() + ";") : "key \"" + key + "\";";
+    var who = key.isEmpty() ? joinNodes(" ", node -> node.ip() + ";") : "key \"" + key + "\";";
     return """
     allow-transfer { %s };
     also-notify { %s };
     # Where there is such a line, add to it. Without allow-transfer, BIND up to 9.18 lets everybody
     # transfer: then leave it so, or name your secondaries as well.\
     """
-        .formatted(who, all(" ", node -> node.text(" port ") + ";"));
+        .formatted(who, joinNodes(" ", node -> node.text(" port ") + ";"));
   }
 
   private String knot() {
@@ -62,21 +62,21 @@ record OldServerLines(Software program, List<NodeAddress> nodes, String key) {
         notify: swarm\
     """
         .formatted(
-            all(", ", node -> node.text("@")), key.isEmpty() ? "" : "    key: " + key + "\n");
+            joinNodes(", ", node -> node.text("@")), key.isEmpty() ? "" : "    key: " + key + "\n");
   }
 
   private String nsd() {
     var signed = key.isEmpty() ? " NOKEY" : " " + key;
-    return all("\n", node -> "provide-xfr: " + node.ip() + signed)
+    return joinNodes("\n", node -> "provide-xfr: " + node.ip() + signed)
         + "\n"
-        + all("\n", node -> "notify: " + node.text("@") + signed);
+        + joinNodes("\n", node -> "notify: " + node.text("@") + signed);
   }
 
   /// For each zone, because settings of the server count only when it is started again.
   private String pdns() {
     var transfer =
         key.isEmpty()
-            ? "add-meta \"$zone\" ALLOW-AXFR-FROM " + all(" ", NodeAddress::ip)
+            ? "add-meta \"$zone\" ALLOW-AXFR-FROM " + joinNodes(" ", NodeAddress::ip)
             : "activate-tsig-key \"$zone\" " + key + " primary";
     return """
     for zone in $(pdnsutil list-all-zones); do
@@ -84,6 +84,6 @@ record OldServerLines(Software program, List<NodeAddress> nodes, String key) {
       pdnsutil add-meta "$zone" ALSO-NOTIFY %s
     done\
     """
-        .formatted(transfer, all(" ", node -> node.text(":")));
+        .formatted(transfer, joinNodes(" ", node -> node.text(":")));
   }
 }

@@ -13,31 +13,31 @@ import java.util.Optional;
 
 /// Where zones come from: from the old server where that has the original, else from its primaries.
 ///
-/// @param old the old server's address; not there: it has no original
-record ZonePlan(
-    CommandSession session, SwarmNow now, Optional<RemoteServer> old, OldAccess access, ImportNotes remarks) {
+/// @param legacyAddress the old server's address; not there: it has no original
+record ZoneTransferPlan(
+    CommandSession session, ExistingClusterState cluster, Optional<RemoteServer> legacyAddress, LegacyTransferAccess access, ImportNotes remarks) {
   /// For each source what comes from there.
-  List<Step> steps(List<LegacyZone> zones) throws InterruptedException {
-    var bySource = new LinkedHashMap<Source, List<LegacyZone>>();
-    var catalogs = new ArrayList<Step>();
+  List<MigrationStep> steps(List<LegacyZone> zones) throws InterruptedException {
+    var bySource = new LinkedHashMap<ZonePrimaries, List<LegacyZone>>();
+    var catalogs = new ArrayList<MigrationStep>();
     for (var zone : zones) {
       var source = source(zone);
-      if (zone.isCatalog() && !now.catalogs().contains(zone.origin())) {
+      if (zone.isCatalog() && !cluster.catalogs().contains(zone.origin())) {
         catalogs.add(catalog(zone, source));
       } else if (!zone.isCatalog() && isMissing(zone, source)) {
         bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(zone);
       }
     }
-    var steps = new ArrayList<Step>();
+    var steps = new ArrayList<MigrationStep>();
     bySource.forEach((source, theirs) -> steps.add(step(source, theirs)));
     steps.addAll(catalogs);
     return steps;
   }
 
-  private Source source(LegacyZone zone) {
+  private ZonePrimaries source(LegacyZone zone) {
     if (zone.primaries().isEmpty()) {
       var key = access.keyFor(zone).orElse(access.key());
-      return new Source(List.of(old.orElseThrow().address()), key, Optional.empty());
+      return new ZonePrimaries(List.of(legacyAddress.orElseThrow().address()), key, Optional.empty());
     }
     var peers = zone.primaries();
     remarks.add(
@@ -45,20 +45,20 @@ record ZonePlan(
         "zones of other primaries need these to let the nodes have them, too, and to tell them of"
             + " changes: swarmctl zone show ZONE --peer bind (or knot, nsd, pdns) prints what to add"
             + " there");
-    if (!peers.stream().allMatch(peer -> Source.isLike(peers.getFirst(), peer))) {
+    if (!peers.stream().allMatch(peer -> ZonePrimaries.hasSameCredentials(peers.getFirst(), peer))) {
       remarks.add(
           zone.place(),
           "primaries of one zone have one key here: those with another than the first are left out");
     }
-    return Source.of(peers);
+    return ZonePrimaries.of(peers);
   }
 
-  private boolean isMissing(LegacyZone zone, Source source) throws InterruptedException {
-    var there = now.zones().get(zone.origin());
-    if (there == null) {
-      return !SwarmNow.isExpected(session, zone.origin());
+  private boolean isMissing(LegacyZone zone, ZonePrimaries source) throws InterruptedException {
+    var existing = cluster.zones().get(zone.origin());
+    if (existing == null) {
+      return !ExistingClusterState.awaitsFirstTransfer(session, zone.origin());
     }
-    if (!there.getPrimariesList().containsAll(source.addresses())) {
+    if (!existing.getPrimariesList().containsAll(source.addresses())) {
       remarks.add(
           zone.place(),
           "zones that are here already stay as they are; to have one from elsewhere:"
@@ -67,29 +67,29 @@ record ZonePlan(
     return false;
   }
 
-  private static Step step(Source source, List<LegacyZone> zones) {
+  private static MigrationStep step(ZonePrimaries source, List<LegacyZone> zones) {
     var names = zones.stream().map(LegacyZone::origin).toList();
     var tasks =
         names.stream()
             .map(name ->
-                new Step.Task(
+                new MigrationStep.Task(
                     name,
                     admin -> {
                       admin.followPrimaries(source.request(name));
                       return "";
                     }))
             .toList();
-    return new Step("get from " + source.text() + ": " + Names.list(names), tasks);
+    return new MigrationStep("get from " + source.text() + ": " + ZoneHierarchy.abbreviate(names), tasks);
   }
 
-  private static Step catalog(LegacyZone zone, Source source) {
+  private static MigrationStep catalog(LegacyZone zone, ZonePrimaries source) {
     var request =
         FollowCatalogRequest.newBuilder()
             .setSource(
                 FollowPrimariesRequest.newBuilder(source.request(zone.origin()))
                     .setMustBeNew(false))
             .build();
-    return Step.of(
+    return MigrationStep.of(
         "get all zones that the catalog " + zone.origin() + " lists, from " + source.text(),
         admin -> {
           admin.followCatalog(request);
@@ -98,10 +98,10 @@ record ZonePlan(
   }
 
   /// Zones that the old server must still let nodes have, or tell them of.
-  List<String> closed(List<LegacyZone> zones) {
+  List<String> inaccessibleZones(List<LegacyZone> zones) {
     return zones.stream()
         .filter(zone -> zone.primaries().isEmpty())
-        .filter(zone -> access.keyFor(zone).isEmpty() || !access.isTold(zone))
+        .filter(zone -> access.keyFor(zone).isEmpty() || !access.notifiesCluster(zone))
         .map(LegacyZone::origin)
         .toList();
   }
