@@ -1,7 +1,7 @@
 package io.swarmdns.ctl;
 
-import io.swarmdns.ctl.connect.IdentityFile;
-import io.swarmdns.ctl.connect.SigningRequest;
+import io.swarmdns.ctl.connect.AdminIdentityFile;
+import io.swarmdns.ctl.connect.Pkcs10Request;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -28,11 +28,11 @@ final class AotTrainingCertificates {
   private static final String ENROLMENT = "0".repeat(32);
   private static final X500Principal NAME = new X500Principal("CN=practice");
 
-  private final KeyPair rootKeys = SigningRequest.newKeys();
-  private final KeyPair keys = SigningRequest.newKeys();
+  private final KeyPair rootKeys = Pkcs10Request.newKeys();
+  private final KeyPair keys = Pkcs10Request.newKeys();
   private final X509Certificate root =
       certificate(rootKeys, new X500Principal("CN=root"), true, "");
-  private final String clusterId = IdentityFile.swarm(root);
+  private final String clusterId = AdminIdentityFile.clusterId(root);
 
   AotTrainingCertificates() throws GeneralSecurityException {}
 
@@ -50,7 +50,7 @@ final class AotTrainingCertificates {
 
   void writeIdentity(Path file) throws GeneralSecurityException, IOException {
     var admin = certificate(keys, NAME, false, "swarmdns:" + clusterId + "/admin/me/" + ENROLMENT);
-    IdentityFile.write(file, keys.getPrivate(), List.of(admin, root));
+    AdminIdentityFile.write(file, keys.getPrivate(), List.of(admin, root));
   }
 
   private X509Certificate certificate(

@@ -3,7 +3,7 @@ package io.swarmdns.ctl;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.ctl.connect.IdentityFile;
+import io.swarmdns.ctl.connect.AdminIdentityFile;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditReply;
@@ -475,7 +475,7 @@ final class FakeAdminService extends AdminGrpc.AdminImplBase {
     issuers.add(request);
     try {
       var name =
-          IdentityFile.certificate(request.getCertificate().toByteArray())
+          AdminIdentityFile.certificate(request.getCertificate().toByteArray())
               .getSubjectX500Principal()
               .getName();
       issuer = issuer.toBuilder().setName(name).build();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.connect.IdentityFile;
+import io.swarmdns.ctl.connect.AdminIdentityFile;
 import io.swarmdns.proto.IssuerStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class IssuerCommandTest {
       var done = cli.run("issuer", "replace", "--root-key", key.toString(), "--days", "30");
       assertEquals(0, done.code(), done.err());
       var sent = cluster.issuers.getFirst();
-      var certificate = IdentityFile.certificate(sent.getCertificate().toByteArray());
+      var certificate = AdminIdentityFile.certificate(sent.getCertificate().toByteArray());
       certificate.verify(authority.root().getPublicKey());
       assertEquals(0, certificate.getBasicConstraints(), "it issues, and makes no other issuer");
       Instant end = certificate.getNotAfter().toInstant();

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl;
 
-import io.swarmdns.ctl.connect.IdentityFile;
-import io.swarmdns.ctl.connect.Pem;
-import io.swarmdns.ctl.connect.SigningRequest;
+import io.swarmdns.ctl.connect.AdminIdentityFile;
+import io.swarmdns.ctl.connect.PemBlocks;
+import io.swarmdns.ctl.connect.Pkcs10Request;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +28,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 final class TestCertificateAuthority {
   private static final String ENROLMENT = "00112233445566778899aabbccddeeff";
 
-  private final KeyPair rootKeys = SigningRequest.newKeys();
-  private final KeyPair issuerKeys = SigningRequest.newKeys();
+  private final KeyPair rootKeys = Pkcs10Request.newKeys();
+  private final KeyPair issuerKeys = Pkcs10Request.newKeys();
   private final X509Certificate root;
   private final X509Certificate issuer;
 
@@ -47,7 +47,7 @@ final class TestCertificateAuthority {
   record Credentials(KeyPair keys, List<X509Certificate> chain) {}
 
   String clusterId() throws Exception {
-    return IdentityFile.swarm(root);
+    return AdminIdentityFile.clusterId(root);
   }
 
   X509Certificate root() {
@@ -56,7 +56,7 @@ final class TestCertificateAuthority {
 
   /// As `swarmdnsd init` writes it.
   Path rootKey(Path file) throws Exception {
-    return Files.writeString(file, Pem.write("PRIVATE KEY", rootKeys.getPrivate().getEncoded()));
+    return Files.writeString(file, PemBlocks.write("PRIVATE KEY", rootKeys.getPrivate().getEncoded()));
   }
 
   Credentials node(String name) throws Exception {
@@ -72,7 +72,7 @@ final class TestCertificateAuthority {
   }
 
   Credentials issue(String uri, Duration valid) throws Exception {
-    KeyPair keys = SigningRequest.newKeys();
+    KeyPair keys = Pkcs10Request.newKeys();
     return new Credentials(keys, List.of(sign(keys.getPublic(), uri, valid), issuer));
   }
 
@@ -93,7 +93,7 @@ final class TestCertificateAuthority {
   Path identity(Path file, Credentials who) throws Exception {
     var all = new ArrayList<>(who.chain());
     all.add(root);
-    IdentityFile.write(file, who.keys().getPrivate(), all);
+    AdminIdentityFile.write(file, who.keys().getPrivate(), all);
     return file;
   }
 

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.connect.IdentityFile;
-import io.swarmdns.ctl.connect.SigningRequest;
+import io.swarmdns.ctl.connect.AdminIdentityFile;
+import io.swarmdns.ctl.connect.Pkcs10Request;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -97,16 +97,16 @@ final class AdminCreateCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session)
       throws InterruptedException, IOException, GeneralSecurityException {
-    KeyPair keys = SigningRequest.newKeys();
+    KeyPair keys = Pkcs10Request.newKeys();
     var request =
         CreateAdminRequest.newBuilder()
             .setName(name)
             .setLevel(accessLevel.level)
             .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
-            .setSigningRequest(ByteString.copyFrom(SigningRequest.of(keys, name)))
+            .setSigningRequest(ByteString.copyFrom(Pkcs10Request.of(keys, name)))
             .build();
-    CreateAdminReply reply = session.cluster().askOnce(admin -> admin.createAdmin(request));
-    IdentityFile.write(file(), keys.getPrivate(), validateChain(reply, keys));
+    CreateAdminReply reply = session.cluster().callOnce(admin -> admin.createAdmin(request));
+    AdminIdentityFile.write(file(), keys.getPrivate(), validateChain(reply, keys));
     if (session.isJson()) {
       session.json().object().field("name", name).field("file", file()).endObject().end();
     } else {
@@ -121,7 +121,7 @@ final class AdminCreateCommand extends SwarmCommand {
     var certificates = new ArrayList<X509Certificate>();
     for (ByteString bytes :
         reply.getCertificateChainList().stream().limit(CERTIFICATES_MAX).toList()) {
-      certificates.add(IdentityFile.certificate(bytes.toByteArray()));
+      certificates.add(AdminIdentityFile.certificate(bytes.toByteArray()));
     }
     if (certificates.size() < 2
         || !certificates.getFirst().getPublicKey().equals(keys.getPublic())) {

@@ -30,7 +30,7 @@ final class AdminListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListAdminsRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listAdmins(request));
+    var reply = session.cluster().call(admin -> admin.listAdmins(request));
     var listing = session.listing(COLUMNS, "admins", "no administrators");
     reply.getAdminsList().forEach(listing::add);
     listing.end();

@@ -26,7 +26,7 @@ final class AdminRevokeCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = RevokeAdminRequest.newBuilder().setName(name).setForce(force).build();
-    session.cluster().ask(admin -> admin.revokeAdmin(request));
+    session.cluster().call(admin -> admin.revokeAdmin(request));
     session.done(name + " is revoked");
     return ExitCode.DONE;
   }

@@ -51,12 +51,12 @@ final class AdminSocketsCommand extends SwarmCommand {
     var next = newState;
     if (next != null) {
       var request = Sockets.newBuilder().setGuarded(next == State.guarded).build();
-      session.cluster().ask(admin -> admin.setSockets(request));
+      session.cluster().call(admin -> admin.setSockets(request));
       session.done(next + ": " + next.meaning);
       return ExitCode.DONE;
     }
     var request = GetSocketsRequest.getDefaultInstance();
-    var now = State.of(session.cluster().ask(admin -> admin.getSockets(request)));
+    var now = State.of(session.cluster().call(admin -> admin.getSockets(request)));
     if (session.isJson()) {
       session.json().object().field("sockets", now.name()).endObject().end();
     } else {

@@ -5,7 +5,7 @@ import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.ctl.command.ProcessContext;
-import io.swarmdns.ctl.connect.Swarm;
+import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.Failure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.List;
 
 /// The backups that a swarm keeps, by way of whichever node answers: as they are stored, and to be
 /// opened here.
-record AdminApiVault(Swarm cluster) implements Vault {
+record AdminApiVault(ClusterClient cluster) implements Vault {
   /// Somebody's identity, who believes the backups that this swarm makes now: also where it was
   /// restored from those of the swarm that the identity was made for.
   BackupIdentity identity(BackupKeyOption key, ProcessContext context) throws IOException {

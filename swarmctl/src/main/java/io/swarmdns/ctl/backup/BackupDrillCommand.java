@@ -53,13 +53,13 @@ final class BackupDrillCommand extends SwarmCommand {
     var newest = SavedZoneRequest.getDefaultInstance();
     var request = DrillRequest.newBuilder();
     for (var epoch :
-        session.cluster().ask(admin -> admin.getSavedZoneEpochs(newest)).getEpochsList()) {
+        session.cluster().call(admin -> admin.getSavedZoneEpochs(newest)).getEpochsList()) {
       request.addKeys(BackupRestoreCommand.openEpochKey(keys, epoch));
     }
     var drill =
         session
             .cluster()
-            .ask(admin ->
+            .call(admin ->
                 admin.withDeadlineAfter(TIMEOUT_HOURS, TimeUnit.HOURS).drillBackups(request.build()));
     session.show(COLUMNS, drill);
     return succeeded(drill) ? ExitCode.DONE : ExitCode.FAILED;

@@ -63,7 +63,7 @@ final class BackupKeygenCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    var reply = session.cluster().ask(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
+    var reply = session.cluster().call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
     if (!reply.hasSigner()) {
       throw Failure.failed("the asked node makes no backups: ask a primary, with --server");
     }

@@ -115,7 +115,7 @@ final class BackupListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = BackupsRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.getBackups(request));
+    var reply = session.cluster().call(admin -> admin.getBackups(request));
     if (files) {
       showFiles(session, reply);
     } else {

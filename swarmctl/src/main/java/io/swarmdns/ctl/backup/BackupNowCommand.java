@@ -56,8 +56,8 @@ final class BackupNowCommand extends SwarmCommand {
     var request = BackupsRequest.getDefaultInstance();
     var timeout = timeout();
     long deadline = System.nanoTime() + timeout.toNanos();
-    session.cluster().askOnce(admin -> admin.backUpNow(request));
-    var reply = session.cluster().ask(admin -> admin.getBackups(request));
+    session.cluster().callOnce(admin -> admin.backUpNow(request));
+    var reply = session.cluster().call(admin -> admin.getBackups(request));
     int requestNumber = reply.getAsked();
     while (!isSaved(reply, requestNumber)) {
       long left = deadline - System.nanoTime();
@@ -70,7 +70,7 @@ final class BackupNowCommand extends SwarmCommand {
       reply =
           session
               .cluster()
-              .ask(admin ->
+              .call(admin ->
                   admin.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS).getBackups(request));
     }
     BackupListCommand.show(session, reply);

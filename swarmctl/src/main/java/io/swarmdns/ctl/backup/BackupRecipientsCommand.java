@@ -60,7 +60,7 @@ final class BackupRecipientsCommand extends CommandGroup {
         throw Failure.failed(file + ": cannot be read: " + e.getMessage());
       }
       var request = AddRecipientRequest.newBuilder().setName(name).setRecipient(text).build();
-      session.cluster().askOnce(admin -> admin.addRecipient(request));
+      session.cluster().callOnce(admin -> admin.addRecipient(request));
       session.done(name + " can open backups made from now on");
       return ExitCode.DONE;
     }
@@ -80,7 +80,7 @@ final class BackupRecipientsCommand extends CommandGroup {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request = RemoveRecipientRequest.newBuilder().setName(name).build();
-      session.cluster().askOnce(admin -> admin.removeRecipient(request));
+      session.cluster().callOnce(admin -> admin.removeRecipient(request));
       session.done(
           name
               + " cannot open backups that are made from now on. Older ones stay open, until they are"
@@ -105,7 +105,7 @@ final class BackupRecipientsCommand extends CommandGroup {
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
       var request = BackupsRequest.getDefaultInstance();
-      var reply = session.cluster().ask(admin -> admin.getBackups(request));
+      var reply = session.cluster().call(admin -> admin.getBackups(request));
       var listing =
           session.listing(COLUMNS, "recipients", "nobody: no backups are made (keygen, then add)");
       reply.getRecipientsList().forEach(listing::add);

@@ -67,7 +67,7 @@ final class BackupReportCommand extends SwarmCommand {
   static BackupHistory fetchHistory(CommandSession session) throws InterruptedException {
     return session
         .cluster()
-        .ask(admin ->
+        .call(admin ->
             admin
                 .withDeadlineAfter(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .getBackupHistory(BackupsRequest.getDefaultInstance()));

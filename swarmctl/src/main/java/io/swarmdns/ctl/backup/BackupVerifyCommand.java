@@ -8,7 +8,7 @@ import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.backup.vault.VaultPlace;
 import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.connect.Defaults;
+import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Columns;
@@ -94,7 +94,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
     var identity = key.read(surroundings);
     var refused = new ArrayList<String>();
     var format =
-        main.output().format(Defaults.read(surroundings.environment(), surroundings.home()));
+        main.output().format(ClientDefaults.read(surroundings.environment(), surroundings.home()));
     var listing = Listing.begin(format, surroundings.terminal(), COLUMNS, "backups", "no backups");
     boolean good = true;
     for (var cluster : SavedSwarm.in(places, identity)) {

@@ -32,7 +32,7 @@ public final class BackupZoneDownloader {
     }
     var asked = opened.build();
     for (var epoch :
-        session.cluster().ask(admin -> admin.getSavedZoneEpochs(asked)).getEpochsList()) {
+        session.cluster().call(admin -> admin.getSavedZoneEpochs(asked)).getEpochsList()) {
       opened.addKeys(BackupRestoreCommand.openEpochKey(keys, epoch));
     }
     request = opened.build();

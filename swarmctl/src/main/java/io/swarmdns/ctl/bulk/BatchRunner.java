@@ -3,7 +3,7 @@ package io.swarmdns.ctl.bulk;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.connect.Swarm;
+import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchRequest;
 import io.swarmdns.proto.BatchResult;
@@ -26,7 +26,7 @@ public final class BatchRunner<T> {
   private static final int BYTES_MAX = 512 << 10;
   private static final int IN_FLIGHT_MAX = 2;
 
-  private final Swarm cluster;
+  private final ClusterClient cluster;
   private final Deque<Batch> inFlight = new ArrayDeque<>();
   private int node;
 
@@ -38,7 +38,7 @@ public final class BatchRunner<T> {
     boolean accept(T job, Optional<BatchResult> result) throws InterruptedException;
   }
 
-  private BatchRunner(Swarm cluster) {
+  private BatchRunner(ClusterClient cluster) {
     this.cluster = cluster;
   }
 
@@ -134,7 +134,7 @@ public final class BatchRunner<T> {
           results.add(next);
         }
       } catch (StatusException e) {
-        var _ = cluster.nodes().get(sentTo).judge(e);
+        var _ = cluster.nodes().get(sentTo).classifyFailure(e);
         inFlight.forEach(Batch::cancel); // their connection may be closed with this: they go again
       } catch (TimeoutException e) {
         cancel();

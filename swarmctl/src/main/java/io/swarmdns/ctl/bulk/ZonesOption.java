@@ -3,7 +3,7 @@ package io.swarmdns.ctl.bulk;
 import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.connect.ZonePages;
+import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -81,7 +81,7 @@ public final class ZonesOption {
                 Pattern.CASE_INSENSITIVE)
             .asMatchPredicate();
     var zones = new ArrayList<String>();
-    ZonePages.read(
+    ZoneListPager.read(
         session.cluster(),
         ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE),
         page -> {

@@ -32,7 +32,7 @@ final class CatalogConfirmCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    session.cluster().askOnce(admin -> admin.allowCatalogRemovals(request));
+    session.cluster().callOnce(admin -> admin.allowCatalogRemovals(request));
     session.done("the zones are being deleted that " + zone.origin() + " does not list any more");
     return ExitCode.DONE;
   }

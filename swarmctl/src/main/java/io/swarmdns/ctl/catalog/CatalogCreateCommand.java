@@ -45,7 +45,7 @@ final class CatalogCreateCommand extends SwarmCommand {
             .setOrigin(zone.origin())
             .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
             .build();
-    session.cluster().ask(admin -> admin.offerCatalog(request));
+    session.cluster().call(admin -> admin.offerCatalog(request));
     session.done(
         zone.origin()
             + " lists "

@@ -43,10 +43,10 @@ final class CatalogFollowCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var source = primaries.request(zone.origin());
     var request = FollowCatalogRequest.newBuilder().setSource(source).build();
-    session.cluster().ask(admin -> admin.followCatalog(request));
+    session.cluster().call(admin -> admin.followCatalog(request));
     var catalog = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var code =
-        new PrimaryWait(session).await(session.cluster().ask(admin -> admin.getPrimaries(catalog)));
+        new PrimaryWait(session).await(session.cluster().call(admin -> admin.getPrimaries(catalog)));
     session.print("the zones that it lists come now: swarmctl catalog show " + zone.origin());
     return code;
   }

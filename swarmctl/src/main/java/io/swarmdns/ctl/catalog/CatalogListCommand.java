@@ -26,7 +26,7 @@ final class CatalogListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listCatalogs(request));
+    var reply = session.cluster().call(admin -> admin.listCatalogs(request));
     var listing = session.listing(CatalogColumns.COLUMNS, "catalogs", "no catalogs");
     reply.getCatalogsList().forEach(listing::add);
     listing.end();

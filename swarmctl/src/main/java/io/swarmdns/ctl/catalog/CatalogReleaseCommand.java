@@ -25,7 +25,7 @@ final class CatalogReleaseCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    session.cluster().askOnce(admin -> admin.forgetCatalog(request));
+    session.cluster().callOnce(admin -> admin.forgetCatalog(request));
     session.done(zone.origin() + " is an ordinary zone from now on");
     return ExitCode.DONE;
   }

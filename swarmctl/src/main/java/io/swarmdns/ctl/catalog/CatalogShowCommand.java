@@ -25,7 +25,7 @@ final class CatalogShowCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
     var catalog =
-        session.cluster().ask(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
+        session.cluster().call(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
             .filter(info -> info.getOrigin().equalsIgnoreCase(zone.origin()))
             .findFirst()
             .orElseThrow(() ->

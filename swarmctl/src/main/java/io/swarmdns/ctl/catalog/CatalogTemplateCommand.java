@@ -98,14 +98,14 @@ final class CatalogTemplateCommand extends SwarmCommand {
       }
       request.setTemplate(group == null ? template : template.setGroup(group));
     }
-    session.cluster().askOnce(admin -> admin.setCatalogTemplate(request.build()));
+    session.cluster().callOnce(admin -> admin.setCatalogTemplate(request.build()));
     session.done("template " + name + (delete ? " is forgotten" : " is set"));
     return ExitCode.DONE;
   }
 
   private static ExitCode list(CommandSession session) throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listCatalogs(request));
+    var reply = session.cluster().call(admin -> admin.listCatalogs(request));
     var listing = session.listing(COLUMNS, "templates", "no templates");
     reply.getTemplatesList().forEach(listing::add);
     listing.end();

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.ctl.connect.Swarm;
+import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
@@ -13,7 +13,7 @@ import io.swarmdns.proto.TextProblem;
 import java.util.List;
 
 /// What a command that is running works with.
-public record CommandSession(Swarm cluster, ProcessContext context, Format format) {
+public record CommandSession(ClusterClient cluster, ProcessContext context, Format format) {
   public Terminal terminal() {
     return context.terminal();
   }

@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.backup.archive.PointInTime;
-import io.swarmdns.ctl.connect.Defaults;
-import io.swarmdns.ctl.connect.Defaults.Found;
+import io.swarmdns.ctl.connect.ClientDefaults;
+import io.swarmdns.ctl.connect.ClientDefaults.Value;
 import io.swarmdns.ctl.connect.Endpoint;
-import io.swarmdns.ctl.connect.SocketSearch;
-import io.swarmdns.ctl.connect.Swarm;
+import io.swarmdns.ctl.connect.AdminSocketDiscovery;
+import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,11 +53,11 @@ public final class ConnectionOptions {
       description = "How long to try, such as 10s or 2m. Default: 30s.")
   private @Nullable Duration timeout;
 
-  Swarm connect(ProcessContext context, Defaults defaults) {
-    return new Swarm(endpoints(context, defaults), identity(defaults), timeout(defaults));
+  ClusterClient connect(ProcessContext context, ClientDefaults defaults) {
+    return new ClusterClient(endpoints(context, defaults), identity(defaults), timeout(defaults));
   }
 
-  private List<Endpoint> endpoints(ProcessContext context, Defaults defaults) {
+  private List<Endpoint> endpoints(ProcessContext context, ClientDefaults defaults) {
     if (!servers.isEmpty() && socket != null) {
       throw Failure.usage("say --server or --socket, not both");
     }
@@ -68,15 +68,15 @@ public final class ConnectionOptions {
       return parsed(servers, "--server");
     }
     return configured(
-            defaults.inEnvironment(Defaults.Key.SERVER),
-            defaults.inEnvironment(Defaults.Key.SOCKET))
+            defaults.inEnvironment(ClientDefaults.Key.SERVER),
+            defaults.inEnvironment(ClientDefaults.Key.SOCKET))
         .or(() ->
-            configured(defaults.inFile(Defaults.Key.SERVER), defaults.inFile(Defaults.Key.SOCKET)))
+            configured(defaults.inFile(ClientDefaults.Key.SERVER), defaults.inFile(ClientDefaults.Key.SOCKET)))
         .orElseGet(() -> discoverSockets(context));
   }
 
   private static Optional<List<Endpoint>> configured(
-      Optional<Found> server, Optional<Found> socket) {
+      Optional<Value> server, Optional<Value> socket) {
     return server
         .map(found -> parsed(List.of(found.value().split(",", -1)), found.origin()))
         .or(() -> socket.map(found -> List.of(new Endpoint.UnixSocket(Path.of(found.value())))));
@@ -91,7 +91,7 @@ public final class ConnectionOptions {
 
   private static List<Endpoint> discoverSockets(ProcessContext context) {
     List<Path> found =
-        SocketSearch.search(
+        AdminSocketDiscovery.search(
             context.workingDirectory(), context.root(), context.environment());
     if (found.isEmpty()) {
       throw Failure.unreachable(
@@ -101,9 +101,9 @@ public final class ConnectionOptions {
     return found.stream().<Endpoint>map(Endpoint.UnixSocket::new).toList();
   }
 
-  private Optional<Path> identity(Defaults defaults) {
+  private Optional<Path> identity(ClientDefaults defaults) {
     return Optional.ofNullable(identity)
-        .or(() -> defaults.of(Defaults.Key.IDENTITY).map(found -> Path.of(found.value())));
+        .or(() -> defaults.of(ClientDefaults.Key.IDENTITY).map(found -> Path.of(found.value())));
   }
 
   /// What `--timeout` says; empty when it is not there.
@@ -111,14 +111,14 @@ public final class ConnectionOptions {
     return Optional.ofNullable(timeout);
   }
 
-  private Duration timeout(Defaults defaults) {
+  private Duration timeout(ClientDefaults defaults) {
     if (timeout != null) {
       return timeout;
     }
-    return defaults.of(Defaults.Key.TIMEOUT).map(ConnectionOptions::duration).orElse(TIMEOUT);
+    return defaults.of(ClientDefaults.Key.TIMEOUT).map(ConnectionOptions::duration).orElse(TIMEOUT);
   }
 
-  private static Duration duration(Found found) {
+  private static Duration duration(Value found) {
     try {
       return PointInTime.duration(found.value());
     } catch (IllegalArgumentException e) {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.ctl.connect.Defaults;
-import io.swarmdns.ctl.connect.Defaults.Found;
+import io.swarmdns.ctl.connect.ClientDefaults;
+import io.swarmdns.ctl.connect.ClientDefaults.Value;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Format;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +17,14 @@ public final class OutputOptions {
       description = "text, for people (the default), or json, for programs.")
   private @Nullable String format;
 
-  public Format format(Defaults defaults) {
+  public Format format(ClientDefaults defaults) {
     if (format != null) {
-      return parsed(new Found(format, "--output"));
+      return parsed(new Value(format, "--output"));
     }
-    return defaults.of(Defaults.Key.OUTPUT).map(OutputOptions::parsed).orElse(Format.TEXT);
+    return defaults.of(ClientDefaults.Key.OUTPUT).map(OutputOptions::parsed).orElse(Format.TEXT);
   }
 
-  private static Format parsed(Found found) {
+  private static Format parsed(Value found) {
     return switch (found.value()) {
       case "text" -> Format.TEXT;
       case "json" -> Format.JSON;

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.ctl.connect.Defaults;
+import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.outcome.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,7 +14,7 @@ public abstract class SwarmCommand implements Callable<Integer> {
   public final Integer call() throws Exception {
     var main = RootCommand.of(spec);
     var context = main.context();
-    var defaults = Defaults.read(context.environment(), context.home());
+    var defaults = ClientDefaults.read(context.environment(), context.home());
     var format = main.output().format(defaults);
     checkArguments();
     try (var cluster = main.connection().connect(context, defaults)) {

@@ -36,10 +36,10 @@ final class DnssecDsCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     if (published) {
-      SigningSheet.show(session, session.cluster().ask(admin -> admin.confirmDelegation(request)));
+      SigningSheet.show(session, session.cluster().call(admin -> admin.confirmDelegation(request)));
       return ExitCode.DONE;
     }
-    var signing = session.cluster().ask(admin -> admin.getSigning(request));
+    var signing = session.cluster().call(admin -> admin.getSigning(request));
     if (session.isJson()) {
       SigningSheet.show(session, signing);
       return ExitCode.DONE;

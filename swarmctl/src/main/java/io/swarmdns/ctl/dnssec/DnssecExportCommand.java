@@ -34,7 +34,7 @@ final class DnssecExportCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var pairs = session.cluster().ask(admin -> admin.exportZoneKeys(request));
+    var pairs = session.cluster().call(admin -> admin.exportZoneKeys(request));
     for (var pair : pairs.getKeysList()) {
       session.print(BindKeyFiles.write(zone.origin(), pair, directory).toString());
     }

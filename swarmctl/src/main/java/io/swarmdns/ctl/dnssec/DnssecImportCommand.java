@@ -95,7 +95,7 @@ final class DnssecImportCommand extends SwarmCommand {
     }
     deviceKeys.forEach(key -> request.addKeys(ZoneKeyPair.newBuilder().setDeviceKey(key)));
     var asked = request.build();
-    SigningSheet.show(session, session.cluster().ask(admin -> admin.signZone(asked)));
+    SigningSheet.show(session, session.cluster().call(admin -> admin.signZone(asked)));
     return ExitCode.DONE;
   }
 }

@@ -136,7 +136,7 @@ final class DnssecPolicyCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListSigningPoliciesRequest.getDefaultInstance();
-    var known = session.cluster().ask(admin -> admin.listSigningPolicies(request)).getPoliciesList();
+    var known = session.cluster().call(admin -> admin.listSigningPolicies(request)).getPoliciesList();
     if (name.isEmpty()) {
       var listing = session.listing(COLUMNS, "policies", "all zones are signed in the usual way");
       known.forEach(listing::add);
@@ -154,7 +154,7 @@ final class DnssecPolicyCommand extends SwarmCommand {
       wanted.setPolicy(changed(before));
     }
     var asked = wanted.build();
-    session.cluster().ask(admin -> admin.setSigningPolicy(asked));
+    session.cluster().call(admin -> admin.setSigningPolicy(asked));
     session.done("policy " + name + (remove ? " is forgotten" : " is set"));
     return ExitCode.DONE;
   }

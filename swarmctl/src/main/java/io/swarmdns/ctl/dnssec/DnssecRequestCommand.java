@@ -64,7 +64,7 @@ final class DnssecRequestCommand extends SwarmCommand {
             .setDays(days)
             .setOnline(online)
             .build();
-    var request = session.cluster().ask(admin -> admin.requestSignatures(asked));
+    var request = session.cluster().call(admin -> admin.requestSignatures(asked));
     Files.writeString(file, request.getText());
     session.show(COLUMNS, request);
     session.print("next: swarmctl dnssec sign-request " + file + ", where the KSK is");

@@ -64,7 +64,7 @@ final class DnssecRollCommand extends SwarmCommand {
                     ? RollKeysRequest.Which.ZONE
                     : which.ofEntry ? RollKeysRequest.Which.ENTRY : RollKeysRequest.Which.ALL)
             .build();
-    SigningSheet.show(session, session.cluster().ask(admin -> admin.rollKeys(request)));
+    SigningSheet.show(session, session.cluster().call(admin -> admin.rollKeys(request)));
     return ExitCode.DONE;
   }
 }

@@ -33,7 +33,7 @@ final class DnssecStatusCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (zone.isEmpty()) {
       var request = ListSigningRequest.getDefaultInstance();
-      var reply = session.cluster().ask(admin -> admin.listSigning(request));
+      var reply = session.cluster().call(admin -> admin.listSigning(request));
       var listing =
           session.listing(SigningSheet.ZONES, "zones", "no zone is signed; see swarmctl zone sign");
       reply.getZonesList().forEach(listing::add);
@@ -49,7 +49,7 @@ final class DnssecStatusCommand extends SwarmCommand {
     }
     var request =
         ZoneRequest.newBuilder().setOrigin(ZoneNames.absolute(zone)).setNameServers(true).build();
-    SigningSheet.show(session, session.cluster().ask(admin -> admin.getSigning(request)));
+    SigningSheet.show(session, session.cluster().call(admin -> admin.getSigning(request)));
     return ExitCode.DONE;
   }
 }

@@ -31,7 +31,7 @@ final class ForeignListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var signing = session.cluster().ask(admin -> admin.getSigning(request));
+    var signing = session.cluster().call(admin -> admin.getSigning(request));
     var listing = session.listing(COLUMNS, "keys", "nobody else signs the zone");
     signing.getForeignKeysList().forEach(listing::add);
     listing.end();

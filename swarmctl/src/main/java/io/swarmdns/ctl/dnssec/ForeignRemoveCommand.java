@@ -41,7 +41,7 @@ final class ForeignRemoveCommand extends SwarmCommand {
             .setOrigin(keys.origin())
             .addAllRemove(areTags ? named(session) : keys.data())
             .build();
-    SigningSheet.show(session, session.cluster().ask(admin -> admin.changeForeignKeys(change)));
+    SigningSheet.show(session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
     session.warn(
         "resolvers refuse what they still have of these keys' signatures: put the keys back if others"
             + " have answered with them within the zone's longest TTL");
@@ -50,7 +50,7 @@ final class ForeignRemoveCommand extends SwarmCommand {
 
   private List<ByteString> named(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(keys.origin()).build();
-    var shown = session.cluster().ask(admin -> admin.getSigning(request)).getForeignKeysList();
+    var shown = session.cluster().call(admin -> admin.getSigning(request)).getForeignKeysList();
     var found = new ArrayList<ByteString>();
     for (var tag : keys.words()) {
       var key =

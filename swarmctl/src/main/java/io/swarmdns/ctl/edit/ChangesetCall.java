@@ -2,7 +2,7 @@ package io.swarmdns.ctl.edit;
 
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.connect.Incoming;
+import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
@@ -51,7 +51,7 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
     }
   }
 
-  private Incoming<PlanPiece> pieces(CommandSession session) throws InterruptedException {
+  private ResponseIterator<PlanPiece> pieces(CommandSession session) throws InterruptedException {
     var request =
         EditRequest.newBuilder()
             .setChangeset(changeset.toBuilder().setRequestId(requestId.bytes()))

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.connect.Incoming;
+import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.output.Json;
@@ -25,12 +25,12 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   private static final int LINES_MAX = 1_000_000;
 
   /// Reads a plan, and shows it to people.
-  public static Plan show(CommandSession session, Incoming<PlanPiece> pieces) throws InterruptedException {
+  public static Plan show(CommandSession session, ResponseIterator<PlanPiece> pieces) throws InterruptedException {
     return show(session, pieces, "");
   }
 
   /// @param file that the text is from, for warnings with lines; empty: none
-  public static Plan show(CommandSession session, Incoming<PlanPiece> pieces, String file)
+  public static Plan show(CommandSession session, ResponseIterator<PlanPiece> pieces, String file)
       throws InterruptedException {
     try (pieces) {
       return read(session, pieces::next, file);

@@ -2,9 +2,9 @@ package io.swarmdns.ctl.edit;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.connect.AskedNode;
-import io.swarmdns.ctl.connect.CallFailure;
-import io.swarmdns.ctl.connect.Swarm;
+import io.swarmdns.ctl.connect.NodeClient;
+import io.swarmdns.ctl.connect.AdminCallFailure;
+import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.Refused;
@@ -40,7 +40,7 @@ final class Submission {
   /// A node looks for a leader for so long before it refuses.
   private static final long REFUSAL_MILLIS = 2_500;
 
-  private final Swarm swarm;
+  private final ClusterClient swarm;
   private final EditCall call;
   private final EditListener listener;
   private final long startNanos = System.nanoTime();
@@ -59,7 +59,7 @@ final class Submission {
 
   private List<String> problems = new ArrayList<>();
 
-  private Submission(Swarm swarm, EditCall call, EditListener listener) {
+  private Submission(ClusterClient swarm, EditCall call, EditListener listener) {
     this.swarm = swarm;
     this.call = call;
     this.listener = listener;
@@ -67,7 +67,7 @@ final class Submission {
   }
 
   /// Sends an edit and waits for its outcome.
-  static EditOutcome of(Swarm swarm, EditCall call, EditListener listener)
+  static EditOutcome of(ClusterClient swarm, EditCall call, EditListener listener)
       throws InterruptedException {
     return new Submission(swarm, call, listener).run();
   }
@@ -78,7 +78,7 @@ final class Submission {
       problems = new ArrayList<>();
       somebodyThere = false;
       wrongNodes = 0;
-      for (AskedNode node : swarm.nodes()) {
+      for (NodeClient node : swarm.nodes()) {
         var outcome = attempt(node);
         if (outcome.isPresent()) {
           return outcome.get();
@@ -106,7 +106,7 @@ final class Submission {
   }
 
   /// Empty: try elsewhere, or again.
-  private Optional<EditOutcome> attempt(AskedNode node) throws InterruptedException {
+  private Optional<EditOutcome> attempt(NodeClient node) throws InterruptedException {
     try {
       Duration liveWait = min(remaining(), LIVE_WAIT_MAX);
       var progress = call.send(node.admin(), madeMillis, liveWait);
@@ -116,19 +116,19 @@ final class Submission {
         progress.cancel("outcome known", null);
       }
     } catch (StatusException e) {
-      CallFailure failure = node.judge(e);
+      AdminCallFailure failure = node.classifyFailure(e);
       // That one node takes no edits from here does not tell what another one did before.
-      if (!failure.worthAnother() && !mayHaveBeenDone) {
+      if (!failure.isRetryable() && !mayHaveBeenDone) {
         throw failure.toFailure();
       }
-      mayHaveBeenDone |= failure.mayHaveBeenDone();
-      if (failure.kind() == CallFailure.Kind.WRONG_NODE) {
+      mayHaveBeenDone |= failure.isOutcomeUnknown();
+      if (failure.kind() == AdminCallFailure.Kind.WRONG_NODE) {
         wrongNodes++;
         if (wrongNodes == swarm.nodes().size() && !mayHaveBeenDone) {
           throw failure.toFailure();
         }
       } else {
-        somebodyThere |= failure.kind() != CallFailure.Kind.NOBODY_THERE;
+        somebodyThere |= failure.kind() != AdminCallFailure.Kind.UNREACHABLE;
       }
       problems.add(failure.message());
     } catch (TimeoutException e) {
@@ -141,7 +141,7 @@ final class Submission {
 
   /// Reads to the end: what was committed is the outcome if nothing follows it.
   private Optional<EditOutcome> follow(
-      AskedNode node, BlockingClientCall<?, EditProgress> call, Duration liveWait)
+      NodeClient node, BlockingClientCall<?, EditProgress> call, Duration liveWait)
       throws InterruptedException, StatusException, TimeoutException {
     Committed here = null;
     while (true) {
@@ -189,7 +189,7 @@ final class Submission {
     }
   }
 
-  private Optional<EditOutcome> ended(AskedNode node, @Nullable Committed here) {
+  private Optional<EditOutcome> ended(NodeClient node, @Nullable Committed here) {
     if (here != null) {
       return Optional.of(new EditOutcome.Done(here, Optional.empty()));
     }
@@ -228,7 +228,7 @@ final class Submission {
     return true;
   }
 
-  private Optional<EditOutcome> refused(AskedNode node, Refused refused) {
+  private Optional<EditOutcome> refused(NodeClient node, Refused refused) {
     if (putClockRight(refused)) {
       return Optional.empty();
     }

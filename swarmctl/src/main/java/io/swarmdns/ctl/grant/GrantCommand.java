@@ -98,7 +98,7 @@ public final class GrantCommand extends SwarmCommand {
             .addAllNetworks(networks)
             .setException(except);
     records.add(request, origins);
-    var made = session.cluster().ask(admin -> admin.addGrant(request.build()));
+    var made = session.cluster().call(admin -> admin.addGrant(request.build()));
     session.show(GrantsCommand.COLUMNS, made);
     session.warn(made.getAdvice());
     return ExitCode.DONE;

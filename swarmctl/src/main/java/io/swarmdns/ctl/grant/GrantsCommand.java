@@ -81,7 +81,7 @@ public final class GrantsCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListGrantsRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listGrants(request));
+    var reply = session.cluster().call(admin -> admin.listGrants(request));
     var listing = session.listing(COLUMNS, "grants", "no grants: nobody may do anything");
     reply.getGrantsList().forEach(listing::add);
     listing.end();

@@ -71,7 +71,7 @@ public final class MayCommand extends SwarmCommand {
     } else {
       request.setZone(ZoneNames.absolute(name));
     }
-    var decision = session.cluster().ask(admin -> admin.decideRight(request.build()));
+    var decision = session.cluster().call(admin -> admin.decideRight(request.build()));
     if (session.isJson()) {
       session
           .json()

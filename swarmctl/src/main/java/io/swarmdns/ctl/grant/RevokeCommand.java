@@ -25,7 +25,7 @@ public final class RevokeCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = RemoveGrantsRequest.newBuilder().addAllNumbers(numbers).build();
-    session.cluster().askOnce(admin -> admin.removeGrants(request));
+    session.cluster().callOnce(admin -> admin.removeGrants(request));
     session.done(
         "revoked: " + numbers.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     return ExitCode.DONE;

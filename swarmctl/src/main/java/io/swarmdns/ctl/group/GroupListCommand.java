@@ -36,7 +36,7 @@ final class GroupListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListGroupsRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listGroups(request));
+    var reply = session.cluster().call(admin -> admin.listGroups(request));
     var listing = session.listing(COLUMNS, "groups", "no groups");
     reply.getGroupsList().forEach(listing::add);
     listing.end();

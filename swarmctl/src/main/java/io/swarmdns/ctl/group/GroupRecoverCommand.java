@@ -89,7 +89,7 @@ final class GroupRecoverCommand extends SwarmCommand {
     var plan =
         session
             .cluster()
-            .ask(admin -> admin.recoverGroup(request.toBuilder().setDryRun(true).build()));
+            .call(admin -> admin.recoverGroup(request.toBuilder().setDryRun(true).build()));
     plan.getConsequencesList().forEach(session::warn);
     // Before anything changes: the new, empty group will soon have a backup of its own.
     var files = download(session, plan.getZonesList());
@@ -97,7 +97,7 @@ final class GroupRecoverCommand extends SwarmCommand {
       delete(files.values());
       return ExitCode.FAILED;
     }
-    session.cluster().ask(admin -> admin.recoverGroup(request));
+    session.cluster().call(admin -> admin.recoverGroup(request));
     awaitGroup(session);
     if (fromBackup) {
       return restore(session, files);
@@ -144,7 +144,7 @@ final class GroupRecoverCommand extends SwarmCommand {
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     while (session
         .cluster()
-        .ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()))
+        .call(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()))
         .getGroupsList()
         .stream()
         .noneMatch(info ->

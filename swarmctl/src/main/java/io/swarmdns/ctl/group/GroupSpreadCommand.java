@@ -47,7 +47,7 @@ final class GroupSpreadCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = SpreadZonesRequest.newBuilder().setGroups(groups).setCopies(copies).build();
-    session.cluster().ask(admin -> admin.spreadZones(request));
+    session.cluster().call(admin -> admin.spreadZones(request));
     if (!noWait) {
       awaitGroups(session);
     }
@@ -75,7 +75,7 @@ final class GroupSpreadCommand extends SwarmCommand {
                 + " minutes; see swarmctl group list, and swarmctl status");
       }
       var reply =
-          session.cluster().ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
+          session.cluster().call(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
       reply.getGroupsList().stream()
           .filter(group -> group.getGroup() > 0 && group.getGroup() <= groups)
           .filter(GroupInfo::getFounded)

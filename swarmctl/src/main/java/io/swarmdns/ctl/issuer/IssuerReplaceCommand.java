@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.connect.IdentityFile;
-import io.swarmdns.ctl.connect.SigningRequest;
+import io.swarmdns.ctl.connect.AdminIdentityFile;
+import io.swarmdns.ctl.connect.Pkcs10Request;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.IssuerStatus;
@@ -72,10 +72,10 @@ final class IssuerReplaceCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session)
       throws InterruptedException, IOException, GeneralSecurityException {
     var swarm = session.cluster();
-    var before = swarm.ask(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
-    X509Certificate root = IdentityFile.certificate(before.getRoot().toByteArray());
-    PrivateKey signing = IdentityFile.readKey(rootKey, root);
-    KeyPair keys = SigningRequest.newKeys();
+    var before = swarm.call(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
+    X509Certificate root = AdminIdentityFile.certificate(before.getRoot().toByteArray());
+    PrivateKey signing = AdminIdentityFile.readKey(rootKey, root);
+    KeyPair keys = Pkcs10Request.newKeys();
     X509Certificate issuer =
         IssuingCertificate.sign(
             root, signing, keys.getPublic(), Instant.now(), Duration.ofDays(days));
@@ -85,11 +85,11 @@ final class IssuerReplaceCommand extends SwarmCommand {
             .setIssuerKey(ByteString.copyFrom(keys.getPrivate().getEncoded()))
             .setForce(force)
             .build();
-    IssuerStatus now = swarm.askOnce(admin -> admin.replaceIssuer(request));
+    IssuerStatus now = swarm.callOnce(admin -> admin.replaceIssuer(request));
     long deadlineNanos = System.nanoTime() + swarm.timeout().toNanos();
     while (now.getFormerAtCount() > 0 && System.nanoTime() - deadlineNanos < 0) {
       Thread.sleep(AGAIN_MILLIS);
-      now = swarm.ask(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
+      now = swarm.call(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
     }
     if (!now.getName().equals(issuer.getSubjectX500Principal().getName())) {
       throw Failure.failed("another issuer has replaced this one meanwhile");

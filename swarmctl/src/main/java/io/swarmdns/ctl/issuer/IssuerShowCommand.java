@@ -37,7 +37,7 @@ final class IssuerShowCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ShowIssuerRequest.getDefaultInstance();
-    session.show(COLUMNS, session.cluster().ask(admin -> admin.showIssuer(request)));
+    session.show(COLUMNS, session.cluster().call(admin -> admin.showIssuer(request)));
     return ExitCode.DONE;
   }
 }

@@ -44,7 +44,7 @@ final class KeyCreateCommand extends SwarmCommand {
             .setName(ZoneNames.absolute(name))
             .setAlgorithm(algorithm);
     var request = PutKeysRequest.newBuilder().addKeys(key).build();
-    var made = session.cluster().askOnce(admin -> admin.putKeys(request)).getOutcomes(0);
+    var made = session.cluster().callOnce(admin -> admin.putKeys(request)).getOutcomes(0);
     if (!made.getRefused().isEmpty()) {
       throw Failure.refused(made.getKey().getName() + ": " + made.getRefused());
     }

@@ -29,7 +29,7 @@ final class KeyDeleteCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var key = ZoneNames.absolute(name);
     var request = KeyRequest.newBuilder().setName(key).setForce(force).build();
-    session.cluster().ask(admin -> admin.deleteKey(request));
+    session.cluster().call(admin -> admin.deleteKey(request));
     session.done(key + " is deleted");
     return ExitCode.DONE;
   }

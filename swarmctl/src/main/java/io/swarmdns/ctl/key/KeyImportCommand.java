@@ -109,6 +109,6 @@ final class KeyImportCommand extends SwarmCommand {
             .addAllKeys(keys.stream().map(FoundKey::request).toList())
             .setReplace(replace)
             .build();
-    return session.cluster().ask(admin -> admin.putKeys(request)).getOutcomesList();
+    return session.cluster().call(admin -> admin.putKeys(request)).getOutcomesList();
   }
 }

@@ -30,7 +30,7 @@ final class KeyListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListKeysRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listKeys(request));
+    var reply = session.cluster().call(admin -> admin.listKeys(request));
     var listing = session.listing(COLUMNS, "keys", "no keys");
     reply.getKeysList().forEach(listing::add);
     listing.end();

@@ -26,7 +26,7 @@ final class KeyShowCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = KeyRequest.newBuilder().setName(ZoneNames.absolute(name)).build();
-    format.show(session, session.cluster().ask(admin -> admin.showKey(request)));
+    format.show(session, session.cluster().call(admin -> admin.showKey(request)));
     return ExitCode.DONE;
   }
 }

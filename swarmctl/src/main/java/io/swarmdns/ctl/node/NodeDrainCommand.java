@@ -41,7 +41,7 @@ final class NodeDrainCommand extends SwarmCommand {
 
   private Done drain(CommandSession session) throws InterruptedException {
     var request = NodeRequest.newBuilder().setNode(node).setForce(force).build();
-    return session.cluster().ask(admin -> admin.drainNode(request));
+    return session.cluster().call(admin -> admin.drainNode(request));
   }
 
   private String next(Done done) {

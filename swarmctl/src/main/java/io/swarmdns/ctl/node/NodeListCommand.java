@@ -19,7 +19,7 @@ final class NodeListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var status = session.cluster().ask(admin -> admin.getStatus(request));
+    var status = session.cluster().call(admin -> admin.getStatus(request));
     var listing = session.listing(NodeTexts.COLUMNS, "nodes", "no nodes");
     NodeTexts.rows(status).forEach(listing::add);
     listing.end();

@@ -43,7 +43,7 @@ final class NodeRemoveCommand extends SwarmCommand {
       return ExitCode.FAILED;
     }
     var request = NodeRequest.newBuilder().setNode(node).setForce(force).build();
-    var done = session.cluster().ask(admin -> admin.removeNode(request));
+    var done = session.cluster().call(admin -> admin.removeNode(request));
     session.done(node + " is removed");
     session.warn(done.getAdvice());
     return ExitCode.DONE;

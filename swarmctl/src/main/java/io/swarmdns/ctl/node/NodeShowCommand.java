@@ -23,7 +23,7 @@ final class NodeShowCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var status = session.cluster().ask(admin -> admin.getStatus(request));
+    var status = session.cluster().call(admin -> admin.getStatus(request));
     session.show(
         NodeTexts.COLUMNS,
         NodeTexts.row(status, node)

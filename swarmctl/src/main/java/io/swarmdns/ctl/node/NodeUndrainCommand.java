@@ -22,7 +22,7 @@ final class NodeUndrainCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = NodeRequest.newBuilder().setNode(node).build();
-    session.cluster().ask(admin -> admin.undrainNode(request));
+    session.cluster().call(admin -> admin.undrainNode(request));
     session.done(node + " is in service again; see swarmctl node show " + node);
     return ExitCode.DONE;
   }

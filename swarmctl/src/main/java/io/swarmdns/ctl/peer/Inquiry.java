@@ -33,7 +33,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
   /// Where the zone comes from, which may not be there yet.
   private Optional<PrimarySource> source() throws InterruptedException {
     try {
-      return Optional.of(session.cluster().ask(admin -> admin.getPrimaries(zone())).getSource());
+      return Optional.of(session.cluster().call(admin -> admin.getPrimaries(zone())).getSource());
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;
@@ -55,7 +55,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
   }
 
   private Terms ofSecondary() throws InterruptedException {
-    session.cluster().ask(admin -> admin.getZone(zone())); // says so if there is none
+    session.cluster().call(admin -> admin.getZone(zone())); // says so if there is none
     var task = isCatalog() ? Task.CONSUMER : Task.SECONDARY;
     var key = new TransferGrants(session, origin, task, wanted).key();
     if (!isAnybodyTold(key.orElse(""))) {
@@ -69,7 +69,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
 
   private boolean isCatalog() throws InterruptedException {
     var request = ListCatalogsRequest.getDefaultInstance();
-    return session.cluster().ask(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
+    return session.cluster().call(admin -> admin.listCatalogs(request)).getCatalogsList().stream()
         .map(CatalogInfo::getOrigin)
         .anyMatch(origin::equalsIgnoreCase);
   }
@@ -78,7 +78,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
     var request = ListSecondariesRequest.getDefaultInstance();
     return session
         .cluster()
-        .ask(admin -> admin.listSecondaries(request))
+        .call(admin -> admin.listSecondaries(request))
         .getSecondariesList()
         .stream()
         .map(SecondaryStatus::getSetting)
@@ -96,7 +96,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
 
   private List<NodeAddress> nodes() throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var nodes = NodeAddress.of(session.cluster().ask(admin -> admin.getStatus(request)));
+    var nodes = NodeAddress.of(session.cluster().call(admin -> admin.getStatus(request)));
     nodes.stream()
         .filter(node -> !node.isLiteral())
         .forEach(

@@ -46,7 +46,7 @@ public record PeerConfiguration(
     var name = terms.key().get();
     var request = KeyRequest.newBuilder().setName(name + ".").build();
     try {
-      return program.keys().of(session.cluster().ask(admin -> admin.showKey(request)));
+      return program.keys().of(session.cluster().call(admin -> admin.showKey(request)));
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;

@@ -34,7 +34,7 @@ record TransferGrants(CommandSession session, String origin, Task task, Optional
   Optional<String> key() throws InterruptedException {
     var request = ListGrantsRequest.getDefaultInstance();
     var askers =
-        session.cluster().ask(admin -> admin.listGrants(request)).getGrantsList().stream()
+        session.cluster().call(admin -> admin.listGrants(request)).getGrantsList().stream()
             .map(GrantInfo::getGrant)
             .filter(this::fits)
             .sorted(Comparator.comparing(grant -> grant.getZonesCount() == 0))
@@ -78,7 +78,7 @@ record TransferGrants(CommandSession session, String origin, Task task, Optional
             .setKey(asker.key())
             .setAddress(asker.address())
             .build();
-    return session.cluster().ask(admin -> admin.decideRight(request)).getAllowed();
+    return session.cluster().call(admin -> admin.decideRight(request)).getAllowed();
   }
 
   private Failure nobody() {

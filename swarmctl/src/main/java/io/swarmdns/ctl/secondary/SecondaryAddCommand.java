@@ -50,7 +50,7 @@ final class SecondaryAddCommand extends SwarmCommand {
             .setKey(key)
             .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
             .build();
-    session.cluster().ask(admin -> admin.addSecondary(request));
+    session.cluster().call(admin -> admin.addSecondary(request));
     session.done(server.text() + " will be told when zones change; see swarmctl secondary list");
     return ExitCode.DONE;
   }

@@ -60,7 +60,7 @@ final class SecondaryListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListSecondariesRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listSecondaries(request));
+    var reply = session.cluster().call(admin -> admin.listSecondaries(request));
     var listing = session.listing(COLUMNS, "secondaries", "nobody is told when zones change");
     reply.getSecondariesList().forEach(listing::add);
     listing.end();

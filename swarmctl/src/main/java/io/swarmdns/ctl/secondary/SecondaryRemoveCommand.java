@@ -22,7 +22,7 @@ final class SecondaryRemoveCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = RemoveSecondaryRequest.newBuilder().setAddress(server.name()).build();
-    session.cluster().askOnce(admin -> admin.removeSecondary(request));
+    session.cluster().callOnce(admin -> admin.removeSecondary(request));
     session.done(server.text() + " will not be told any more");
     return ExitCode.DONE;
   }

@@ -23,7 +23,7 @@ final class SecondaryShowCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var reply = session.cluster().ask(admin -> admin.getZoneAtSecondaries(request));
+    var reply = session.cluster().call(admin -> admin.getZoneAtSecondaries(request));
     session.print("the swarm has serial " + SerialConverter.unsigned(reply.getSerial()));
     ZoneTable.show(session, reply, each -> state(each.getSerial() - reply.getSerial()));
     return ExitCode.DONE;

@@ -86,7 +86,7 @@ public final class AuditCommand extends SwarmCommand {
             .setOrigin(zone)
             .setLimit(limit)
             .build();
-    var reply = session.cluster().ask(admin -> admin.getAudit(request));
+    var reply = session.cluster().call(admin -> admin.getAudit(request));
     var listing = session.listing(COLUMNS, "changes", "nothing was changed");
     reply.getEntriesList().forEach(listing::add);
     listing.end();

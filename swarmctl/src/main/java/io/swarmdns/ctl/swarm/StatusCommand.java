@@ -19,7 +19,7 @@ public final class StatusCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    SwarmStatus status = session.cluster().ask(admin -> admin.getStatus(request));
+    SwarmStatus status = session.cluster().call(admin -> admin.getStatus(request));
     if (session.isJson()) {
       StatusTexts.write(session.json(), status);
     } else {

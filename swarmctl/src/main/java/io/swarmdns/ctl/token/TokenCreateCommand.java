@@ -78,7 +78,7 @@ final class TokenCreateCommand extends SwarmCommand {
             .setNode(node)
             .setValidSeconds((int) valid.toSeconds())
             .build();
-    var reply = session.cluster().askOnce(admin -> admin.createToken(request));
+    var reply = session.cluster().callOnce(admin -> admin.createToken(request));
     session.show(COLUMNS, reply);
     session.warn(reply.getWarning());
     return ExitCode.DONE;

@@ -31,7 +31,7 @@ final class TokenListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ListTokensRequest.getDefaultInstance();
-    var reply = session.cluster().ask(admin -> admin.listTokens(request));
+    var reply = session.cluster().call(admin -> admin.listTokens(request));
     var listing = session.listing(COLUMNS, "tokens", "no tokens");
     reply.getTokensList().forEach(listing::add);
     listing.end();

@@ -22,7 +22,7 @@ final class TokenRevokeCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = RevokeTokenRequest.newBuilder().setId(id).build();
-    session.cluster().ask(admin -> admin.revokeToken(request));
+    session.cluster().call(admin -> admin.revokeToken(request));
     session.done("token " + id + " is revoked");
     return ExitCode.DONE;
   }

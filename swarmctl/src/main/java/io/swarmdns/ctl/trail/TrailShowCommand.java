@@ -22,7 +22,7 @@ final class TrailShowCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var status = session.cluster().ask(admin -> admin.getStatus(request));
+    var status = session.cluster().call(admin -> admin.getStatus(request));
     session.print("from " + status.getAskedNode());
     var listing = session.listing(TrailTexts.COLUMNS, "trails", "there is no other node");
     TrailTexts.rows(status).forEach(listing::add);

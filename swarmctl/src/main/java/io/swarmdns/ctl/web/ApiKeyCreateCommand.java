@@ -139,7 +139,7 @@ final class ApiKeyCreateCommand extends SwarmCommand {
       var host = TypedNames.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
       key.addNames(CHALLENGE + host).addTypes("TXT");
     }
-    var made = session.cluster().askOnce(admin -> admin.createApiKey(key.build()));
+    var made = session.cluster().callOnce(admin -> admin.createApiKey(key.build()));
     session.show(COLUMNS, made);
     if (made.getUrl().isEmpty() && hosts.isEmpty()) {
       session.warn("the key counts at nodes with api.enabled: true; the asked one is none of them");

@@ -41,7 +41,7 @@ final class ApiKeyListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var reply =
-        session.cluster().ask(admin -> admin.listApiKeys(ListApiKeysRequest.getDefaultInstance()));
+        session.cluster().call(admin -> admin.listApiKeys(ListApiKeysRequest.getDefaultInstance()));
     var listing = session.listing(COLUMNS, "keys", "no keys");
     reply.getKeysList().forEach(listing::add);
     listing.end();

@@ -26,7 +26,7 @@ public final class WebCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var link =
-        session.cluster().ask(admin -> admin.createLink(CreateLinkRequest.getDefaultInstance()));
+        session.cluster().call(admin -> admin.createLink(CreateLinkRequest.getDefaultInstance()));
     if (session.isJson()) {
       session
           .json()

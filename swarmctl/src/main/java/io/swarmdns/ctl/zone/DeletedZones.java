@@ -26,7 +26,7 @@ public final class DeletedZones {
   /// Those whose names contain this text, the last deleted first.
   static List<DeletedZone> all(CommandSession session, String contains) throws InterruptedException {
     var request = ListDeletedZonesRequest.newBuilder().setContains(contains).build();
-    return session.cluster().ask(admin -> admin.listDeletedZones(request)).getZonesList();
+    return session.cluster().call(admin -> admin.listDeletedZones(request)).getZonesList();
   }
 
   /// The one that was deleted last under this name, unless there is a zone of that name.

@@ -21,7 +21,7 @@ public record PrimaryWait(CommandSession session) {
     var origin = asked.getOrigin();
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     // Also where they have answered by now: what was asked does not know the serial.
-    var now = session.cluster().ask(admin -> admin.getPrimaries(request));
+    var now = session.cluster().call(admin -> admin.getPrimaries(request));
     while (now.getContact().getAnswered() < asked.getSource().getAsked()) {
       if (System.nanoTime() > deadline) {
         throw new Failure(
@@ -31,7 +31,7 @@ public record PrimaryWait(CommandSession session) {
                 "how it stands: swarmctl zone show " + origin));
       }
       Thread.sleep(LOOK_MILLIS);
-      now = session.cluster().ask(admin -> admin.getPrimaries(request));
+      now = session.cluster().call(admin -> admin.getPrimaries(request));
     }
     return tell(now);
   }
@@ -40,7 +40,7 @@ public record PrimaryWait(CommandSession session) {
   ExitCode awaitAnySerial(PrimaryStatus asked) throws InterruptedException {
     var code = await(asked);
     var request = ZoneRequest.newBuilder().setOrigin(asked.getOrigin()).build();
-    var zone = session.cluster().ask(admin -> admin.getZoneAtSecondaries(request));
+    var zone = session.cluster().call(admin -> admin.getZoneAtSecondaries(request));
     for (var secondary : zone.getSecondariesList()) {
       if (secondary.hasSerial() && secondary.getSerial() - zone.getSerial() > 0) {
         session.warn(

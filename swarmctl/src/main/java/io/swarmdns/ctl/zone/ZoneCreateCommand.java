@@ -87,7 +87,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     if (primaries.areGiven()) {
       var request = placement.on(primaries.request(zone.origin()).setMustBeNew(true)).build();
       return new PrimaryWait(session)
-          .await(session.cluster().askOnce(admin -> admin.followPrimaries(request)));
+          .await(session.cluster().callOnce(admin -> admin.followPrimaries(request)));
     }
     if (file != null) {
       var text = ZoneTextSource.of(file);
@@ -121,7 +121,7 @@ final class ZoneCreateCommand extends SwarmCommand {
   private static ZoneDefaults defaults(CommandSession session) throws InterruptedException {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
     try {
-      return session.cluster().ask(admin -> admin.getZoneDefaults(request));
+      return session.cluster().call(admin -> admin.getZoneDefaults(request));
     } catch (Failure _) {
       return ZoneDefaults.getDefaultInstance(); // an older node, which knows none
     }

@@ -70,7 +70,7 @@ final class ZoneDefaultsCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
-    var now = session.cluster().ask(admin -> admin.getZoneDefaults(request));
+    var now = session.cluster().call(admin -> admin.getZoneDefaults(request));
     if (nameServers.isEmpty() && contact == null && serials == null) {
       session.show(COLUMNS, now);
       return ExitCode.DONE;
@@ -87,7 +87,7 @@ final class ZoneDefaultsCommand extends SwarmCommand {
     if (serials != null) {
       next.setDatedSerials(serials == Serial.date);
     }
-    session.cluster().ask(admin -> admin.setZoneDefaults(next.build()));
+    session.cluster().call(admin -> admin.setZoneDefaults(next.build()));
     session.done("changed; zones that are there keep their records");
     return ExitCode.DONE;
   }

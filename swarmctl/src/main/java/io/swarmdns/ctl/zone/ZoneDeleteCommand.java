@@ -78,7 +78,7 @@ final class ZoneDeleteCommand extends SwarmCommand {
   private String whyNot(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     try {
-      session.cluster().ask(admin -> admin.getZone(request));
+      session.cluster().call(admin -> admin.getZone(request));
       return ""; // somebody has made it meanwhile
     } catch (Failure missing) {
       return String.join("; ", missing.lines());
@@ -87,7 +87,7 @@ final class ZoneDeleteCommand extends SwarmCommand {
 
   private String question(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    ZoneInfo info = session.cluster().ask(admin -> admin.getZone(request));
+    ZoneInfo info = session.cluster().call(admin -> admin.getZone(request));
     return "Delete %s with %,d records, serial %d?"
         .formatted(zone.origin(), info.getRecords(), SerialConverter.unsigned(info.getSerial()));
   }

@@ -77,7 +77,7 @@ final class ZoneEditCommand extends SwarmCommand {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     Integer wanted = edit.ifSerial();
     int serial =
-        wanted == null ? session.cluster().ask(admin -> admin.getZone(request)).getSerial() : wanted;
+        wanted == null ? session.cluster().call(admin -> admin.getZone(request)).getSerial() : wanted;
     // The directory is for this user alone (0700), and so is the file (0600).
     Path directory = Files.createTempDirectory("swarmctl");
     Path file = directory.resolve(fileName());

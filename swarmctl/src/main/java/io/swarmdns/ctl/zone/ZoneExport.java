@@ -3,7 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.bulk.BatchRunner;
 import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.connect.Swarm;
+import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.BatchItem;
@@ -22,7 +22,7 @@ import java.util.List;
 final class ZoneExport {
   private ZoneExport() {}
 
-  static void write(Swarm swarm, ExportRequest request, Writer out)
+  static void write(ClusterClient swarm, ExportRequest request, Writer out)
       throws InterruptedException, IOException {
     try (var pieces = swarm.stream(admin -> admin.exportZone(request))) {
       for (TextPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
@@ -31,7 +31,7 @@ final class ZoneExport {
     }
   }
 
-  static void toFile(Swarm swarm, ExportRequest request, Path file)
+  static void toFile(ClusterClient swarm, ExportRequest request, Path file)
       throws InterruptedException, IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {

@@ -52,10 +52,10 @@ final class ZoneFollowCommand extends SwarmCommand {
     if (primaries.areGiven()) {
       var given = primaries.request(zone.origin()).build();
       return new PrimaryWait(session)
-          .awaitAnySerial(session.cluster().ask(admin -> admin.followPrimaries(given)));
+          .awaitAnySerial(session.cluster().call(admin -> admin.followPrimaries(given)));
     }
     var request = FollowRequest.newBuilder().setOrigin(zone.origin()).setNode(node).build();
-    session.cluster().ask(admin -> admin.followZone(request));
+    session.cluster().call(admin -> admin.followZone(request));
     session.done(
         zone.origin()
             + " follows its file"

@@ -78,7 +78,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
   private HistoryReply page(CommandSession session, HistoryRequest.Builder request)
       throws InterruptedException {
     try {
-      return session.cluster().ask(admin -> admin.getHistory(request.build()));
+      return session.cluster().call(admin -> admin.getHistory(request.build()));
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED || request.hasGroup()) {
         throw e;

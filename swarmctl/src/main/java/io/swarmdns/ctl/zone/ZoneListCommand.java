@@ -3,7 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.connect.ZonePages;
+import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.ListZonesRequest;
 import picocli.CommandLine.Command;
@@ -58,7 +58,7 @@ final class ZoneListCommand extends SwarmCommand {
       return ExitCode.DONE;
     }
     var listing = session.listing(ZoneTexts.COLUMNS, "zones", "no zones");
-    ZonePages.read(
+    ZoneListPager.read(
         session.cluster(),
         ListZonesRequest.newBuilder().setPageSize(pageSize).setContains(contains),
         page -> {

@@ -82,7 +82,7 @@ final class ZoneMoveCommand extends SwarmCommand {
   /// Else each zone would be refused for it.
   private void requireGroup(CommandSession session) throws InterruptedException {
     var all =
-        session.cluster().ask(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
+        session.cluster().call(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
     if (all.getGroupsList().stream().noneMatch(each -> each.getGroup() == group)) {
       throw Failure.refused(
           "no placement group " + Integer.toUnsignedString(group) + "; see swarmctl group list");
@@ -96,7 +96,7 @@ final class ZoneMoveCommand extends SwarmCommand {
   private void move(CommandSession session, String origin) throws InterruptedException {
     session
         .cluster()
-        .ask(admin ->
+        .call(admin ->
             admin.withDeadlineAfter(PATIENCE_MINUTES, TimeUnit.MINUTES).moveZone(request(origin)));
   }
 }

@@ -30,7 +30,7 @@ final class ZoneNotifyCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    var reply = session.cluster().ask(admin -> admin.notifyZone(request));
+    var reply = session.cluster().call(admin -> admin.notifyZone(request));
     ZoneTable.show(session, reply, _ -> "told");
     boolean isDone =
         reply.getSecondariesList().stream().allMatch(each -> each.getProblem().isEmpty());

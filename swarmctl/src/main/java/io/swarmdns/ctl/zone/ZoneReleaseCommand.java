@@ -31,7 +31,7 @@ final class ZoneReleaseCommand extends SwarmCommand {
     for (var origin : zones.stream().map(ZoneNames::absolute).toList()) {
       var request = ZoneRequest.newBuilder().setOrigin(origin).build();
       try {
-        session.cluster().ask(admin -> admin.releaseZone(request));
+        session.cluster().call(admin -> admin.releaseZone(request));
         session.print(origin + " is the swarm's own");
       } catch (Failure e) {
         failures.add(e);

@@ -59,7 +59,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
     if (!yes.given() && !edit.dryRun()) {
       if (serial != null) {
         var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-        expect(session.cluster().ask(admin -> admin.getZone(request)).getSerial(), changeset);
+        expect(session.cluster().call(admin -> admin.getZone(request)).getSerial(), changeset);
       }
       plan(session, changeset.build(), to).orRefuse();
       if (!session.confirmed("Roll back?", yes)) {
@@ -96,7 +96,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
 
   private int beforeLast(CommandSession session, Changeset.Builder changeset) throws InterruptedException {
     var request = HistoryRequest.newBuilder().setOrigin(zone.origin()).setPageSize(1).build();
-    var last = session.cluster().ask(admin -> admin.getHistory(request)).getEntriesList();
+    var last = session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
     if (last.isEmpty() || last.getFirst().getSerialBefore() == 0) {
       throw Failure.refused(zone.origin() + " has not been changed yet");
     }

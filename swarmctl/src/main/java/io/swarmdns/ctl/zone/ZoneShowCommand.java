@@ -66,7 +66,7 @@ final class ZoneShowCommand extends SwarmCommand {
       return ExitCode.DONE;
     }
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    session.show(ZoneTexts.SHEET, session.cluster().ask(admin -> admin.getZone(request)));
+    session.show(ZoneTexts.SHEET, session.cluster().call(admin -> admin.getZone(request)));
     return ExitCode.DONE;
   }
 

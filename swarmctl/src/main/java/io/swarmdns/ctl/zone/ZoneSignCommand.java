@@ -37,7 +37,7 @@ final class ZoneSignCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = SignZoneRequest.newBuilder().setOrigin(zone.origin()).setPolicy(policy).build();
-    SigningSheet.show(session, session.cluster().ask(admin -> admin.signZone(request)));
+    SigningSheet.show(session, session.cluster().call(admin -> admin.signZone(request)));
     return ExitCode.DONE;
   }
 }

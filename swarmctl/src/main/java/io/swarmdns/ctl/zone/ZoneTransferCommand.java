@@ -26,6 +26,6 @@ final class ZoneTransferCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).setWhole(true).build();
     return new PrimaryWait(session)
-        .awaitAnySerial(session.cluster().ask(admin -> admin.refreshZone(request)));
+        .awaitAnySerial(session.cluster().call(admin -> admin.refreshZone(request)));
   }
 }

@@ -72,7 +72,7 @@ final class ZoneUndeleteCommand extends SwarmCommand {
   private static int groupOfZone(CommandSession session, String origin) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
-      return session.cluster().ask(admin -> admin.getZone(request)).getGroup();
+      return session.cluster().call(admin -> admin.getZone(request)).getGroup();
     } catch (Failure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;

@@ -37,7 +37,7 @@ final class ZoneUnsignCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = EndSigningRequest.newBuilder().setOrigin(zone.origin()).setAtOnce(now).build();
-    SigningSheet.show(session, session.cluster().ask(admin -> admin.endSigning(request)));
+    SigningSheet.show(session, session.cluster().call(admin -> admin.endSigning(request)));
     return ExitCode.DONE;
   }
 }

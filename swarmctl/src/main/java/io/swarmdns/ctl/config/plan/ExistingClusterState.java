@@ -3,7 +3,7 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.LegacyZone;
-import io.swarmdns.ctl.connect.ZonePages;
+import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.peer.NodeAddress;
@@ -43,12 +43,12 @@ record ExistingClusterState(
 
   static ExistingClusterState fetch(CommandSession session) throws InterruptedException {
     var cluster = session.cluster();
-    var keys = cluster.ask(admin -> admin.listKeys(ListKeysRequest.getDefaultInstance()));
-    var grants = cluster.ask(admin -> admin.listGrants(ListGrantsRequest.getDefaultInstance()));
+    var keys = cluster.call(admin -> admin.listKeys(ListKeysRequest.getDefaultInstance()));
+    var grants = cluster.call(admin -> admin.listGrants(ListGrantsRequest.getDefaultInstance()));
     var secondaries =
-        cluster.ask(admin -> admin.listSecondaries(ListSecondariesRequest.getDefaultInstance()));
-    var catalogs = cluster.ask(admin -> admin.listCatalogs(ListCatalogsRequest.getDefaultInstance()));
-    var status = cluster.ask(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
+        cluster.call(admin -> admin.listSecondaries(ListSecondariesRequest.getDefaultInstance()));
+    var catalogs = cluster.call(admin -> admin.listCatalogs(ListCatalogsRequest.getDefaultInstance()));
+    var status = cluster.call(admin -> admin.getStatus(StatusRequest.getDefaultInstance()));
     return new ExistingClusterState(
         zones(session),
         keys.getKeysList().stream().map(SharedKeyInfo::getName).collect(Collectors.toSet()),
@@ -67,7 +67,7 @@ record ExistingClusterState(
   private static Map<String, ZoneInfo> zones(CommandSession session) throws InterruptedException {
     var zones = new TreeMap<String, ZoneInfo>();
     var request = ListZonesRequest.newBuilder().setPageSize(PAGE_SIZE);
-    ZonePages.read(
+    ZoneListPager.read(
         session.cluster(),
         request,
         page -> {
@@ -81,7 +81,7 @@ record ExistingClusterState(
   static boolean awaitsFirstTransfer(CommandSession session, String origin) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
-      session.cluster().ask(admin -> admin.getPrimaries(request));
+      session.cluster().call(admin -> admin.getPrimaries(request));
       return true;
     } catch (Failure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {

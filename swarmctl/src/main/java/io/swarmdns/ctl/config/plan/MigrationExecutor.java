@@ -49,7 +49,7 @@ final class MigrationExecutor {
 
   private void execute(MigrationStep.Task task) throws InterruptedException {
     try {
-      var problem = session.cluster().ask(task.call());
+      var problem = session.cluster().call(task.call());
       if (!problem.isEmpty()) {
         problems.add(task.subject() + ": " + problem);
       }
@@ -82,7 +82,7 @@ final class MigrationExecutor {
     var request = ZoneRequest.newBuilder().setOrigin(zone).build();
     PrimaryStatus now;
     try {
-      now = session.cluster().ask(admin -> admin.getPrimaries(request));
+      now = session.cluster().call(admin -> admin.getPrimaries(request));
     } catch (Failure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {
         throw e;

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.plan;
 
-import io.swarmdns.ctl.connect.Swarm.Question;
+import io.swarmdns.ctl.connect.ClusterClient.Rpc;
 import java.util.List;
 
 /// Something to do, in one or more calls. Each can be made twice.
@@ -9,9 +9,9 @@ import java.util.List;
 record MigrationStep(String text, List<Task> tasks) {
   /// @param subject for people: what it is about
   /// @param call returns why it was not done; empty: it was
-  record Task(String subject, Question<String> call) {}
+  record Task(String subject, Rpc<String> call) {}
 
-  static MigrationStep of(String text, Question<String> call) {
+  static MigrationStep of(String text, Rpc<String> call) {
     return new MigrationStep(text, List.of(new Task(text, call)));
   }
 }

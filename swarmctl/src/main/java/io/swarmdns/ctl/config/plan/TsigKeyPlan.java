@@ -47,7 +47,7 @@ record TsigKeyPlan(CommandSession session, Set<String> existing, ImportNotes rem
     }
     var different = new HashSet<String>();
     var request = request(keys);
-    var outcomes = session.cluster().ask(admin -> admin.putKeys(request)).getOutcomesList();
+    var outcomes = session.cluster().call(admin -> admin.putKeys(request)).getOutcomesList();
     for (int i = 0; i < outcomes.size(); i++) {
       if (!outcomes.get(i).getRefused().isEmpty()) {
         remarks.add(

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Map;
 
 /// Finds the admin sockets of nodes on this machine where nothing names one.
-public final class SocketSearch {
+public final class AdminSocketDiscovery {
   private static final String NAME = "admin.sock";
   private static final int FOUND_MAX = 32;
 
-  private SocketSearch() {}
+  private AdminSocketDiscovery() {}
 
   /// Sockets in `./run` (nodes that developers try out), in `/run/swarmdns`, and in the node's data
   /// directory, be that named or where installed nodes have it, in this order.
   public static List<Path> search(
       Path workingDirectory, Path root, Map<String, String> environment) {
     var found = new ArrayList<Path>();
-    addOwn(workingDirectory.resolve("run"), found);
+    addOwnedSockets(workingDirectory.resolve("run"), found);
     add(root.resolve("run").resolve("swarmdns").resolve(NAME), found);
     String data = environment.getOrDefault("SWARMDNS_NODE_DATA_DIRECTORY", "");
     if (!data.isEmpty()) {
@@ -34,7 +34,7 @@ public final class SocketSearch {
   }
 
   /// Where one happens to be standing anybody may have put a socket, so those must be one's own.
-  private static void addOwn(Path directory, List<Path> found) {
+  private static void addOwnedSockets(Path directory, List<Path> found) {
     var candidates = new ArrayList<Path>();
     candidates.add(directory.resolve(NAME));
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
@@ -45,18 +45,18 @@ public final class SocketSearch {
     } catch (IOException e) {
       return; // there is no such directory, mostly
     }
-    candidates.stream().sorted().filter(SocketSearch::isOwn).forEach(path -> add(path, found));
+    candidates.stream().sorted().filter(AdminSocketDiscovery::isOwnedByUser).forEach(path -> add(path, found));
   }
 
-  private static boolean isOwn(Path path) {
+  private static boolean isOwnedByUser(Path path) {
     try {
-      return Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(self(path));
+      return Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(currentUser(path));
     } catch (IOException | UnsupportedOperationException e) {
       return false;
     }
   }
 
-  private static UserPrincipal self(Path path) throws IOException {
+  private static UserPrincipal currentUser(Path path) throws IOException {
     Path process = Path.of("/proc/self");
     return Files.exists(process)
         ? Files.getOwner(process)

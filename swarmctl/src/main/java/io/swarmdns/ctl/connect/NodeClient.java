@@ -10,14 +10,14 @@ import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 
 /// One node that can be asked. Connects at the first call. Not for several threads.
-public final class AskedNode {
+public final class NodeClient {
   private final Endpoint endpoint;
-  private final Link link;
+  private final NodeConnector connector;
   private @Nullable NodeChannel channel;
 
-  AskedNode(Endpoint endpoint, Link link) {
+  NodeClient(Endpoint endpoint, NodeConnector connector) {
     this.endpoint = endpoint;
-    this.link = link;
+    this.connector = connector;
   }
 
   public Endpoint endpoint() {
@@ -30,26 +30,26 @@ public final class AskedNode {
   public AdminBlockingV2Stub admin() throws StatusException {
     if (endpoint instanceof Endpoint.UnixSocket(var path)) {
       if (!Files.exists(path)) {
-        throw notThere("no such socket; does the node run?");
+        throw unavailable("no such socket; does the node run?");
       }
       if (!Files.isWritable(path)) {
-        throw notThere("permission denied; ask as root, or as the user of the node");
+        throw unavailable("permission denied; ask as root, or as the user of the node");
       }
     }
     if (channel == null) {
-      channel = link.open(endpoint);
+      channel = connector.open(endpoint);
     }
     return AdminGrpc.newBlockingV2Stub(channel);
   }
 
-  private static StatusException notThere(String why) {
+  private static StatusException unavailable(String why) {
     return Status.UNAVAILABLE.withCause(new ConnectException(why)).asException();
   }
 
   /// Judges a failed call. Where it was the connection, the next call makes a new one.
-  public CallFailure judge(StatusException failure) {
-    var judged = CallFailure.of(endpoint, failure);
-    if (judged.worthAnother()) {
+  public AdminCallFailure classifyFailure(StatusException failure) {
+    var judged = AdminCallFailure.of(endpoint, failure);
+    if (judged.isRetryable()) {
       close();
     }
     return judged;

@@ -34,25 +34,25 @@ import java.util.Set;
 ///
 /// @param chain the administrator's certificate first, without the root
 /// @param root the swarm's
-/// @param swarm identity of the swarm: the first 16 bytes of the SHA-256 of the root's public key
-public record IdentityFile(
-    Path path, PrivateKey key, List<X509Certificate> chain, X509Certificate root, String swarm) {
+/// @param clusterId identity of the swarm: the first 16 bytes of the SHA-256 of the root's public key
+public record AdminIdentityFile(
+    Path path, PrivateKey key, List<X509Certificate> chain, X509Certificate root, String clusterId) {
   private static final long BYTES_MAX = 64 * 1024;
   private static final String KEY_LABEL = "PRIVATE KEY";
   private static final String CERTIFICATE_LABEL = "CERTIFICATE";
-  private static final int SWARM_BYTES = 16;
-  private static final Set<PosixFilePermission> OWNER_ALONE =
+  private static final int CLUSTER_ID_BYTES = 16;
+  private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rw-------");
 
   /// Reads and checks a file.
   ///
   /// @param now to tell whether the certificate has expired
   /// @throws Failure that says what is wrong with which file
-  public static IdentityFile read(Path path, Instant now) {
+  public static AdminIdentityFile read(Path path, Instant now) {
     try {
-      refuseReadableByOthers(path);
+      requirePrivate(path);
       if (Files.size(path) > BYTES_MAX) {
-        throw broken(path, "is larger than " + BYTES_MAX + " bytes");
+        throw invalid(path, "is larger than " + BYTES_MAX + " bytes");
       }
       return parse(path, Files.readString(path, StandardCharsets.US_ASCII), now);
     } catch (NoSuchFileException e) {
@@ -60,74 +60,74 @@ public record IdentityFile(
     } catch (IOException e) {
       throw Failure.failed(path + ": cannot be read: " + e.getMessage());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw broken(path, "is damaged: " + e.getMessage());
+      throw invalid(path, "is damaged: " + e.getMessage());
     }
   }
 
-  private static void refuseReadableByOthers(Path path) throws IOException {
+  private static void requirePrivate(Path path) throws IOException {
     if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       return;
     }
     for (PosixFilePermission permission : Files.getPosixFilePermissions(path)) {
       if (permission.name().startsWith("GROUP") || permission.name().startsWith("OTHERS")) {
-        throw broken(path, "holds a private key and is open to other users; do: chmod 600 " + path);
+        throw invalid(path, "holds a private key and is open to other users; do: chmod 600 " + path);
       }
     }
   }
 
-  private static IdentityFile parse(Path path, String text, Instant now)
+  private static AdminIdentityFile parse(Path path, String text, Instant now)
       throws GeneralSecurityException {
     byte[] key = null;
     var certificates = new ArrayList<X509Certificate>();
-    for (Pem.Block block : Pem.read(text)) {
+    for (PemBlocks.Block block : PemBlocks.read(text)) {
       switch (block.label()) {
         case KEY_LABEL -> key = block.bytes();
         case CERTIFICATE_LABEL -> certificates.add(certificate(block.bytes()));
-        default -> throw broken(path, "holds a " + block.label() + ", which has no place in it");
+        default -> throw invalid(path, "holds a " + block.label() + ", which has no place in it");
       }
     }
     if (key == null) {
-      throw broken(path, "holds no PRIVATE KEY");
+      throw invalid(path, "holds no PRIVATE KEY");
     }
     if (certificates.size() < 2) {
-      throw broken(path, "must hold the administrator's certificate, its chain and the root");
+      throw invalid(path, "must hold the administrator's certificate, its chain and the root");
     }
-    return checked(path, key, certificates, now);
+    return validate(path, key, certificates, now);
   }
 
-  private static IdentityFile checked(
+  private static AdminIdentityFile validate(
       Path path, byte[] keyBytes, List<X509Certificate> certificates, Instant now)
       throws GeneralSecurityException {
     X509Certificate own = certificates.getFirst();
     X509Certificate root = certificates.getLast();
     if (!root.getSubjectX500Principal().equals(root.getIssuerX500Principal())) {
-      throw broken(path, "does not end with the swarm's root certificate");
+      throw invalid(path, "does not end with the swarm's root certificate");
     }
     PrivateKey key =
         KeyFactory.getInstance(own.getPublicKey().getAlgorithm())
             .generatePrivate(new PKCS8EncodedKeySpec(keyBytes));
-    if (!belongTogether(key, own.getPublicKey())) {
-      throw broken(path, "holds a key that is not its certificate's");
+    if (!isKeyPair(key, own.getPublicKey())) {
+      throw invalid(path, "holds a key that is not its certificate's");
     }
     if (now.isAfter(own.getNotAfter().toInstant())) {
-      throw broken(
+      throw invalid(
           path,
           "expired on "
               + own.getNotAfter().toInstant()
               + "; make another with: swarmctl admin create");
     }
-    return new IdentityFile(
+    return new AdminIdentityFile(
         path,
         key,
         List.copyOf(certificates.subList(0, certificates.size() - 1)),
         root,
-        swarm(root));
+        clusterId(root));
   }
 
   /// Identity of the swarm that a root certificate is of, in hexadecimal.
-  public static String swarm(X509Certificate root) throws GeneralSecurityException {
+  public static String clusterId(X509Certificate root) throws GeneralSecurityException {
     byte[] hash = MessageDigest.getInstance("SHA-256").digest(root.getPublicKey().getEncoded());
-    return HexFormat.of().formatHex(hash, 0, SWARM_BYTES);
+    return HexFormat.of().formatHex(hash, 0, CLUSTER_ID_BYTES);
   }
 
   public static X509Certificate certificate(byte[] bytes) throws CertificateException {
@@ -144,14 +144,14 @@ public record IdentityFile(
       if (Files.size(path) > BYTES_MAX) {
         throw Failure.usage(path + " is larger than " + BYTES_MAX + " bytes: is it a key?");
       }
-      var blocks = Pem.read(Files.readString(path, StandardCharsets.ISO_8859_1));
+      var blocks = PemBlocks.read(Files.readString(path, StandardCharsets.ISO_8859_1));
       if (blocks.size() != 1 || !blocks.getFirst().label().equals(KEY_LABEL)) {
         throw Failure.usage(path + " is no file with one PRIVATE KEY");
       }
       PrivateKey key =
           KeyFactory.getInstance(owner.getPublicKey().getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(blocks.getFirst().bytes()));
-      if (!belongTogether(key, owner.getPublicKey())) {
+      if (!isKeyPair(key, owner.getPublicKey())) {
         throw Failure.usage(
             path + " is not the key of this swarm's root, " + owner.getSubjectX500Principal());
       }
@@ -165,7 +165,7 @@ public record IdentityFile(
     }
   }
 
-  private static boolean belongTogether(PrivateKey key, PublicKey publicKey)
+  private static boolean isKeyPair(PrivateKey key, PublicKey publicKey)
       throws GeneralSecurityException {
     String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "Ed25519";
     byte[] message = {1};
@@ -181,15 +181,15 @@ public record IdentityFile(
   /// Writes an identity file that nobody else can read. A file that is there already stays.
   public static void write(Path path, PrivateKey key, List<X509Certificate> chainAndRoot)
       throws IOException, GeneralSecurityException {
-    var text = new StringBuilder(Pem.write(KEY_LABEL, key.getEncoded()));
+    var text = new StringBuilder(PemBlocks.write(KEY_LABEL, key.getEncoded()));
     for (X509Certificate certificate : chainAndRoot) {
-      text.append(Pem.write(CERTIFICATE_LABEL, certificate.getEncoded()));
+      text.append(PemBlocks.write(CERTIFICATE_LABEL, certificate.getEncoded()));
     }
     try (var channel =
         Files.newByteChannel(
             path,
             Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
-            PosixFilePermissions.asFileAttribute(OWNER_ALONE))) {
+            PosixFilePermissions.asFileAttribute(OWNER_ONLY))) {
       var bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
       while (bytes.hasRemaining()) {
         channel.write(bytes);
@@ -199,7 +199,7 @@ public record IdentityFile(
     }
   }
 
-  private static Failure broken(Path path, String what) {
+  private static Failure invalid(Path path, String what) {
     return Failure.usage("identity file " + path + " " + what);
   }
 }

@@ -15,12 +15,12 @@ import javax.net.ssl.X509TrustManager;
 /// Trusts nodes of one swarm and nobody else: the chain must lead to the swarm's root, and the
 /// certificate must name a node of it. The host's name is of no matter: a node is known by its
 /// certificate, under whatever address it is reached.
-final class NodeTrust extends X509ExtendedTrustManager {
-  private final String swarm;
+final class NodeTrustManager extends X509ExtendedTrustManager {
+  private final String clusterId;
   private final X509TrustManager chains;
 
-  NodeTrust(X509Certificate root, String swarm) throws GeneralSecurityException {
-    this.swarm = swarm;
+  NodeTrustManager(X509Certificate root, String clusterId) throws GeneralSecurityException {
+    this.clusterId = clusterId;
     this.chains = chainsTo(root);
   }
 
@@ -40,22 +40,22 @@ final class NodeTrust extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    Optional<CertifiedName> name = CertifiedName.of(chain[0]);
+    Optional<CertificateSubject> name = CertificateSubject.of(chain[0]);
     if (name.isEmpty()) {
       throw new UntrustedServer("shows a certificate that is no SwarmDNS node's");
     }
     // The name proves nothing before the chain is checked; it only makes for a better message.
-    if (!name.get().swarm().equals(swarm)) {
+    if (!name.get().clusterId().equals(clusterId)) {
       throw new UntrustedServer(
           "is of another swarm (%s; the identity file is for %s)"
-              .formatted(name.get().swarm(), swarm));
+              .formatted(name.get().clusterId(), clusterId));
     }
     try {
       chains.checkServerTrusted(chain, authType);
     } catch (CertificateException e) {
       throw new UntrustedServer("shows a certificate that cannot be trusted: " + e.getMessage());
     }
-    if (name.get().kind() != CertifiedName.Kind.NODE) {
+    if (name.get().kind() != CertificateSubject.Kind.NODE) {
       throw new UntrustedServer("shows the certificate of an administrator, not of a node");
     }
   }

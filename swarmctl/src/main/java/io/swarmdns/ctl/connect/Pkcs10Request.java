@@ -11,8 +11,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /// Keys, and requests to have them certified (PKCS #10, RFC 2986).
-public final class SigningRequest {
-  private SigningRequest() {}
+public final class Pkcs10Request {
+  private Pkcs10Request() {}
 
   public static KeyPair newKeys() throws GeneralSecurityException {
     var generator = KeyPairGenerator.getInstance("EC");

@@ -27,19 +27,19 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// Connects to endpoints: plainly over Unix sockets, and with TLS 1.3 over TCP.
-final class Link {
+final class NodeConnector {
   private static final int CONNECT_MILLIS_MAX = 3_000;
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
   private static final String TLS = "TLSv1.3";
 
   private final Optional<Path> identityPath;
-  private final int patienceMillis;
+  private final int timeoutMillis;
   private @Nullable SSLSocketFactory tls;
 
-  /// @param patience how long connecting may take at most
-  Link(Optional<Path> identityPath, Duration patience) {
+  /// @param timeout how long connecting may take at most
+  NodeConnector(Optional<Path> identityPath, Duration timeout) {
     this.identityPath = identityPath;
-    this.patienceMillis = Math.clamp(patience.toMillis(), 1, HANDSHAKE_MILLIS_MAX);
+    this.timeoutMillis = Math.clamp(timeout.toMillis(), 1, HANDSHAKE_MILLIS_MAX);
   }
 
   NodeChannel open(Endpoint endpoint) {
@@ -59,14 +59,14 @@ final class Link {
   }
 
   private ConnectedSocket dial(Endpoint.Tcp to, SSLSocketFactory sockets) throws IOException {
-    var plain = connected(to);
+    var plain = connectTcp(to);
     try {
       var socket = (SSLSocket) sockets.createSocket(plain, to.host(), to.port(), true);
       var parameters = socket.getSSLParameters();
       parameters.setProtocols(new String[] {TLS});
       parameters.setApplicationProtocols(new String[] {"h2"});
       socket.setSSLParameters(parameters);
-      socket.setSoTimeout(patienceMillis);
+      socket.setSoTimeout(timeoutMillis);
       socket.startHandshake();
       socket.setSoTimeout(0);
       return new ConnectedSocket("https", socket.getInputStream(), socket.getOutputStream(), socket);
@@ -80,7 +80,7 @@ final class Link {
   }
 
   /// Tries all addresses of a name.
-  private Socket connected(Endpoint.Tcp to) throws IOException {
+  private Socket connectTcp(Endpoint.Tcp to) throws IOException {
     var failure = new ConnectException("there is no address");
     for (InetAddress address : InetAddress.getAllByName(to.host())) {
       var socket = new Socket(Proxy.NO_PROXY);
@@ -88,7 +88,7 @@ final class Link {
         socket.setTcpNoDelay(true);
         socket.connect(
             new InetSocketAddress(address, to.port()),
-            Math.min(CONNECT_MILLIS_MAX, patienceMillis));
+            Math.min(CONNECT_MILLIS_MAX, timeoutMillis));
         return socket;
       } catch (IOException e) {
         socket.close();
@@ -105,17 +105,17 @@ final class Link {
               Failure.usage(
                   "a server is asked with an identity file: name it with --identity,"
                       + " SWARMCTL_IDENTITY or identity = FILE in the configuration"));
-      tls = tls(IdentityFile.read(path, Instant.now()));
+      tls = tls(AdminIdentityFile.read(path, Instant.now()));
     }
     return tls;
   }
 
-  private static SSLSocketFactory tls(IdentityFile identity) {
+  private static SSLSocketFactory tls(AdminIdentityFile identity) {
     try {
       var context = SSLContext.getInstance(TLS);
       context.init(
-          new KeyManager[] {new OwnKey(identity)},
-          new TrustManager[] {new NodeTrust(identity.root(), identity.swarm())},
+          new KeyManager[] {new IdentityKeyManager(identity)},
+          new TrustManager[] {new NodeTrustManager(identity.root(), identity.clusterId())},
           null);
       return context.getSocketFactory();
     } catch (GeneralSecurityException e) {

@@ -10,24 +10,24 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Messages of a node, one after another, of which the first has arrived.
-public final class Incoming<T> implements AutoCloseable {
-  private final AskedNode node;
+public final class ResponseIterator<T> implements AutoCloseable {
+  private final NodeClient node;
   private final BlockingClientCall<?, T> call;
-  private final Duration silenceMax;
+  private final Duration idleTimeout;
   private @Nullable T first;
 
-  private Incoming(
-      AskedNode node, BlockingClientCall<?, T> call, Duration silenceMax, @Nullable T first) {
+  private ResponseIterator(
+      NodeClient node, BlockingClientCall<?, T> call, Duration idleTimeout, @Nullable T first) {
     this.node = node;
     this.call = call;
-    this.silenceMax = silenceMax;
+    this.idleTimeout = idleTimeout;
     this.first = first;
   }
 
   /// Waits for the first message.
-  static <T> Incoming<T> open(AskedNode node, BlockingClientCall<?, T> call, Duration silenceMax)
+  static <T> ResponseIterator<T> open(NodeClient node, BlockingClientCall<?, T> call, Duration idleTimeout)
       throws StatusException, InterruptedException {
-    return new Incoming<>(node, call, silenceMax, read(call, silenceMax));
+    return new ResponseIterator<>(node, call, idleTimeout, read(call, idleTimeout));
   }
 
   /// The next message; null after the last.
@@ -40,20 +40,20 @@ public final class Incoming<T> implements AutoCloseable {
       return message;
     }
     try {
-      return read(call, silenceMax);
+      return read(call, idleTimeout);
     } catch (StatusException e) {
-      throw node.judge(e).toFailure();
+      throw node.classifyFailure(e).toFailure();
     }
   }
 
-  private static <T> @Nullable T read(BlockingClientCall<?, T> call, Duration silenceMax)
+  private static <T> @Nullable T read(BlockingClientCall<?, T> call, Duration idleTimeout)
       throws StatusException, InterruptedException {
     try {
-      return call.read(silenceMax.toMillis(), TimeUnit.MILLISECONDS);
+      return call.read(idleTimeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       call.cancel("no answer", null);
       throw Status.DEADLINE_EXCEEDED
-          .withDescription("no answer within " + silenceMax.toSeconds() + " s")
+          .withDescription("no answer within " + idleTimeout.toSeconds() + " s")
           .asException();
     }
   }

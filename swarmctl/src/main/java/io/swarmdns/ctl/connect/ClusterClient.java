@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The swarm, by whichever of the named nodes answers. Not for several threads.
-public final class Swarm implements AutoCloseable {
+public final class ClusterClient implements AutoCloseable {
   /// Something asked of a node.
-  public interface Question<R> {
-    R ask(AdminBlockingV2Stub admin) throws StatusException, InterruptedException;
+  public interface Rpc<R> {
+    R invoke(AdminBlockingV2Stub admin) throws StatusException, InterruptedException;
   }
 
   /// An upper bound on the time that a node searches for a leader before it refuses a change.
@@ -24,7 +24,7 @@ public final class Swarm implements AutoCloseable {
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
-  private final List<AskedNode> nodes;
+  private final List<NodeClient> nodes;
   private final Duration timeout;
 
   /// Connects to nobody yet.
@@ -32,13 +32,13 @@ public final class Swarm implements AutoCloseable {
   /// @param endpoints at least one; asked in this order
   /// @param identity for endpoints over TLS
   /// @param timeout how long a node may take to answer
-  public Swarm(List<Endpoint> endpoints, Optional<Path> identity, Duration timeout) {
+  public ClusterClient(List<Endpoint> endpoints, Optional<Path> identity, Duration timeout) {
     this.timeout = timeout;
-    var link = new Link(identity, timeout);
-    this.nodes = endpoints.stream().map(endpoint -> new AskedNode(endpoint, link)).toList();
+    var link = new NodeConnector(identity, timeout);
+    this.nodes = endpoints.stream().map(endpoint -> new NodeClient(endpoint, link)).toList();
   }
 
-  public List<AskedNode> nodes() {
+  public List<NodeClient> nodes() {
     return nodes;
   }
 
@@ -48,75 +48,75 @@ public final class Swarm implements AutoCloseable {
 
   /// Asks what may be asked twice: the next node is asked when one cannot be reached or falls
   /// silent.
-  public <R> R ask(Question<R> question) throws InterruptedException {
-    return ask(question, true);
+  public <R> R call(Rpc<R> rpc) throws InterruptedException {
+    return call(rpc, true);
   }
 
   /// Asks for something that must not be done twice: the next node is asked only when this one has
   /// surely not heard of it.
-  public <R> R askOnce(Question<R> question) throws InterruptedException {
-    return ask(question, false);
+  public <R> R callOnce(Rpc<R> rpc) throws InterruptedException {
+    return call(rpc, false);
   }
 
   /// Repeats the round over all nodes within the timeout while a node reports that it has no
   /// leader.
-  private <R> R ask(Question<R> question, boolean repeatable) throws InterruptedException {
+  private <R> R call(Rpc<R> rpc, boolean idempotent) throws InterruptedException {
     long startNanos = System.nanoTime();
     while (true) {
-      var failures = new ArrayList<CallFailure>();
-      for (AskedNode node : nodes) {
+      var failures = new ArrayList<AdminCallFailure>();
+      for (NodeClient node : nodes) {
         try {
-          return question.ask(
+          return rpc.invoke(
               node.admin().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusException e) {
-          CallFailure failure = node.judge(e);
-          refuse(failure, repeatable);
+          AdminCallFailure failure = node.classifyFailure(e);
+          throwIfFinal(failure, idempotent);
           failures.add(failure);
         }
       }
       var remaining = timeout.minusNanos(System.nanoTime() - startNanos);
-      if (failures.stream().noneMatch(failure -> failure.kind() == CallFailure.Kind.NO_LEADER)
+      if (failures.stream().noneMatch(failure -> failure.kind() == AdminCallFailure.Kind.NO_LEADER)
           || remaining.compareTo(LEADER_SEARCH) < 0) {
-        throw nobody(failures);
+        throw unreachable(failures);
       }
       Thread.sleep(RETRY_PAUSE);
     }
   }
 
-  private static void refuse(CallFailure failure, boolean repeatable) {
-    if (!failure.worthAnother()) {
+  private static void throwIfFinal(AdminCallFailure failure, boolean idempotent) {
+    if (!failure.isRetryable()) {
       throw failure.toFailure();
     }
-    if (!repeatable && failure.mayHaveBeenDone()) {
+    if (!idempotent && failure.isOutcomeUnknown()) {
       throw Failure.unreachable("it is not known whether this was done: " + failure.message());
     }
   }
 
   /// Opens a stream of messages at the first node that sends one, or ends without any.
-  public <T> Incoming<T> stream(Question<? extends BlockingClientCall<?, T>> question)
+  public <T> ResponseIterator<T> stream(Rpc<? extends BlockingClientCall<?, T>> rpc)
       throws InterruptedException {
-    return stream(question, timeout);
+    return stream(rpc, timeout);
   }
 
   /// The same, with nodes that may be silent for longer.
-  public <T> Incoming<T> stream(
-      Question<? extends BlockingClientCall<?, T>> question, Duration silenceMax)
+  public <T> ResponseIterator<T> stream(
+      Rpc<? extends BlockingClientCall<?, T>> rpc, Duration idleTimeout)
       throws InterruptedException {
-    var failures = new ArrayList<CallFailure>();
-    for (AskedNode node : nodes) {
+    var failures = new ArrayList<AdminCallFailure>();
+    for (NodeClient node : nodes) {
       try {
-        return Incoming.open(node, question.ask(node.admin()), silenceMax);
+        return ResponseIterator.open(node, rpc.invoke(node.admin()), idleTimeout);
       } catch (StatusException e) {
-        CallFailure failure = node.judge(e);
-        refuse(failure, true);
+        AdminCallFailure failure = node.classifyFailure(e);
+        throwIfFinal(failure, true);
         failures.add(failure);
       }
     }
-    throw nobody(failures);
+    throw unreachable(failures);
   }
 
-  private static Failure nobody(List<CallFailure> failures) {
-    if (failures.stream().allMatch(failure -> failure.kind() == CallFailure.Kind.WRONG_NODE)) {
+  private static Failure unreachable(List<AdminCallFailure> failures) {
+    if (failures.stream().allMatch(failure -> failure.kind() == AdminCallFailure.Kind.WRONG_NODE)) {
       return failures.getFirst().toFailure();
     }
     var lines = new ArrayList<String>();
@@ -127,6 +127,6 @@ public final class Swarm implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(AskedNode::close);
+    nodes.forEach(NodeClient::close);
   }
 }

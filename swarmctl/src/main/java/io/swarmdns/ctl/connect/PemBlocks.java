@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Text with encapsulated binary data (RFC 7468).
-public final class Pem {
+public final class PemBlocks {
   /// One block: what it is called, and its bytes.
   public record Block(String label, byte[] bytes) {}
 
@@ -14,7 +14,7 @@ public final class Pem {
       Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----([^-]*)-----END \\1-----");
   private static final int LINE_LENGTH = 64;
 
-  private Pem() {}
+  private PemBlocks() {}
 
   /// The blocks in their order; text around them is left out.
   ///

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The one key that this program has. The JDK's own managers take theirs from a key store, which
 /// would encrypt it first.
-final class OwnKey extends X509ExtendedKeyManager {
+final class IdentityKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "identity";
 
-  private final IdentityFile identity;
+  private final AdminIdentityFile identity;
 
-  OwnKey(IdentityFile identity) {
+  IdentityKeyManager(AdminIdentityFile identity) {
     this.identity = identity;
   }
 

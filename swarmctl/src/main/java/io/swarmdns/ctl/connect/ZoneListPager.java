@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// The list of zones, page after page.
-public final class ZonePages {
-  private ZonePages() {}
+public final class ZoneListPager {
+  private ZoneListPager() {}
 
   /// @param request for the first page
   /// @param reader takes a page, and answers whether it wants more
   public static void read(
-      Swarm swarm, ListZonesRequest.Builder request, Predicate<List<ZoneInfo>> reader)
+      ClusterClient swarm, ListZonesRequest.Builder request, Predicate<List<ZoneInfo>> reader)
       throws InterruptedException {
     while (true) {
-      var page = swarm.ask(admin -> admin.listZones(request.build()));
+      var page = swarm.call(admin -> admin.listZones(request.build()));
       if (!reader.test(page.getZonesList()) || !page.getMore()) {
         return;
       }

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// What options need not say each time: environment variables, then the lines `key = value` of a
 /// configuration file. Lines that begin with `#` and empty lines are left out.
-public final class Defaults {
+public final class ClientDefaults {
   /// The keys; each has a variable of the same name: `server` and `SWARMCTL_SERVER`.
   public enum Key {
     SERVER,
@@ -32,15 +32,15 @@ public final class Defaults {
   }
 
   /// A value and where it was found, for messages.
-  public record Found(String value, String origin) {}
+  public record Value(String value, String origin) {}
 
   private static final String FILE_VARIABLE = "SWARMCTL_CONFIG";
   private static final long BYTES_MAX = 64 * 1024;
 
   private final Map<String, String> environment;
-  private final Map<Key, Found> fromFile;
+  private final Map<Key, Value> fromFile;
 
-  private Defaults(Map<String, String> environment, Map<Key, Found> fromFile) {
+  private ClientDefaults(Map<String, String> environment, Map<Key, Value> fromFile) {
     this.environment = environment;
     this.fromFile = fromFile;
   }
@@ -49,18 +49,18 @@ public final class Defaults {
   /// `.config` at home if there is one.
   ///
   /// @throws Failure with file and line of a mistake
-  public static Defaults read(Map<String, String> environment, Path home) {
+  public static ClientDefaults read(Map<String, String> environment, Path home) {
     String named = environment.getOrDefault(FILE_VARIABLE, "");
     if (!named.isEmpty()) {
-      return new Defaults(environment, read(Path.of(named), true, home));
+      return new ClientDefaults(environment, read(Path.of(named), true, home));
     }
     String xdg = environment.getOrDefault("XDG_CONFIG_HOME", "");
     Path directory = xdg.isEmpty() ? home.resolve(".config") : Path.of(xdg);
     Path file = directory.resolve("swarmctl").resolve("config");
-    return new Defaults(environment, read(file, false, home));
+    return new ClientDefaults(environment, read(file, false, home));
   }
 
-  private static Map<Key, Found> read(Path file, boolean required, Path home) {
+  private static Map<Key, Value> read(Path file, boolean required, Path home) {
     try {
       if (Files.size(file) > BYTES_MAX) {
         throw Failure.usage(file + ": is larger than " + BYTES_MAX + " bytes");
@@ -76,8 +76,8 @@ public final class Defaults {
     }
   }
 
-  private static Map<Key, Found> parse(Path file, List<String> lines, Path home) {
-    var found = new HashMap<Key, Found>();
+  private static Map<Key, Value> parse(Path file, List<String> lines, Path home) {
+    var found = new HashMap<Key, Value>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
       if (line.isEmpty() || line.startsWith("#")) {
@@ -93,7 +93,7 @@ public final class Defaults {
       if (value.startsWith("~/")) {
         value = home.resolve(value.substring(2)).toString();
       }
-      if (found.put(key, new Found(value, origin)) != null) {
+      if (found.put(key, new Value(value, origin)) != null) {
         throw Failure.usage(origin + ": " + key.inFile() + " is set twice");
       }
     }
@@ -113,17 +113,17 @@ public final class Defaults {
             + "; there are server, socket, identity, timeout, output");
   }
 
-  public Optional<Found> inEnvironment(Key key) {
+  public Optional<Value> inEnvironment(Key key) {
     String value = environment.getOrDefault(key.inEnvironment(), "");
-    return value.isEmpty() ? Optional.empty() : Optional.of(new Found(value, key.inEnvironment()));
+    return value.isEmpty() ? Optional.empty() : Optional.of(new Value(value, key.inEnvironment()));
   }
 
-  public Optional<Found> inFile(Key key) {
+  public Optional<Value> inFile(Key key) {
     return Optional.ofNullable(fromFile.get(key));
   }
 
   /// From the environment, else from the file.
-  public Optional<Found> of(Key key) {
+  public Optional<Value> of(Key key) {
     return inEnvironment(key).or(() -> inFile(key));
   }
 }

@@ -14,94 +14,94 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param kind what the caller must assume
 /// @param message names the node, and says what to do where that is known
-public record CallFailure(Kind kind, String message) {
+public record AdminCallFailure(Kind kind, String message) {
   /// What a failure means for what was asked.
   public enum Kind {
     /// Nobody was reached, and trying again will not help before somebody has mended something.
-    NOBODY_THERE,
+    UNREACHABLE,
     /// Nobody was reached at present.
     NOT_SENT,
     /// The node found no leader, and did not make the change.
     NO_LEADER,
     /// The connection was lost, or the node gave no answer: what was asked may have been done.
-    CUT,
+    CONNECTION_LOST,
     /// The node has said no, and that a node of another role may say yes.
     WRONG_NODE,
     /// The node has said no.
     REFUSED,
     /// The node could not do it.
-    BROKEN
+    SERVER_ERROR
   }
 
   /// Stands in the trailers of a refusal that is for this node alone.
-  private static final Metadata.Key<String> ASK_ANOTHER =
+  private static final Metadata.Key<String> TRY_OTHER_NODE_TRAILER =
       Metadata.Key.of("swarmdns-ask-another", Metadata.ASCII_STRING_MARSHALLER);
 
   /// Nodes of all versions put this into the status of a change that found no leader.
   private static final String NO_LEADER_TEXT = "no edits can be made now";
 
   /// Judges the failure of a call to an endpoint.
-  public static CallFailure of(Endpoint endpoint, StatusException failure) {
+  public static AdminCallFailure of(Endpoint endpoint, StatusException failure) {
     Status status = failure.getStatus();
     if (status.getCode() == Status.Code.UNAVAILABLE
         && String.valueOf(status.getDescription()).contains(NO_LEADER_TEXT)) {
-      return new CallFailure(Kind.NO_LEADER, endpoint + ": " + description(status));
+      return new AdminCallFailure(Kind.NO_LEADER, endpoint + ": " + description(status));
     }
     return switch (status.getCode()) {
       case UNAVAILABLE, CANCELLED, UNKNOWN, INTERNAL, ABORTED, DEADLINE_EXCEEDED ->
           connection(endpoint, status);
       case UNAUTHENTICATED ->
-          new CallFailure(
+          new AdminCallFailure(
               Kind.REFUSED, endpoint + " does not accept this identity: " + description(status));
       case PERMISSION_DENIED ->
-          new CallFailure(
-              isForThisNodeAlone(failure) ? Kind.WRONG_NODE : Kind.REFUSED,
+          new AdminCallFailure(
+              isNodeSpecific(failure) ? Kind.WRONG_NODE : Kind.REFUSED,
               "not allowed: " + description(status));
       case NOT_FOUND, ALREADY_EXISTS, FAILED_PRECONDITION, INVALID_ARGUMENT, OUT_OF_RANGE ->
-          new CallFailure(Kind.REFUSED, description(status));
+          new AdminCallFailure(Kind.REFUSED, description(status));
       case UNIMPLEMENTED ->
-          new CallFailure(
-              Kind.BROKEN, endpoint + " does not know this request: it runs an older version");
+          new AdminCallFailure(
+              Kind.SERVER_ERROR, endpoint + " does not know this request: it runs an older version");
       case RESOURCE_EXHAUSTED, DATA_LOSS, OK ->
-          new CallFailure(Kind.BROKEN, endpoint + ": " + description(status));
+          new AdminCallFailure(Kind.SERVER_ERROR, endpoint + ": " + description(status));
     };
   }
 
-  private static boolean isForThisNodeAlone(StatusException failure) {
+  private static boolean isNodeSpecific(StatusException failure) {
     Metadata trailers = failure.getTrailers();
-    return trailers != null && trailers.containsKey(ASK_ANOTHER);
+    return trailers != null && trailers.containsKey(TRY_OTHER_NODE_TRAILER);
   }
 
   /// Nobody has answered the beginning of TLS: what was asked has not been sent.
-  private static CallFailure noTls(Endpoint endpoint) {
-    return new CallFailure(
-        Kind.NOBODY_THERE,
+  private static AdminCallFailure noTls(Endpoint endpoint) {
+    return new AdminCallFailure(
+        Kind.UNREACHABLE,
         endpoint
             + " does not answer as a node does: is that its port for swarmctl, 7530 unless"
             + " swarm.port says another? Queries go to port 53");
   }
 
-  private static CallFailure connection(Endpoint endpoint, Status status) {
+  private static AdminCallFailure connection(Endpoint endpoint, Status status) {
     for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
-      CallFailure known = known(endpoint, cause);
+      AdminCallFailure known = fromCause(endpoint, cause);
       if (known != null) {
         return known;
       }
     }
-    return new CallFailure(Kind.CUT, endpoint + ": " + description(status));
+    return new AdminCallFailure(Kind.CONNECTION_LOST, endpoint + ": " + description(status));
   }
 
-  private static @Nullable CallFailure known(Endpoint endpoint, Throwable cause) {
+  private static @Nullable AdminCallFailure fromCause(Endpoint endpoint, Throwable cause) {
     return switch (cause) {
-      case NodeTrust.UntrustedServer e ->
-          new CallFailure(Kind.NOBODY_THERE, endpoint + " " + e.getMessage());
+      case NodeTrustManager.UntrustedServer e ->
+          new AdminCallFailure(Kind.UNREACHABLE, endpoint + " " + e.getMessage());
       case UnknownHostException _ ->
-          new CallFailure(Kind.NOBODY_THERE, endpoint + ": no such host");
-      case ConnectException e -> new CallFailure(Kind.NOT_SENT, endpoint + ": " + reason(e));
+          new AdminCallFailure(Kind.UNREACHABLE, endpoint + ": no such host");
+      case ConnectException e -> new AdminCallFailure(Kind.NOT_SENT, endpoint + ": " + reason(e));
       // In TLS 1.3 a server judges the client's certificate after the handshake; before that it has
       // read nothing of what was asked.
       case SSLException e when isNoTls(String.valueOf(e.getMessage())) -> noTls(endpoint);
-      case SSLException e -> new CallFailure(Kind.NOBODY_THERE, endpoint + ": " + tls(e));
+      case SSLException e -> new AdminCallFailure(Kind.UNREACHABLE, endpoint + ": " + tls(e));
       default -> null;
     };
   }
@@ -135,24 +135,24 @@ public record CallFailure(Kind kind, String message) {
   }
 
   /// Whether the node may have done what it was asked for.
-  public boolean mayHaveBeenDone() {
-    return kind == Kind.CUT;
+  public boolean isOutcomeUnknown() {
+    return kind == Kind.CONNECTION_LOST;
   }
 
   /// Whether another node, or the same one later, may do better.
-  public boolean worthAnother() {
+  public boolean isRetryable() {
     return switch (kind) {
-      case NOBODY_THERE, NOT_SENT, NO_LEADER, CUT, WRONG_NODE -> true;
-      case REFUSED, BROKEN -> false;
+      case UNREACHABLE, NOT_SENT, NO_LEADER, CONNECTION_LOST, WRONG_NODE -> true;
+      case REFUSED, SERVER_ERROR -> false;
     };
   }
 
   public Failure toFailure() {
     var code =
         switch (kind) {
-          case NOBODY_THERE, NOT_SENT, NO_LEADER, CUT -> ExitCode.UNREACHABLE;
+          case UNREACHABLE, NOT_SENT, NO_LEADER, CONNECTION_LOST -> ExitCode.UNREACHABLE;
           case WRONG_NODE, REFUSED -> ExitCode.REFUSED;
-          case BROKEN -> ExitCode.FAILED;
+          case SERVER_ERROR -> ExitCode.FAILED;
         };
     return new Failure(code, message);
   }

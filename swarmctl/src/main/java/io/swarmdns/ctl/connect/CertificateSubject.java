@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /// Who a certificate of a swarm names, by its subject alternative name
 /// `swarmdns:SWARM/node/NAME/ENROLMENT` or `swarmdns:SWARM/admin/NAME/ENROLMENT`.
 ///
-/// @param swarm identity of the swarm: 32 hexadecimal digits
-record CertifiedName(String swarm, Kind kind, String name) {
+/// @param clusterId identity of the swarm: 32 hexadecimal digits
+record CertificateSubject(String clusterId, Kind kind, String name) {
   enum Kind {
     NODE,
     ADMIN
@@ -22,7 +22,7 @@ record CertifiedName(String swarm, Kind kind, String name) {
       Pattern.compile("swarmdns:([0-9a-f]{32})/(node|admin)/([^/\\s]{1,255})/[0-9a-f]{32}");
 
   /// Empty when the certificate is none of a swarm's, or names several.
-  static Optional<CertifiedName> of(X509Certificate certificate) {
+  static Optional<CertificateSubject> of(X509Certificate certificate) {
     Collection<List<?>> names;
     try {
       names = certificate.getSubjectAlternativeNames();
@@ -38,7 +38,7 @@ record CertifiedName(String swarm, Kind kind, String name) {
             .map(name -> FORM.matcher(String.valueOf(name.get(1))))
             .filter(matcher -> matcher.matches())
             .map(matcher ->
-                new CertifiedName(
+                new CertificateSubject(
                     matcher.group(1),
                     matcher.group(2).equals("node") ? Kind.NODE : Kind.ADMIN,
                     matcher.group(3)))
