@@ -16,7 +16,7 @@ import java.util.Base64;
 
 /// Writes keys of zones as BIND keeps them.
 final class BindKeyFiles {
-  private static final int DNSSEC = 3;
+  private static final int DNSKEY_PROTOCOL = 3;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMddHHmmss").withZone(ZoneOffset.UTC);
 
@@ -25,8 +25,8 @@ final class BindKeyFiles {
   /// @param origin absolute
   /// @return the file with the private half
   static Path write(String origin, ZoneKeyPair pair, Path directory) throws IOException {
-    byte[] shown = pair.getPublicKey().toByteArray();
-    int tag = KeyData.tag(KeyData.of(pair.getFlags(), pair.getAlgorithm(), shown));
+    byte[] publicKey = pair.getPublicKey().toByteArray();
+    int tag = KeyData.tag(KeyData.of(pair.getFlags(), pair.getAlgorithm(), publicKey));
     var algorithm =
         SigningAlgorithm.of(pair.getAlgorithm())
             .orElseThrow(() -> new IOException("a key of algorithm " + pair.getAlgorithm()));
@@ -38,21 +38,21 @@ final class BindKeyFiles {
             .formatted(
                 origin,
                 pair.getFlags(),
-                DNSSEC,
+                DNSKEY_PROTOCOL,
                 pair.getAlgorithm(),
-                Base64.getEncoder().encodeToString(shown)));
-    var hidden = directory.resolve(name + ".private");
-    Files.deleteIfExists(hidden);
+                Base64.getEncoder().encodeToString(publicKey)));
+    var privateFile = directory.resolve(name + ".private");
+    Files.deleteIfExists(privateFile);
     Files.createFile(
-        hidden, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        privateFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     return Files.writeString(
-        hidden,
-        BindPrivateKey.of(algorithm, pair.getPrivateKey().toByteArray()) + times(),
+        privateFile,
+        BindPrivateKey.of(algorithm, pair.getPrivateKey().toByteArray()) + timingMetadata(),
         StandardOpenOption.WRITE);
   }
 
   /// BIND uses no key that does not say since when.
-  private static String times() {
+  private static String timingMetadata() {
     var now = TIME.format(Instant.now());
     return "Created: %1$s\nPublish: %1$s\nActivate: %1$s\n".formatted(now);
   }

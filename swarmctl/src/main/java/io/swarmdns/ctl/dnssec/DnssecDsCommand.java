@@ -36,12 +36,12 @@ final class DnssecDsCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     if (published) {
-      SigningSheet.show(session, session.cluster().call(admin -> admin.confirmDelegation(request)));
+      DnssecStatusView.show(session, session.cluster().call(admin -> admin.confirmDelegation(request)));
       return ExitCode.DONE;
     }
     var signing = session.cluster().call(admin -> admin.getSigning(request));
     if (session.isJson()) {
-      SigningSheet.show(session, signing);
+      DnssecStatusView.show(session, signing);
       return ExitCode.DONE;
     }
     signing.getDelegationList().forEach(data -> session.print(zone.origin() + " IN DS " + data));

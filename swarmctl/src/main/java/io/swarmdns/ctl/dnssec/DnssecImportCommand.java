@@ -90,12 +90,12 @@ final class DnssecImportCommand extends SwarmCommand {
             .addAllParents(parents);
     for (var file : files) {
       byte[] key =
-          PrivateKeyText.read(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+          PrivateKeyParser.read(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
       request.addKeys(ZoneKeyPair.newBuilder().setPrivateKey(ByteString.copyFrom(key)));
     }
     deviceKeys.forEach(key -> request.addKeys(ZoneKeyPair.newBuilder().setDeviceKey(key)));
     var asked = request.build();
-    SigningSheet.show(session, session.cluster().call(admin -> admin.signZone(asked)));
+    DnssecStatusView.show(session, session.cluster().call(admin -> admin.signZone(asked)));
     return ExitCode.DONE;
   }
 }

@@ -41,7 +41,7 @@ final class DnssecImportResponseCommand extends SwarmCommand {
             .setOrigin(zone.origin())
             .setText(Files.readString(file, StandardCharsets.UTF_8))
             .build();
-    SigningSheet.show(session, session.cluster().call(admin -> admin.takeSignatures(response)));
+    DnssecStatusView.show(session, session.cluster().call(admin -> admin.takeSignatures(response)));
     return ExitCode.DONE;
   }
 }

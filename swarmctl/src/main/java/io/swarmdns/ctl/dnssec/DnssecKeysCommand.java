@@ -30,7 +30,7 @@ final class DnssecKeysCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var signing = session.cluster().call(admin -> admin.getSigning(request));
-    var listing = session.listing(SigningSheet.KEYS, "keys", "no keys");
+    var listing = session.listing(DnssecStatusView.KEYS, "keys", "no keys");
     signing.getKeysList().forEach(listing::add);
     listing.end();
     return ExitCode.DONE;

@@ -78,13 +78,13 @@ final class DnssecPolicyCommand extends SwarmCommand {
       names = "--zsk-days",
       paramLabel = "DAYS",
       description = "Another key signs the zone after so long; 0: never.")
-  private @Nullable Integer zoneKeyDays;
+  private @Nullable Integer zskDays;
 
   @Option(
       names = "--ksk-days",
       paramLabel = "DAYS",
       description = "The parent is led to another key after so long; 0: never.")
-  private @Nullable Integer entryKeyDays;
+  private @Nullable Integer kskDays;
 
   @Option(
       names = "--parent",
@@ -170,11 +170,11 @@ final class DnssecPolicyCommand extends SwarmCommand {
     if (!denial.isEmpty()) {
       policy.setDenial(denial());
     }
-    if (zoneKeyDays != null) {
-      policy.setZoneKeyDays(zoneKeyDays);
+    if (zskDays != null) {
+      policy.setZoneKeyDays(zskDays);
     }
-    if (entryKeyDays != null) {
-      policy.setEntryKeyDays(entryKeyDays);
+    if (kskDays != null) {
+      policy.setEntryKeyDays(kskDays);
     }
     if (keyTtl != null) {
       policy.setKeyTtlSeconds(keyTtl);

@@ -28,15 +28,15 @@ import picocli.CommandLine.Option;
 final class DnssecRollCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
 
-  @ArgGroup private Which which = new Which();
+  @ArgGroup private KeyRoleOption keyRole = new KeyRoleOption();
 
   /// One of the two.
-  private static final class Which {
+  private static final class KeyRoleOption {
     @Option(names = "--zsk", description = "Only the key that signs the records.")
-    private boolean ofZone;
+    private boolean zsk;
 
     @Option(names = "--ksk", description = "Only the key that the parent leads to.")
-    private boolean ofEntry;
+    private boolean ksk;
   }
 
   @Option(
@@ -60,11 +60,11 @@ final class DnssecRollCommand extends SwarmCommand {
             .setAtOnce(now)
             .setKeep(keep)
             .setWhich(
-                which.ofZone
+                keyRole.zsk
                     ? RollKeysRequest.Which.ZONE
-                    : which.ofEntry ? RollKeysRequest.Which.ENTRY : RollKeysRequest.Which.ALL)
+                    : keyRole.ksk ? RollKeysRequest.Which.ENTRY : RollKeysRequest.Which.ALL)
             .build();
-    SigningSheet.show(session, session.cluster().call(admin -> admin.rollKeys(request)));
+    DnssecStatusView.show(session, session.cluster().call(admin -> admin.rollKeys(request)));
     return ExitCode.DONE;
   }
 }

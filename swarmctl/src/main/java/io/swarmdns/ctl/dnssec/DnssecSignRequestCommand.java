@@ -45,13 +45,13 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(index = "0", paramLabel = "REQUEST", description = "Of swarmctl dnssec request.")
-  private Path file = Path.of("");
+  private Path requestFile = Path.of("");
 
   @Parameters(index = "1", paramLabel = "RESPONSE", description = "The file that is written.")
-  private Path to = Path.of("");
+  private Path responseFile = Path.of("");
 
   @Option(names = "--key", paramLabel = "KSK", description = "Its private file; may come again.")
-  private List<Path> files = new ArrayList<>();
+  private List<Path> kskFiles = new ArrayList<>();
 
   @Option(
       names = "--new-key",
@@ -61,7 +61,7 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (files.isEmpty() && directory == null) {
+    if (kskFiles.isEmpty() && directory == null) {
       throw Failure.usage("say which KSK signs: --key FILE, or --new-key DIRECTORY to make one");
     }
     var request = read();
@@ -69,7 +69,7 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
     show(out, request);
     var signer = new KskFile(request);
     var ksks = new ArrayList<ZoneKey>();
-    for (var each : files) {
+    for (var each : kskFiles) {
       ksks.add(signer.read(each));
     }
     var made = directory == null ? null : signer.create();
@@ -81,8 +81,8 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
       var path = BindKeyFiles.write(request.zone().toString(), made, directory);
       out.println("new KSK:   " + path + ", of which you should keep a copy");
     }
-    Files.writeString(to, response.write());
-    out.println("next: swarmctl dnssec import-response " + request.zone() + " " + to);
+    Files.writeString(responseFile, response.write());
+    out.println("next: swarmctl dnssec import-response " + request.zone() + " " + responseFile);
     return ExitCode.DONE.number();
   }
 
@@ -96,14 +96,14 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
 
   private KeyRequest read() throws IOException {
     try {
-      var request = RequestText.read(Files.readString(file));
+      var request = RequestText.read(Files.readString(requestFile));
       var end = Instant.ofEpochSecond(request.untilSeconds());
       if (end.isBefore(Instant.now())) {
-        throw Failure.refused(file + " was for the time until " + end + ": write another request");
+        throw Failure.refused(requestFile + " was for the time until " + end + ": write another request");
       }
       return request;
     } catch (IllegalArgumentException e) {
-      throw Failure.refused(file + " " + e.getMessage());
+      throw Failure.refused(requestFile + " " + e.getMessage());
     }
   }
 

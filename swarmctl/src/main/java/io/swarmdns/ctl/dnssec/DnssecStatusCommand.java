@@ -35,10 +35,10 @@ final class DnssecStatusCommand extends SwarmCommand {
       var request = ListSigningRequest.getDefaultInstance();
       var reply = session.cluster().call(admin -> admin.listSigning(request));
       var listing =
-          session.listing(SigningSheet.ZONES, "zones", "no zone is signed; see swarmctl zone sign");
+          session.listing(DnssecStatusView.ZONES, "zones", "no zone is signed; see swarmctl zone sign");
       reply.getZonesList().forEach(listing::add);
       listing.end();
-      reply.getZonesList().forEach(each -> SigningSheet.warnOfKsk(session, each));
+      reply.getZonesList().forEach(each -> DnssecStatusView.warnOfOfflineKskExpiry(session, each));
       long exposed =
           reply.getZonesList().stream().filter(each -> each.getWarningsCount() > 0).count();
       if (exposed > 0) {
@@ -49,7 +49,7 @@ final class DnssecStatusCommand extends SwarmCommand {
     }
     var request =
         ZoneRequest.newBuilder().setOrigin(ZoneNames.absolute(zone)).setNameServers(true).build();
-    SigningSheet.show(session, session.cluster().call(admin -> admin.getSigning(request)));
+    DnssecStatusView.show(session, session.cluster().call(admin -> admin.getSigning(request)));
     return ExitCode.DONE;
   }
 }

@@ -35,7 +35,7 @@ final class ForeignKeyArguments {
   List<ByteString> data() throws IOException {
     var found = new ArrayList<ByteString>();
     for (var key : keys) {
-      found.addAll(DnskeyText.read(origin(), text(key)));
+      found.addAll(DnskeyParser.read(origin(), text(key)));
     }
     return found;
   }

@@ -39,16 +39,16 @@ final class ForeignRemoveCommand extends SwarmCommand {
     var change =
         ForeignKeysChange.newBuilder()
             .setOrigin(keys.origin())
-            .addAllRemove(areTags ? named(session) : keys.data())
+            .addAllRemove(areTags ? keysByTag(session) : keys.data())
             .build();
-    SigningSheet.show(session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
+    DnssecStatusView.show(session, session.cluster().call(admin -> admin.changeForeignKeys(change)));
     session.warn(
         "resolvers refuse what they still have of these keys' signatures: put the keys back if others"
             + " have answered with them within the zone's longest TTL");
     return ExitCode.DONE;
   }
 
-  private List<ByteString> named(CommandSession session) throws InterruptedException {
+  private List<ByteString> keysByTag(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(keys.origin()).build();
     var shown = session.cluster().call(admin -> admin.getSigning(request)).getForeignKeysList();
     var found = new ArrayList<ByteString>();
@@ -58,7 +58,7 @@ final class ForeignRemoveCommand extends SwarmCommand {
               .filter(each -> each.getTag() == Integer.parseInt(tag))
               .findFirst()
               .orElseThrow(() -> Failure.refused("the zone shows no key " + tag + " of others"));
-      found.addAll(DnskeyText.read(keys.origin(), key.getDnskey()));
+      found.addAll(DnskeyParser.read(keys.origin(), key.getDnskey()));
     }
     return found;
   }

@@ -39,7 +39,7 @@ record KskFile(KeyRequest request) {
     }
     return key(
         file.toString(),
-        PrivateKeyText.read(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1)));
+        PrivateKeyParser.read(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1)));
   }
 
   /// @param name for messages
@@ -47,7 +47,7 @@ record KskFile(KeyRequest request) {
   ZoneKey key(String name, byte[] encoded) {
     try {
       var key = algorithm().privateKey(encoded);
-      byte[] data = KeyData.of(FLAGS, algorithm().number(), PublicHalf.of(algorithm(), key));
+      byte[] data = KeyData.of(FLAGS, algorithm().number(), DnskeyPublicKey.of(algorithm(), key));
       return new ZoneKey(data, new JavaSignatures(algorithm(), key));
     } catch (GeneralSecurityException e) {
       throw Failure.refused(
@@ -64,12 +64,12 @@ record KskFile(KeyRequest request) {
     var tags = request.keys().stream().map(key -> KeyData.tag(key.data())).toList();
     while (true) {
       var pair = algorithm().generate();
-      byte[] shown = algorithm().publicKeyData(pair.getPublic());
-      if (!tags.contains(KeyData.tag(KeyData.of(FLAGS, algorithm().number(), shown)))) {
+      byte[] publicKey = algorithm().publicKeyData(pair.getPublic());
+      if (!tags.contains(KeyData.tag(KeyData.of(FLAGS, algorithm().number(), publicKey)))) {
         return ZoneKeyPair.newBuilder()
             .setFlags(FLAGS)
             .setAlgorithm(algorithm().number())
-            .setPublicKey(ByteString.copyFrom(shown))
+            .setPublicKey(ByteString.copyFrom(publicKey))
             .setPrivateKey(ByteString.copyFrom(pair.getPrivate().getEncoded()))
             .build();
       }

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
-import io.swarmdns.ctl.dnssec.SigningSheet;
+import io.swarmdns.ctl.dnssec.DnssecStatusView;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.SignZoneRequest;
 import picocli.CommandLine.Command;
@@ -37,7 +37,7 @@ final class ZoneSignCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = SignZoneRequest.newBuilder().setOrigin(zone.origin()).setPolicy(policy).build();
-    SigningSheet.show(session, session.cluster().call(admin -> admin.signZone(request)));
+    DnssecStatusView.show(session, session.cluster().call(admin -> admin.signZone(request)));
     return ExitCode.DONE;
   }
 }

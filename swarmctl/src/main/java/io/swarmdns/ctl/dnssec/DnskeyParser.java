@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /// DNSKEY records as people have them: `K*.key` files, what dig prints in any of its ways, or a
 /// line out of a mail.
-final class DnskeyText {
+final class DnskeyParser {
   private static final Pattern COMMENT = Pattern.compile(";[^\n]*");
 
   /// Lines that parentheses make one.
-  private static final Pattern BROKEN = Pattern.compile("\\(([^)]*)\\)");
+  private static final Pattern MULTILINE = Pattern.compile("\\(([^)]*)\\)");
 
   private static final Pattern RECORD =
       Pattern.compile(
@@ -27,7 +27,7 @@ final class DnskeyText {
               + "(\\d+)\\s+3\\s+(\\w+)\\s+([A-Za-z0-9+/=\\s]+)",
           Pattern.CASE_INSENSITIVE);
 
-  private DnskeyText() {}
+  private DnskeyParser() {}
 
   /// The data of all DNSKEY records in a text; other records are passed over.
   ///
@@ -35,7 +35,7 @@ final class DnskeyText {
   static List<ByteString> read(String origin, String text) {
     var found = new ArrayList<ByteString>();
     var plain = COMMENT.matcher(text.replace("\r", "")).replaceAll("").replaceAll("[\"']", " ");
-    var whole = BROKEN.matcher(plain).replaceAll(broken -> broken.group(1).replaceAll("\\s+", " "));
+    var whole = MULTILINE.matcher(plain).replaceAll(broken -> broken.group(1).replaceAll("\\s+", " "));
     for (String line : whole.split("\n", -1)) {
       var record = RECORD.matcher(line.strip());
       if (record.matches()) {
@@ -62,8 +62,8 @@ final class DnskeyText {
 
   private static ByteString data(String flags, String algorithm, String key) {
     try {
-      byte[] shown = Base64.getDecoder().decode(key.replaceAll("\\s+", ""));
-      return ByteString.copyFrom(KeyData.of(Integer.parseInt(flags), number(algorithm), shown));
+      byte[] publicKey = Base64.getDecoder().decode(key.replaceAll("\\s+", ""));
+      return ByteString.copyFrom(KeyData.of(Integer.parseInt(flags), number(algorithm), publicKey));
     } catch (IllegalArgumentException e) {
       throw Failure.usage("a DNSKEY record is damaged, copy it again: " + e.getMessage());
     }

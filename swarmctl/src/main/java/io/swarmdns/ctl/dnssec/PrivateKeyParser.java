@@ -20,14 +20,14 @@ import java.util.Map;
 
 /// Private keys of zones as other servers keep them: `K*.private` of BIND, which PowerDNS exports,
 /// too, and PEM, which Knot has.
-final class PrivateKeyText {
+final class PrivateKeyParser {
   private static final String PEM_BEGIN = "-----BEGIN PRIVATE KEY-----";
   private static final String PEM_END = "-----END PRIVATE KEY-----";
 
   private final String name;
   private final Map<String, String> fields = new HashMap<>();
 
-  private PrivateKeyText(String name) {
+  private PrivateKeyParser(String name) {
     this.name = name;
   }
 
@@ -40,7 +40,7 @@ final class PrivateKeyText {
     if (begin >= 0 && end > begin) {
       return decoded(name, text.substring(begin + PEM_BEGIN.length(), end));
     }
-    var key = new PrivateKeyText(name);
+    var key = new PrivateKeyParser(name);
     text.lines().forEach(key::line);
     return key.privateKey().getEncoded();
   }

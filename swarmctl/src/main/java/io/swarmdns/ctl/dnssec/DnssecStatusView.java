@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What is shown of a zone that is signed.
-public final class SigningSheet {
+public final class DnssecStatusView {
   static final Columns<ZoneSigning> ZONES =
       Columns.<ZoneSigning>none()
           .with("ZONE", "origin", ZoneSigning::getOrigin)
@@ -43,15 +43,15 @@ public final class SigningSheet {
               "DS FOR PARENT",
               "delegation",
               zone -> zone.getDelegationCount() == 0 ? null : List.copyOf(zone.getDelegationList()))
-          .withDetail("KEYS AT", "servers", SigningSheet::servers)
-          .withDetail("BEHIND", "behind", SigningSheet::behind);
+          .withDetail("KEYS AT", "servers", DnssecStatusView::servers)
+          .withDetail("BEHIND", "behind", DnssecStatusView::laggingServers);
 
   static final Columns<ZoneKeyInfo> KEYS =
       Columns.<ZoneKeyInfo>none()
           .with("TAG", "tag", ZoneKeyInfo::getTag)
           .with("ALGORITHM", "algorithm", ZoneKeyInfo::getAlgorithm)
-          .with("SIGNS ZONE", "zone", key -> Values.orNull(stage(key.getZone())))
-          .with("AT PARENT", "entry", key -> Values.orNull(stage(key.getEntry())))
+          .with("SIGNS ZONE", "zone", key -> Values.orNull(keyState(key.getZone())))
+          .with("AT PARENT", "entry", key -> Values.orNull(keyState(key.getEntry())))
           .with("CREATED", "created", key -> Values.time(key.getCreatedMillis()))
           .withDetail("OFFLINE", "offline", key -> key.getOffline() ? true : null)
           .withDetail("IN DEVICE", "device_key", key -> Values.orNull(key.getDeviceKey()))
@@ -59,14 +59,14 @@ public final class SigningSheet {
           .withDetail("DS", "ds", ZoneKeyInfo::getDs);
 
   /// Before the last signatures of a KSK outside the swarm are over.
-  private static final Duration NOTICE = Duration.ofDays(30);
+  private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
 
-  private SigningSheet() {}
+  private DnssecStatusView() {}
 
   private static @Nullable List<String> servers(ZoneSigning zone) {
     return zone.getServersCount() == 0
         ? null
-        : zone.getServersList().stream().map(SigningSheet::server).toList();
+        : zone.getServersList().stream().map(DnssecStatusView::server).toList();
   }
 
   private static String server(KeysAtServer each) {
@@ -83,7 +83,7 @@ public final class SigningSheet {
         : tags.stream().sorted().map(String::valueOf).collect(Collectors.joining(" "));
   }
 
-  private static @Nullable List<String> behind(ZoneSigning zone) {
+  private static @Nullable List<String> laggingServers(ZoneSigning zone) {
     var lagging =
         zone.getServersList().stream()
             .filter(KeysAtServer::getLags)
@@ -92,21 +92,21 @@ public final class SigningSheet {
     return lagging.isEmpty() ? null : lagging;
   }
 
-  private static String stage(Stage stage) {
+  private static String keyState(Stage stage) {
     return stage == Stage.STAGE_UNSPECIFIED ? "" : Values.plain(stage);
   }
 
   /// Shows a zone, and what its parent is to have.
   public static void show(CommandSession session, ZoneSigning zone) {
     session.show(ZONES, zone);
-    warnOfKsk(session, zone);
+    warnOfOfflineKskExpiry(session, zone);
     zone.getWarningsList().forEach(session::warn);
   }
 
   /// Says that a KSK outside the swarm has to sign soon.
-  static void warnOfKsk(CommandSession session, ZoneSigning zone) {
+  static void warnOfOfflineKskExpiry(CommandSession session, ZoneSigning zone) {
     var until = Instant.ofEpochMilli(zone.getOfflineUntilMillis());
-    if (zone.getOfflineUntilMillis() > 0 && Instant.now().plus(NOTICE).isAfter(until)) {
+    if (zone.getOfflineUntilMillis() > 0 && Instant.now().plus(EXPIRY_WARNING_PERIOD).isAfter(until)) {
       session.warn(
           "the offline KSK of "
               + zone.getOrigin()

@@ -16,10 +16,10 @@ import org.bouncycastle.math.ec.rfc8032.Ed448;
 
 /// The public half of a private key, as a DNSKEY record has it: files of private keys rarely say
 /// it.
-final class PublicHalf {
+final class DnskeyPublicKey {
   private static final int P256_BITS = 256;
 
-  private PublicHalf() {}
+  private DnskeyPublicKey() {}
 
   /// @throws GeneralSecurityException when the key is of another algorithm
   static byte[] of(SigningAlgorithm algorithm, PrivateKey key) throws GeneralSecurityException {
@@ -47,14 +47,14 @@ final class PublicHalf {
   }
 
   private static byte[] edwards(SigningAlgorithm algorithm, byte[] secret) {
-    byte[] shown;
+    byte[] publicKey;
     if (algorithm == SigningAlgorithm.ED25519) {
-      shown = new byte[Ed25519.PUBLIC_KEY_SIZE];
-      Ed25519.generatePublicKey(secret, 0, shown, 0);
+      publicKey = new byte[Ed25519.PUBLIC_KEY_SIZE];
+      Ed25519.generatePublicKey(secret, 0, publicKey, 0);
     } else {
-      shown = new byte[Ed448.PUBLIC_KEY_SIZE];
-      Ed448.generatePublicKey(secret, 0, shown, 0);
+      publicKey = new byte[Ed448.PUBLIC_KEY_SIZE];
+      Ed448.generatePublicKey(secret, 0, publicKey, 0);
     }
-    return shown;
+    return publicKey;
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// DNSKEY records are understood however people have got them.
-class DnskeyTextTest {
+class DnskeyParserTest {
   private static final String ZONE = "example.org.";
   private static final String KEY =
       "IUdpa5cUe/GmzwKEWQHB5gLC/Zopm2NAPAJDDW50tme5BOVVHrR3YtH0cAAhi+gepD/6cKsL5te8BkM7IDirTw==";
@@ -51,19 +51,19 @@ class DnskeyTextTest {
     byte[] data = KeyData.of(257, 13, Base64.getDecoder().decode(KEY));
     var wanted = List.of(ByteString.copyFrom(data));
     var whole = text.replace("{}", KEY);
-    assertEquals(wanted, DnskeyText.read(ZONE, whole));
-    assertEquals(wanted, DnskeyText.read(ZONE, whole.replace("\n", "\r\n")));
+    assertEquals(wanted, DnskeyParser.read(ZONE, whole));
+    assertEquals(wanted, DnskeyParser.read(ZONE, whole.replace("\n", "\r\n")));
   }
 
   @Test
-  void whatIsNoneIsRefused() {
+  void textWithoutAValidDnskeyIsRejected() {
     for (var text :
         List.of(
             "",
             "example.org. IN DS 4757 13 2 aabb",
             "example.net. IN DNSKEY 257 3 13 " + KEY,
             "example.org. IN DNSKEY 257 3 13 " + KEY.substring(3))) {
-      assertThrows(Failure.class, () -> DnskeyText.read(ZONE, text));
+      assertThrows(Failure.class, () -> DnskeyParser.read(ZONE, text));
     }
   }
 }
