@@ -8,10 +8,10 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
+import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
-import io.swarmdns.ctl.edit.ZoneTextSource;
+import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -76,7 +76,7 @@ final class BackupRestoreCommand extends SwarmCommand {
     try {
       var origin = ZoneNames.absolute(zone);
       new BackupZoneDownloader(session, key, origin, until).download(origin, restoredName(), text);
-      return restore(session, ZoneTextSource.of(text, "the backup"));
+      return restore(session, ZoneFileUpload.of(text, "the backup"));
     } finally {
       Files.deleteIfExists(text);
     }
@@ -91,19 +91,19 @@ final class BackupRestoreCommand extends SwarmCommand {
     return OpenedKey.newBuilder().setEpoch(epoch).setKey(keys.open(epoch).key()).build();
   }
 
-  private ExitCode restore(CommandSession session, ZoneTextSource text) throws InterruptedException {
+  private ExitCode restore(CommandSession session, ZoneFileUpload text) throws InterruptedException {
     var header = edit.header(restoredName(), text.name());
     // Where its history is: another group would begin a new one.
     DeletedZones.find(session, restoredName()).ifPresent(left -> header.setGroup(left.getGroup()));
-    placement.on(header);
+    placement.applyTo(header);
     if (header.getComment().isEmpty()) {
       header.setComment(
           "out of a backup"
               + (as == null ? "" : " of " + ZoneNames.absolute(zone))
               + (until == null ? "" : ", as of " + until));
     }
-    var plan = ZoneFilePlan.ask(session, header.build(), text);
-    plan.plan().complain(session, text.name());
+    var plan = ZoneFilePlan.request(session, header.build(), text);
+    plan.plan().printRefusal(session, text.name());
     if (plan.plan().refused() != null) {
       throw new Failure(ExitCode.REFUSED, "nothing was changed");
     }
@@ -116,7 +116,7 @@ final class BackupRestoreCommand extends SwarmCommand {
       return ExitCode.DONE;
     }
     return session.confirmed("Restore?", yes)
-        ? new EditReport(session, edit, text.name()).make(plan.toImport())
+        ? new EditRunner(session, edit, text.name()).run(plan.toImport())
         : ExitCode.FAILED;
   }
 }

@@ -4,8 +4,8 @@ import io.swarmdns.ctl.command.YesOption;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
-import io.swarmdns.ctl.edit.Plan;
+import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.BatchItem;
@@ -56,25 +56,25 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
 
   private BatchItem item(ChangesetCall call) {
     var request =
-        call.request(call.requestId().madeMillis(), session.cluster().timeout().dividedBy(2));
+        call.request(call.requestId().createdMillis(), session.cluster().timeout().dividedBy(2));
     var item = BatchItem.newBuilder();
     return (options.dryRun() ? item.setPlanEdit(request) : item.setEdit(request)).build();
   }
 
   private BulkReport.ZoneResult plan(ChangesetCall call, Optional<BatchResult> result)
       throws InterruptedException {
-    var plan = result.isPresent() ? Plan.show(session, result.get(), "") : call.plan(session);
-    plan.complain(session, "");
+    var plan = result.isPresent() ? ZoneChangePlan.show(session, result.get(), "") : call.plan(session);
+    plan.printRefusal(session, "");
     return new BulkReport.ZoneResult(plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED, plan::fields);
   }
 
   private BulkReport.ZoneResult commit(ChangesetCall call, Optional<BatchResult> result)
       throws InterruptedException {
-    var report = new EditReport(session, options, "");
+    var report = new EditRunner(session, options, "");
     var outcome = report.submit(call, zone(call.changeset()), result);
     return new BulkReport.ZoneResult(
-        report.conclude(outcome, call.requestId()),
-        json -> EditReport.fields(json, outcome, call.requestId()),
-        outcome.lacksRoom());
+        report.report(outcome, call.requestId()),
+        json -> EditRunner.fields(json, outcome, call.requestId()),
+        outcome.isOutOfCapacity());
   }
 }

@@ -24,13 +24,13 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
   }
 
   @Override
-  public boolean isOld() {
+  public boolean hasUserRequestId() {
     return !changeset.getRequestId().isEmpty();
   }
 
   @Override
-  public Plan plan(CommandSession session) throws InterruptedException {
-    return Plan.show(session, pieces(session));
+  public ZoneChangePlan plan(CommandSession session) throws InterruptedException {
+    return ZoneChangePlan.show(session, streamPlan(session));
   }
 
   /// Has a node read it, and changes nothing.
@@ -38,7 +38,7 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
   /// @throws Failure when it cannot be parsed, or no node is reached
   public void requireWellFormed(CommandSession session) throws InterruptedException {
     var refused = Refused.getDefaultInstance();
-    try (var pieces = pieces(session)) {
+    try (var pieces = streamPlan(session)) {
       var first = pieces.next();
       refused = first == null ? refused : first.getRefused();
     } catch (Failure e) {
@@ -51,7 +51,7 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
     }
   }
 
-  private ResponseIterator<PlanPiece> pieces(CommandSession session) throws InterruptedException {
+  private ResponseIterator<PlanPiece> streamPlan(CommandSession session) throws InterruptedException {
     var request =
         EditRequest.newBuilder()
             .setChangeset(changeset.toBuilder().setRequestId(requestId.bytes()))

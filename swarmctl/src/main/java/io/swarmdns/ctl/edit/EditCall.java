@@ -13,7 +13,7 @@ public interface EditCall {
   RequestId requestId();
 
   /// Whether the request may have been sent before, by another process: its id was given.
-  boolean isOld();
+  boolean hasUserRequestId();
 
   /// Sends it.
   ///
@@ -24,7 +24,7 @@ public interface EditCall {
       throws StatusException, InterruptedException;
 
   /// Asks what it would change, and shows it to people. Nothing is changed.
-  Plan plan(CommandSession session) throws InterruptedException;
+  ZoneChangePlan plan(CommandSession session) throws InterruptedException;
 
   /// The id that was given, or a new one.
   ///

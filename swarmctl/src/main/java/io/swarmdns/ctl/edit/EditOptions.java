@@ -14,7 +14,7 @@ import picocli.CommandLine.TypeConversionException;
 /// How an edit is made, whatever it changes.
 public final class EditOptions {
   /// Until when a command waits.
-  enum Level {
+  enum WaitLevel {
     committed,
     live
   }
@@ -27,7 +27,7 @@ public final class EditOptions {
         "committed: until it is durable on a majority (default).",
         "live: until every live node answers with it."
       })
-  private Level level = Level.committed;
+  private WaitLevel level = WaitLevel.committed;
 
   @Option(
       names = "--if-serial",
@@ -46,7 +46,7 @@ public final class EditOptions {
   @Option(
       names = "--request-id",
       paramLabel = "ID",
-      converter = Ids.class,
+      converter = RequestIdConverter.class,
       description = "Repeats an edit whose outcome is unknown, by its id: it is made once at most.")
   private @Nullable RequestId requestId;
 
@@ -61,7 +61,7 @@ public final class EditOptions {
   }
 
   public Wait level() {
-    return level == Level.live ? Wait.LIVE : Wait.COMMITTED;
+    return level == WaitLevel.live ? Wait.LIVE : Wait.COMMITTED;
   }
 
   public @Nullable Integer ifSerial() {
@@ -98,7 +98,7 @@ public final class EditOptions {
   }
 
   /// For picocli.
-  static final class Ids implements ITypeConverter<RequestId> {
+  static final class RequestIdConverter implements ITypeConverter<RequestId> {
     @Override
     public RequestId convert(@Nullable String text) {
       try {

@@ -16,15 +16,15 @@ public final class PlacementOption {
               + "see swarmctl group list.")
   private @Nullable Integer group;
 
-  public ZoneEdit.Builder on(ZoneEdit.Builder edit) {
+  public ZoneEdit.Builder applyTo(ZoneEdit.Builder edit) {
     return group == null ? edit : edit.setGroup(group);
   }
 
-  public FollowPrimariesRequest.Builder on(FollowPrimariesRequest.Builder request) {
+  public FollowPrimariesRequest.Builder applyTo(FollowPrimariesRequest.Builder request) {
     return group == null ? request : request.setGroup(group);
   }
 
-  public ImportHeader.Builder on(ImportHeader.Builder header) {
+  public ImportHeader.Builder applyTo(ImportHeader.Builder header) {
     return group == null ? header : header.setGroup(group);
   }
 }

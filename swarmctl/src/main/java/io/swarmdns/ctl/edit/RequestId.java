@@ -35,7 +35,7 @@ public record RequestId(ByteString bytes) {
 
   /// When the request was made, by the clock of the machine that did; 0 in an id that does not
   /// tell.
-  public long madeMillis() {
+  public long createdMillis() {
     if ((bytes.byteAt(6) & 0xf0) != 0x70 || (bytes.byteAt(8) & 0xc0) != 0x80) {
       return 0;
     }

@@ -7,20 +7,20 @@ import java.time.Duration;
 
 /// What importing a zone file would change, and the import that changes just that: it is refused
 /// when the zone is another one by then.
-public record ZoneFilePlan(ImportHeader header, ZoneTextSource text, Plan plan) {
+public record ZoneFilePlan(ImportHeader header, ZoneFileUpload text, ZoneChangePlan plan) {
   /// An upload at this pace is slow, but not hopeless.
-  private static final long BYTES_A_MILLI_MIN = 500;
+  private static final long BYTES_PER_MILLI_MIN = 500;
 
   /// Asks the swarm, and shows the plan to people.
-  public static ZoneFilePlan ask(CommandSession session, ImportHeader header, ZoneTextSource text)
+  public static ZoneFilePlan request(CommandSession session, ImportHeader header, ZoneFileUpload text)
       throws InterruptedException {
-    Duration patience =
-        session.cluster().timeout().plus(Duration.ofMillis(text.bytes() / BYTES_A_MILLI_MIN));
-    var pieces = session.cluster().stream(admin -> text.plan(admin, header), patience);
-    return new ZoneFilePlan(header, text, Plan.show(session, pieces, text.name()));
+    Duration timeout =
+        session.cluster().timeout().plus(Duration.ofMillis(text.bytes() / BYTES_PER_MILLI_MIN));
+    var pieces = session.cluster().stream(admin -> text.plan(admin, header), timeout);
+    return new ZoneFilePlan(header, text, ZoneChangePlan.show(session, pieces, text.name()));
   }
 
-  public ImportCall toImport() {
+  public ZoneImportCall toImport() {
     PlanSummary summary = plan.summary();
     var fixed = header.toBuilder();
     if (summary.getZoneIsNew()) {
@@ -28,6 +28,6 @@ public record ZoneFilePlan(ImportHeader header, ZoneTextSource text, Plan plan) 
     } else {
       fixed.setExpectedSerial(summary.getFromSerial());
     }
-    return new ImportCall(fixed.build(), text);
+    return new ZoneImportCall(fixed.build(), text);
   }
 }

@@ -7,10 +7,10 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditOutcome;
-import io.swarmdns.ctl.edit.EditReport;
-import io.swarmdns.ctl.edit.ImportCall;
-import io.swarmdns.ctl.edit.ZoneTextSource;
+import io.swarmdns.ctl.edit.SubmissionResult;
+import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneImportCall;
+import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.GroupNode;
@@ -173,9 +173,9 @@ final class GroupRecoverCommand extends SwarmCommand {
                     .header(zone, "the backup")
                     .setGroup(group)
                     .setComment("restored from a backup");
-            var call = new ImportCall(header.build(), ZoneTextSource.of(file, "the backup"));
-            if (!(new EditReport(session, options, "the backup").submit(call)
-                instanceof EditOutcome.Done)) {
+            var call = new ZoneImportCall(header.build(), ZoneFileUpload.of(file, "the backup"));
+            if (!(new EditRunner(session, options, "the backup").submit(call)
+                instanceof SubmissionResult.Done)) {
               throw Failure.failed(
                   "was not imported; retry with: swarmctl zone import "
                       + zone

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.edit.ZoneRecord;
+import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.proto.RRsetText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,20 +14,20 @@ final class RRsetsThere {
   /// @param type empty: all of them
   static List<RRsetText> at(CommandSession session, String origin, String owner, String type)
       throws InterruptedException {
-    var byType = new LinkedHashMap<String, List<ZoneRecord>>();
-    for (var record : ZoneRecord.at(session, origin, owner, type)) {
+    var byType = new LinkedHashMap<String, List<ExportedRecord>>();
+    for (var record : ExportedRecord.fetch(session, origin, owner, type)) {
       byType.computeIfAbsent(record.type(), _ -> new ArrayList<>()).add(record);
     }
     return byType.values().stream().map(RRsetsThere::rrset).toList();
   }
 
-  private static RRsetText rrset(List<ZoneRecord> records) {
+  private static RRsetText rrset(List<ExportedRecord> records) {
     var first = records.getFirst();
     return RRsetText.newBuilder()
         .setOwner(first.name())
         .setType(first.type())
         .setTtlSeconds((int) first.ttlSeconds())
-        .addAllRecords(records.stream().map(ZoneRecord::data).toList())
+        .addAllRecords(records.stream().map(ExportedRecord::data).toList())
         .build();
   }
 }

@@ -7,8 +7,8 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditOutcome;
-import io.swarmdns.ctl.edit.EditReport;
+import io.swarmdns.ctl.edit.SubmissionResult;
+import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ShellWords;
@@ -102,8 +102,8 @@ final class RecordBatchCommand extends SwarmCommand {
         ZoneEdit.newBuilder()
             .setOrigin(zone.origin())
             .setOperations(Operations.newBuilder().addAllOperations(operations)));
-    return new EditReport(session, edit, "")
-        .make(new ChangesetCall(changeset.build(), edit.level()));
+    return new EditRunner(session, edit, "")
+        .run(new ChangesetCall(changeset.build(), edit.level()));
   }
 
   /// Reports the refusal that a node would send.
@@ -115,9 +115,9 @@ final class RecordBatchCommand extends SwarmCommand {
                 TextProblem.newBuilder()
                     .setMessage(steps + " operations; at most " + STEPS_MAX)
                     .setAdvice("split it, or import the zone"));
-    return new EditReport(session, edit, "")
+    return new EditRunner(session, edit, "")
         .finish(
-            new EditOutcome.Declined(refused.build()),
+            new SubmissionResult.Rejected(refused.build()),
             new ChangesetCall(changeset, edit.level()).requestId());
   }
 

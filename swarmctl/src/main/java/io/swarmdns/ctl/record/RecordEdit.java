@@ -9,7 +9,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
+import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
@@ -132,8 +132,8 @@ abstract class RecordEdit extends SwarmCommand {
       return new BulkEdit(session, edit, yes).run("Change", changesets(session));
     }
     var there = there(session, edit.changeset(zone.origin()));
-    var report = new EditReport(session, edit, "");
-    var code = report.make(new ChangesetCall(changeset(there), edit.level()));
+    var report = new EditRunner(session, edit, "");
+    var code = report.run(new ChangesetCall(changeset(there), edit.level()));
     return conclude(there, report.changedNothing(), code);
   }
 

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.edit.ZoneRecord;
+import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.proto.ExportRequest;
@@ -40,8 +40,8 @@ final class RecordListCommand extends SwarmCommand {
             .setOrigin(filter.origin())
             .setOwner(value.isEmpty() ? filter.owner(names) : "")
             .setType(filter.type());
-    var listing = session.listing(ZoneRecord.COLUMNS, "records", "no such records");
-    ZoneRecord.each(
+    var listing = session.listing(ExportedRecord.COLUMNS, "records", "no such records");
+    ExportedRecord.forEach(
         session,
         request.build(),
         record -> {

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
+import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
@@ -66,7 +66,7 @@ final class RecordRenameCommand extends SwarmCommand {
       operations.addOperations(Operation.newBuilder().setSet(rrset.toBuilder().setOwner(to)));
     }
     changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setOperations(operations));
-    return new EditReport(session, edit, "")
-        .make(new ChangesetCall(changeset.build(), edit.level()));
+    return new EditRunner(session, edit, "")
+        .run(new ChangesetCall(changeset.build(), edit.level()));
   }
 }

@@ -9,11 +9,11 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditOutcome;
-import io.swarmdns.ctl.edit.EditReport;
-import io.swarmdns.ctl.edit.ImportCall;
+import io.swarmdns.ctl.edit.SubmissionResult;
+import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
-import io.swarmdns.ctl.edit.Plan;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
@@ -129,8 +129,8 @@ public final class ApplyCommand extends SwarmCommand {
     var calls =
         files.stream()
             .map(file ->
-                new ImportCall(
-                    placement.on(edit.header(file.origin(), file.name())).build(), file.text()));
+                new ZoneImportCall(
+                    placement.applyTo(edit.header(file.origin(), file.name())).build(), file.text()));
     BatchRunner.run(
         session,
         "planned",
@@ -140,8 +140,8 @@ public final class ApplyCommand extends SwarmCommand {
         (call, result) -> {
           var name = call.text().name();
           var plan =
-              result.isPresent() ? Plan.show(session, result.get(), name) : call.plan(session);
-          plan.complain(session, name);
+              result.isPresent() ? ZoneChangePlan.show(session, result.get(), name) : call.plan(session);
+          plan.printRefusal(session, name);
           plans.add(new ZoneFilePlan(call.header(), call.text(), plan));
           return true;
         });
@@ -149,9 +149,9 @@ public final class ApplyCommand extends SwarmCommand {
   }
 
   private static BatchItem item(
-      CommandSession session, ImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
+      CommandSession session, ZoneImportCall call, BiConsumer<BatchItem.Builder, WholeImport> as) {
     var item = BatchItem.newBuilder();
-    call.whole(session.cluster().timeout().dividedBy(2)).ifPresent(whole -> as.accept(item, whole));
+    call.toBatchImport(session.cluster().timeout().dividedBy(2)).ifPresent(whole -> as.accept(item, whole));
     return item.build();
   }
 
@@ -174,12 +174,12 @@ public final class ApplyCommand extends SwarmCommand {
         call -> item(session, call, BatchItem.Builder::setImport),
         (call, ofBatch) -> {
           var summary = wanted.get(results.size()).plan().summary();
-          var report = new EditReport(session, edit, call.text().name());
+          var report = new EditRunner(session, edit, call.text().name());
           var outcome =
               wanted.size() == 1
                   ? report.submit(call)
                   : report.submit(call, summary.getOrigin(), ofBatch);
-          var code = report.conclude(outcome, call.requestId());
+          var code = report.report(outcome, call.requestId());
           results.add(new Result(call.requestId(), outcome, code));
           if (code == ExitCode.DONE && !summary.getZoneIsNew()) {
             session.terminal().out().flush();
@@ -190,7 +190,7 @@ public final class ApplyCommand extends SwarmCommand {
                     "to undo: swarmctl zone rollback %s %d%n",
                     Printable.of(summary.getOrigin()), SerialConverter.unsigned(summary.getFromSerial()));
           }
-          return code != ExitCode.UNREACHABLE && !outcome.lacksRoom();
+          return code != ExitCode.UNREACHABLE && !outcome.isOutOfCapacity();
         });
     write(session, plans, results);
     long made = results.stream().filter(result -> result.code().isMade()).count();
@@ -198,7 +198,7 @@ public final class ApplyCommand extends SwarmCommand {
     return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::orWorse);
   }
 
-  private record Result(RequestId request, EditOutcome outcome, ExitCode code) {}
+  private record Result(RequestId request, SubmissionResult outcome, ExitCode code) {}
 
   /// @param results of the plans that change something, in their order, as far as they were tried
   private static void write(CommandSession session, List<ZoneFilePlan> plans, List<Result> results) {
@@ -222,7 +222,7 @@ public final class ApplyCommand extends SwarmCommand {
 
   private static void result(Json json, Result result) {
     json.object("result");
-    EditReport.fields(json, result.outcome(), result.request());
+    EditRunner.fields(json, result.outcome(), result.request());
     json.endObject();
   }
 }

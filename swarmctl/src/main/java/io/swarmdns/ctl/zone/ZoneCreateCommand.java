@@ -7,10 +7,10 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
-import io.swarmdns.ctl.edit.ImportCall;
+import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
-import io.swarmdns.ctl.edit.ZoneTextSource;
+import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
@@ -85,15 +85,15 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (primaries.areGiven()) {
-      var request = placement.on(primaries.request(zone.origin()).setMustBeNew(true)).build();
+      var request = placement.applyTo(primaries.request(zone.origin()).setMustBeNew(true)).build();
       return new PrimaryWait(session)
           .await(session.cluster().callOnce(admin -> admin.followPrimaries(request)));
     }
     if (file != null) {
-      var text = ZoneTextSource.of(file);
+      var text = ZoneFileUpload.of(file);
       var header = edit.header(zone.origin(), text.name()).setMustBeNew(true);
-      return new EditReport(session, edit, text.name())
-          .make(new ImportCall(placement.on(header).build(), text));
+      return new EditRunner(session, edit, text.name())
+          .run(new ZoneImportCall(placement.applyTo(header).build(), text));
     }
     var names = new TypedNames(zone.origin(), new NamePrompt(session));
     var defaults =
@@ -113,9 +113,9 @@ final class ZoneCreateCommand extends SwarmCommand {
     var text = ZoneText.newBuilder().setText(new NewZone(names).text(mailbox, servers));
     var changeset =
         edit.changeset(zone.origin())
-            .addZones(placement.on(ZoneEdit.newBuilder().setOrigin(zone.origin()).setCreate(text)))
+            .addZones(placement.applyTo(ZoneEdit.newBuilder().setOrigin(zone.origin()).setCreate(text)))
             .build();
-    return new EditReport(session, edit, "").make(new ChangesetCall(changeset, edit.level()));
+    return new EditRunner(session, edit, "").run(new ChangesetCall(changeset, edit.level()));
   }
 
   private static ZoneDefaults defaults(CommandSession session) throws InterruptedException {

@@ -10,7 +10,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
+import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.Changeset;
@@ -60,8 +60,8 @@ final class ZoneDeleteCommand extends SwarmCommand {
       return ExitCode.FAILED;
     }
 
-    var report = new EditReport(session, edit, "");
-    var code = report.make(new ChangesetCall(deletion(zone.origin()), edit.level()));
+    var report = new EditRunner(session, edit, "");
+    var code = report.run(new ChangesetCall(deletion(zone.origin()), edit.level()));
     if (code == ExitCode.DONE && report.changedNothing()) {
       session.warn(whyNot(session));
     }

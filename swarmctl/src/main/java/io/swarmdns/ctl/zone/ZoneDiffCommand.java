@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
-import io.swarmdns.ctl.edit.Plan;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.proto.DiffRequest;
 import picocli.CommandLine.Command;
@@ -54,8 +54,8 @@ final class ZoneDiffCommand extends SwarmCommand {
             .setFromSerial(from)
             .setToSerial(to)
             .build();
-    var plan = Plan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
-    plan.orRefuse();
+    var plan = ZoneChangePlan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
+    plan.throwIfRefused();
     if (session.isJson()) {
       var json = session.json().object();
       plan.fields(json);

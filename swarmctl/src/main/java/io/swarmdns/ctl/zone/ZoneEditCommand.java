@@ -8,12 +8,12 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditOutcome;
-import io.swarmdns.ctl.edit.EditReport;
-import io.swarmdns.ctl.edit.Plan;
+import io.swarmdns.ctl.edit.SubmissionResult;
+import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
-import io.swarmdns.ctl.edit.ZoneRecord;
-import io.swarmdns.ctl.edit.ZoneTextSource;
+import io.swarmdns.ctl.edit.ExportedRecord;
+import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.TypedNames;
@@ -98,7 +98,7 @@ final class ZoneEditCommand extends SwarmCommand {
 
   private ExitCode changeContact(CommandSession session, String typed) throws InterruptedException {
     var soa =
-        ZoneRecord.at(session, zone.origin(), "@", "SOA").stream()
+        ExportedRecord.fetch(session, zone.origin(), "@", "SOA").stream()
             .findFirst()
             .orElseThrow(() -> Failure.refused(zone.origin() + " has no SOA here"));
     String[] fields = soa.data().split(" ");
@@ -117,8 +117,8 @@ final class ZoneEditCommand extends SwarmCommand {
             .addPreconditions(
                 Precondition.newBuilder().setOrigin(zone.origin()).setSerialIs(serial))
             .addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setOperations(operations));
-    return new EditReport(session, edit, "")
-        .make(new ChangesetCall(changeset.build(), edit.level()));
+    return new EditRunner(session, edit, "")
+        .run(new ChangesetCall(changeset.build(), edit.level()));
   }
 
   private record Result(ExitCode code, boolean keepsText) {}
@@ -139,10 +139,10 @@ final class ZoneEditCommand extends SwarmCommand {
         session.done("nothing was changed");
         return new Result(ExitCode.DONE, false);
       }
-      var text = ZoneTextSource.of(file);
+      var text = ZoneFileUpload.of(file);
       var header = edit.header(zone.origin(), text.name()).setExpectedSerial(serial).build();
-      var plan = ZoneFilePlan.ask(session, header, text);
-      plan.plan().complain(session, text.name());
+      var plan = ZoneFilePlan.request(session, header, text);
+      plan.plan().printRefusal(session, text.name());
       if (plan.plan().changesNothing()) {
         writeOutcome(session, plan);
         return new Result(ExitCode.DONE, false);
@@ -165,7 +165,7 @@ final class ZoneEditCommand extends SwarmCommand {
     }
   }
 
-  private Answer answer(CommandSession session, Plan plan) {
+  private Answer answer(CommandSession session, ZoneChangePlan plan) {
     boolean refused = plan.refused() != null;
     if (refused && changedMeanwhile(plan.refused())) {
       tellOfChange(session);
@@ -205,15 +205,15 @@ final class ZoneEditCommand extends SwarmCommand {
 
   private Result commit(CommandSession session, ZoneFilePlan plan) throws InterruptedException {
     var call = plan.toImport();
-    var report = new EditReport(session, edit, plan.text().name());
-    EditOutcome outcome = report.submit(call);
+    var report = new EditRunner(session, edit, plan.text().name());
+    SubmissionResult outcome = report.submit(call);
     if (session.isJson()) {
       var json = session.json().object();
-      EditReport.fields(json, outcome, call.requestId());
+      EditRunner.fields(json, outcome, call.requestId());
       json.endObject().end();
     }
-    ExitCode code = report.conclude(outcome, call.requestId());
-    if (outcome instanceof EditOutcome.Declined(Refused refused) && changedMeanwhile(refused)) {
+    ExitCode code = report.report(outcome, call.requestId());
+    if (outcome instanceof SubmissionResult.Rejected(Refused refused) && changedMeanwhile(refused)) {
       tellOfChange(session);
     }
     return new Result(code, code != ExitCode.DONE && code != ExitCode.NOT_LIVE);

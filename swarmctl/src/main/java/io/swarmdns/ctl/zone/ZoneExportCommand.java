@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
-import io.swarmdns.ctl.edit.ZoneRecord;
+import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.ExportRequest;
@@ -106,12 +106,12 @@ final class ZoneExportCommand extends SwarmCommand {
       json.endArray();
     }
     json.array("records");
-    ZoneRecord.each(
+    ExportedRecord.forEach(
         session,
         again.build(),
         record -> {
           json.object();
-          ZoneRecord.COLUMNS.fields(json, record);
+          ExportedRecord.COLUMNS.fields(json, record);
           json.endObject();
         });
     json.endArray().endObject().end();
@@ -120,7 +120,7 @@ final class ZoneExportCommand extends SwarmCommand {
   /// Of the SOA, which comes first.
   private static OptionalInt serial(String text) {
     return text.lines()
-        .flatMap(line -> ZoneRecord.of(line).stream())
+        .flatMap(line -> ExportedRecord.of(line).stream())
         .filter(record -> record.type().equals("SOA"))
         .mapToInt(record -> Integer.parseUnsignedInt(record.data().split(" ", -1)[2]))
         .findFirst();

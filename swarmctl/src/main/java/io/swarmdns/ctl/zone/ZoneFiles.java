@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.edit.ZoneTextSource;
+import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
@@ -25,8 +25,8 @@ final class ZoneFiles {
       return new ZoneFile(path, path.toString(), origin);
     }
 
-    ZoneTextSource text() {
-      return ZoneTextSource.of(path, name);
+    ZoneFileUpload text() {
+      return ZoneFileUpload.of(path, name);
     }
   }
 

@@ -5,8 +5,8 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
-import io.swarmdns.ctl.edit.ImportCall;
+import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -78,7 +78,7 @@ final class ZoneImportCommand extends SwarmCommand {
   private ExitCode imported(CommandSession session, ZoneFile file) throws InterruptedException {
     var text = file.text();
     var header = edit.header(file.origin(), text.name()).setMustBeNew(mustBeNew);
-    return new EditReport(session, edit, text.name())
-        .make(new ImportCall(placement.on(header).build(), text));
+    return new EditRunner(session, edit, text.name())
+        .run(new ZoneImportCall(placement.applyTo(header).build(), text));
   }
 }

@@ -8,8 +8,8 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
-import io.swarmdns.ctl.edit.Plan;
+import io.swarmdns.ctl.edit.EditRunner;
+import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.Changeset;
@@ -61,16 +61,16 @@ final class ZoneRollbackCommand extends SwarmCommand {
         var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
         expect(session.cluster().call(admin -> admin.getZone(request)).getSerial(), changeset);
       }
-      plan(session, changeset.build(), to).orRefuse();
+      plan(session, changeset.build(), to).throwIfRefused();
       if (!session.confirmed("Roll back?", yes)) {
         return ExitCode.FAILED;
       }
     }
-    return new EditReport(session, edit, "")
-        .make(new ChangesetCall(changeset.build(), edit.level()));
+    return new EditRunner(session, edit, "")
+        .run(new ChangesetCall(changeset.build(), edit.level()));
   }
 
-  private Plan plan(CommandSession session, Changeset changeset, int to) throws InterruptedException {
+  private ZoneChangePlan plan(CommandSession session, Changeset changeset, int to) throws InterruptedException {
     try {
       return new ChangesetCall(changeset, edit.level()).plan(session);
     } catch (Failure e) {
@@ -85,7 +85,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
               .setFromSerial(now)
               .setToSerial(to)
               .build();
-      return Plan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
+      return ZoneChangePlan.show(session, session.cluster().stream(admin -> admin.getDiff(request)));
     }
   }
 

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
-import io.swarmdns.ctl.edit.EditReport;
+import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
 import io.swarmdns.proto.DeletedZone;
@@ -54,7 +54,7 @@ final class ZoneUndeleteCommand extends SwarmCommand {
             .addZones(
                 ZoneEdit.newBuilder().setOrigin(zone.origin()).setUndelete(true).setGroup(group))
             .build();
-    return new EditReport(session, edit, "").make(new ChangesetCall(changeset, edit.level()));
+    return new EditRunner(session, edit, "").run(new ChangesetCall(changeset, edit.level()));
   }
 
   private void check(DeletedZone deleted) {

@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param refused why the text cannot be imported; null when it can
 /// @param lines for programs only
-public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> lines) {
+public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, List<String> lines) {
   /// The server leaves lines out earlier than this; the bound is for one that does not.
   private static final int LINES_MAX = 1_000_000;
 
   /// Reads a plan, and shows it to people.
-  public static Plan show(CommandSession session, ResponseIterator<PlanPiece> pieces) throws InterruptedException {
+  public static ZoneChangePlan show(CommandSession session, ResponseIterator<PlanPiece> pieces) throws InterruptedException {
     return show(session, pieces, "");
   }
 
   /// @param file that the text is from, for warnings with lines; empty: none
-  public static Plan show(CommandSession session, ResponseIterator<PlanPiece> pieces, String file)
+  public static ZoneChangePlan show(CommandSession session, ResponseIterator<PlanPiece> pieces, String file)
       throws InterruptedException {
     try (pieces) {
       return read(session, pieces::next, file);
@@ -38,7 +38,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   }
 
   /// The same for a plan that has come in a batch.
-  public static Plan show(CommandSession session, BatchResult result, String file)
+  public static ZoneChangePlan show(CommandSession session, BatchResult result, String file)
       throws InterruptedException {
     return read(session, new ArrayDeque<>(result.getPlanList())::poll, file);
   }
@@ -49,7 +49,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
     @Nullable PlanPiece next() throws InterruptedException;
   }
 
-  private static Plan read(CommandSession session, Pieces pieces, String file)
+  private static ZoneChangePlan read(CommandSession session, Pieces pieces, String file)
       throws InterruptedException {
     var summary = PlanSummary.getDefaultInstance();
     var lines = new ArrayList<String>();
@@ -57,13 +57,13 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
       switch (piece.getPieceCase()) {
         case SUMMARY -> {
           summary = piece.getSummary();
-          session.print(sentence(summary));
+          session.print(summaryLine(summary));
           session.warn(summary.getWarning());
           session.warn(summary.getWarningsList(), file);
         }
         case LINES -> add(session, piece.getLines(), lines);
         case REFUSED -> {
-          return new Plan(summary, piece.getRefused(), List.of());
+          return new ZoneChangePlan(summary, piece.getRefused(), List.of());
         }
         case PIECE_NOT_SET -> {
           // of a newer version, which tells more
@@ -73,7 +73,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
     if (summary.getLinesLeftOut()) {
       session.print("... and more lines, which are left out");
     }
-    return new Plan(summary, null, lines);
+    return new ZoneChangePlan(summary, null, lines);
   }
 
   private static void add(CommandSession session, String text, List<String> lines) {
@@ -85,7 +85,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
     }
   }
 
-  private static String sentence(PlanSummary summary) {
+  private static String summaryLine(PlanSummary summary) {
     if (unchanged(summary)) {
       return summary.getOrigin() + " nothing to change";
     }
@@ -115,7 +115,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   }
 
   /// Prints why it cannot be done, if so.
-  public void complain(CommandSession session, String file) {
+  public void printRefusal(CommandSession session, String file) {
     if (refused != null) {
       session.terminal().out().flush();
       RefusalText.lines(refused, file).forEach(line -> session.terminal().err().println(line));
@@ -123,7 +123,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   }
 
   /// @throws Failure when what was asked for is refused
-  public void orRefuse() {
+  public void throwIfRefused() {
     if (refused != null) {
       throw new Failure(ExitCode.REFUSED, RefusalText.lines(refused, ""));
     }
@@ -132,7 +132,7 @@ public record Plan(PlanSummary summary, @Nullable Refused refused, List<String> 
   /// As fields of a JSON object.
   public void fields(Json json) {
     if (refused != null) {
-      EditReport.fields(json, refused);
+      EditRunner.fields(json, refused);
       return;
     }
     json.field("origin", summary.getOrigin())

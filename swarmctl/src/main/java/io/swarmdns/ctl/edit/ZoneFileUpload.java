@@ -20,25 +20,25 @@ import java.util.Optional;
 /// of the same text.
 ///
 /// @param name what messages call it
-public record ZoneTextSource(Path file, String name, long bytes, FileTime changed) {
-  private static final int PIECE_BYTES = 64 * 1024;
+public record ZoneFileUpload(Path file, String name, long bytes, FileTime changed) {
+  private static final int CHUNK_BYTES = 64 * 1024;
 
-  public static ZoneTextSource of(Path file, String name) {
+  public static ZoneFileUpload of(Path file, String name) {
     try {
-      return new ZoneTextSource(file, name, Files.size(file), changed(file));
+      return new ZoneFileUpload(file, name, Files.size(file), changed(file));
     } catch (IOException e) {
       throw unreadable(file, e);
     }
   }
 
-  public static ZoneTextSource of(Path file) {
+  public static ZoneFileUpload of(Path file) {
     return of(file, file.toString());
   }
 
   /// Asks what importing the text would change.
   public BlockingClientCall<ImportRequest, PlanPiece> plan(
       AdminBlockingV2Stub admin, ImportHeader header) {
-    refuseWhenChanged();
+    requireUnchanged();
     var call = admin.planImport();
     upload(call, header.toBuilder().setRequestId(EditCall.idOf(ByteString.EMPTY).bytes()).build());
     return call;
@@ -53,9 +53,9 @@ public record ZoneTextSource(Path file, String name, long bytes, FileTime change
   private void sendAll(BlockingClientCall<ImportRequest, ?> call, ImportHeader header) {
     try (InputStream in = open()) {
       boolean open = call.write(ImportRequest.newBuilder().setHeader(header).build());
-      for (byte[] piece = in.readNBytes(PIECE_BYTES);
+      for (byte[] piece = in.readNBytes(CHUNK_BYTES);
           open && piece.length > 0;
-          piece = in.readNBytes(PIECE_BYTES)) {
+          piece = in.readNBytes(CHUNK_BYTES)) {
         var text = ByteString.copyFrom(piece);
         open = call.write(ImportRequest.newBuilder().setText(text).build());
       }
@@ -74,13 +74,13 @@ public record ZoneTextSource(Path file, String name, long bytes, FileTime change
 
   /// All of a text that is one piece. One that cannot be read is left to [#upload], which tells
   /// why.
-  Optional<ByteString> ifSmall() {
-    if (bytes > PIECE_BYTES) {
+  Optional<ByteString> readIfSmall() {
+    if (bytes > CHUNK_BYTES) {
       return Optional.empty();
     }
     try {
       var text = ByteString.copyFrom(Files.readAllBytes(file));
-      refuseWhenChanged();
+      requireUnchanged();
       return Optional.of(text);
     } catch (IOException | Failure e) {
       return Optional.empty();
@@ -88,12 +88,12 @@ public record ZoneTextSource(Path file, String name, long bytes, FileTime change
   }
 
   private InputStream open() throws IOException {
-    refuseWhenChanged();
+    requireUnchanged();
     return Files.newInputStream(file);
   }
 
   /// @throws Failure when the file is not what it was
-  public void refuseWhenChanged() {
+  public void requireUnchanged() {
     try {
       if (Files.size(file) != bytes || !changed(file).equals(changed)) {
         throw Failure.failed(name + ": was changed while it was being sent; start again");

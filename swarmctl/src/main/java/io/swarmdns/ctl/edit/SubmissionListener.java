@@ -5,13 +5,13 @@ import io.swarmdns.proto.ImportProgress;
 import io.swarmdns.proto.NodeLive;
 
 /// Is told how an edit gets on.
-interface EditListener {
+interface SubmissionListener {
   void committed(Committed committed);
 
-  void node(NodeLive node);
+  void nodeStatus(NodeLive node);
 
   void importing(ImportProgress progress);
 
   /// Something failed, and the edit is tried again.
-  void tryingAgain(String why);
+  void retrying(String why);
 }

@@ -11,29 +11,29 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A record as nodes export it: absolute name, TTL, type, data as in a zone file.
-public record ZoneRecord(String name, long ttlSeconds, String type, String data) {
-  public static final Columns<ZoneRecord> COLUMNS =
-      Columns.<ZoneRecord>none()
-          .with("NAME", "name", ZoneRecord::name)
-          .with("TTL", "ttl", ZoneRecord::ttlSeconds)
-          .with("TYPE", "type", ZoneRecord::type)
-          .with("DATA", "data", ZoneRecord::data);
+public record ExportedRecord(String name, long ttlSeconds, String type, String data) {
+  public static final Columns<ExportedRecord> COLUMNS =
+      Columns.<ExportedRecord>none()
+          .with("NAME", "name", ExportedRecord::name)
+          .with("TTL", "ttl", ExportedRecord::ttlSeconds)
+          .with("TYPE", "type", ExportedRecord::type)
+          .with("DATA", "data", ExportedRecord::data);
 
   /// Before the data: name, TTL, class and type.
   private static final int FIELDS = 5;
 
   /// The record of an exported line; empty for a directive.
-  public static Optional<ZoneRecord> of(String line) {
+  public static Optional<ExportedRecord> of(String line) {
     var fields = line.split(" +", FIELDS);
     return fields.length < FIELDS || line.startsWith("$") || line.startsWith(";")
         ? Optional.empty()
-        : Optional.of(new ZoneRecord(fields[0], Long.parseLong(fields[1]), fields[3], fields[4]));
+        : Optional.of(new ExportedRecord(fields[0], Long.parseLong(fields[1]), fields[3], fields[4]));
   }
 
   /// Shows records as they arrive.
   ///
   /// @param request of any of them; an older node sends all
-  public static void each(CommandSession session, ExportRequest request, Consumer<ZoneRecord> taker)
+  public static void forEach(CommandSession session, ExportRequest request, Consumer<ExportedRecord> consumer)
       throws InterruptedException {
     String owner = TypedNames.absolute(request.getOwner(), request.getOrigin());
     try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
@@ -45,17 +45,17 @@ public record ZoneRecord(String name, long ttlSeconds, String type, String data)
             .filter(record -> owner.isEmpty() || record.name.equalsIgnoreCase(owner))
             .filter(record ->
                 request.getType().isEmpty() || record.type.equalsIgnoreCase(request.getType()))
-            .forEach(taker);
+            .forEach(consumer);
       }
     }
   }
 
   /// The records of a name, and of a type if it is not empty.
-  public static List<ZoneRecord> at(CommandSession session, String origin, String owner, String type)
+  public static List<ExportedRecord> fetch(CommandSession session, String origin, String owner, String type)
       throws InterruptedException {
-    var found = new ArrayList<ZoneRecord>();
+    var found = new ArrayList<ExportedRecord>();
     var request = ExportRequest.newBuilder().setOrigin(origin).setOwner(owner).setType(type);
-    each(session, request.build(), found::add);
+    forEach(session, request.build(), found::add);
     return found;
   }
 

@@ -12,26 +12,26 @@ import java.util.Optional;
 /// A whole zone from text of any size.
 ///
 /// @param header with a request id only if one was given
-public record ImportCall(ImportHeader header, ZoneTextSource text, RequestId requestId)
+public record ZoneImportCall(ImportHeader header, ZoneFileUpload text, RequestId requestId)
     implements EditCall {
-  public ImportCall(ImportHeader header, ZoneTextSource text) {
+  public ZoneImportCall(ImportHeader header, ZoneFileUpload text) {
     this(header, text, EditCall.idOf(header.getRequestId()));
   }
 
   @Override
-  public boolean isOld() {
+  public boolean hasUserRequestId() {
     return !header.getRequestId().isEmpty();
   }
 
   @Override
-  public Plan plan(CommandSession session) throws InterruptedException {
-    return ZoneFilePlan.ask(session, header, text).plan();
+  public ZoneChangePlan plan(CommandSession session) throws InterruptedException {
+    return ZoneFilePlan.request(session, header, text).plan();
   }
 
   @Override
   public BlockingClientCall<?, EditProgress> send(
       AdminBlockingV2Stub admin, long madeMillis, Duration liveWait) {
-    text.refuseWhenChanged();
+    text.requireUnchanged();
     var call = admin.import_();
     text.upload(call, header(madeMillis, liveWait));
     return call;
@@ -46,11 +46,11 @@ public record ImportCall(ImportHeader header, ZoneTextSource text, RequestId req
   }
 
   /// As a part of a batch; empty when the text is too large for that.
-  public Optional<WholeImport> whole(Duration liveWait) {
-    return text.ifSmall()
+  public Optional<WholeImport> toBatchImport(Duration liveWait) {
+    return text.readIfSmall()
         .map(bytes ->
             WholeImport.newBuilder()
-                .setHeader(header(requestId.madeMillis(), liveWait))
+                .setHeader(header(requestId.createdMillis(), liveWait))
                 .setText(bytes)
                 .build());
   }

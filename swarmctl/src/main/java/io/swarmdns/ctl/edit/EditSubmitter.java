@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The swarm refuses requests that are too old, by the clock of the machine that made them. Where
 /// that clock is wrong, the swarm's own time and how long ago the request was made put it right.
-final class Submission {
+final class EditSubmitter {
   /// How long a node may be silent before another is asked, while the edit is not committed.
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(8);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(8);
 
   /// How much longer than it was told to wait a node may take to tell who is live.
   private static final Duration LIVE_GRACE = Duration.ofSeconds(3);
@@ -38,130 +38,130 @@ final class Submission {
   private static final long PAUSE_MAX_MILLIS = 2_000;
 
   /// A node looks for a leader for so long before it refuses.
-  private static final long REFUSAL_MILLIS = 2_500;
+  private static final long LEADER_SEARCH_MILLIS = 2_500;
 
-  private final ClusterClient swarm;
+  private final ClusterClient cluster;
   private final EditCall call;
-  private final EditListener listener;
+  private final SubmissionListener listener;
   private final long startNanos = System.nanoTime();
-  private long madeMillis;
-  private boolean clockPutRight;
+  private long createdMillis;
+  private boolean clockCorrected;
   private long deadlineNanos;
   private @Nullable Committed committed;
-  private boolean mayHaveBeenDone;
-  private boolean somebodyThere;
+  private boolean isOutcomeUnknown;
+  private boolean anyNodeReachable;
 
   /// What was refused last, and may be taken later.
-  private @Nullable Refused lastPassing;
+  private @Nullable Refused lastTransientRefusal;
 
   /// In this round.
   private int wrongNodes;
 
   private List<String> problems = new ArrayList<>();
 
-  private Submission(ClusterClient swarm, EditCall call, EditListener listener) {
-    this.swarm = swarm;
+  private EditSubmitter(ClusterClient cluster, EditCall call, SubmissionListener listener) {
+    this.cluster = cluster;
     this.call = call;
     this.listener = listener;
-    madeMillis = call.requestId().madeMillis();
+    createdMillis = call.requestId().createdMillis();
   }
 
   /// Sends an edit and waits for its outcome.
-  static EditOutcome of(ClusterClient swarm, EditCall call, EditListener listener)
+  static SubmissionResult submit(ClusterClient swarm, EditCall call, SubmissionListener listener)
       throws InterruptedException {
-    return new Submission(swarm, call, listener).run();
+    return new EditSubmitter(swarm, call, listener).run();
   }
 
-  private EditOutcome run() throws InterruptedException {
+  private SubmissionResult run() throws InterruptedException {
     renewDeadline();
     for (long pause = PAUSE_FIRST_MILLIS; ; pause = Math.min(2 * pause, PAUSE_MAX_MILLIS)) {
       problems = new ArrayList<>();
-      somebodyThere = false;
+      anyNodeReachable = false;
       wrongNodes = 0;
-      for (NodeClient node : swarm.nodes()) {
+      for (NodeClient node : cluster.nodes()) {
         var outcome = attempt(node);
         if (outcome.isPresent()) {
           return outcome.get();
         }
       }
-      if (lastPassing != null
-          && !mayHaveBeenDone
-          && remaining().toMillis() <= pause + REFUSAL_MILLIS) {
-        return new EditOutcome.Declined(lastPassing); // another attempt might end without an answer
+      if (lastTransientRefusal != null
+          && !isOutcomeUnknown
+          && remaining().toMillis() <= pause + LEADER_SEARCH_MILLIS) {
+        return new SubmissionResult.Rejected(lastTransientRefusal); // another attempt might end without an answer
       }
-      if (remaining().toMillis() <= pause || !somebodyThere) {
-        return gaveUp();
+      if (remaining().toMillis() <= pause || !anyNodeReachable) {
+        return finalResult();
       }
-      listener.tryingAgain(String.join("; ", problems));
+      listener.retrying(String.join("; ", problems));
       Thread.sleep(pause);
     }
   }
 
-  private EditOutcome gaveUp() {
+  private SubmissionResult finalResult() {
     String why = String.join("; ", problems);
     if (committed != null) {
-      return new EditOutcome.LiveUnknown(committed, why);
+      return new SubmissionResult.LiveUnknown(committed, why);
     }
-    return mayHaveBeenDone ? new EditOutcome.Unknown(why) : new EditOutcome.NotSent(problems);
+    return isOutcomeUnknown ? new SubmissionResult.Unknown(why) : new SubmissionResult.NotSent(problems);
   }
 
   /// Empty: try elsewhere, or again.
-  private Optional<EditOutcome> attempt(NodeClient node) throws InterruptedException {
+  private Optional<SubmissionResult> attempt(NodeClient node) throws InterruptedException {
     try {
       Duration liveWait = min(remaining(), LIVE_WAIT_MAX);
-      var progress = call.send(node.admin(), madeMillis, liveWait);
+      var progress = call.send(node.admin(), createdMillis, liveWait);
       try {
-        return follow(node, progress, liveWait);
+        return readProgress(node, progress, liveWait);
       } finally {
         progress.cancel("outcome known", null);
       }
     } catch (StatusException e) {
       AdminCallFailure failure = node.classifyFailure(e);
       // That one node takes no edits from here does not tell what another one did before.
-      if (!failure.isRetryable() && !mayHaveBeenDone) {
+      if (!failure.isRetryable() && !isOutcomeUnknown) {
         throw failure.toFailure();
       }
-      mayHaveBeenDone |= failure.isOutcomeUnknown();
+      isOutcomeUnknown |= failure.isOutcomeUnknown();
       if (failure.kind() == AdminCallFailure.Kind.WRONG_NODE) {
         wrongNodes++;
-        if (wrongNodes == swarm.nodes().size() && !mayHaveBeenDone) {
+        if (wrongNodes == cluster.nodes().size() && !isOutcomeUnknown) {
           throw failure.toFailure();
         }
       } else {
-        somebodyThere |= failure.kind() != AdminCallFailure.Kind.UNREACHABLE;
+        anyNodeReachable |= failure.kind() != AdminCallFailure.Kind.UNREACHABLE;
       }
       problems.add(failure.message());
     } catch (TimeoutException e) {
-      mayHaveBeenDone = true;
-      somebodyThere = true;
+      isOutcomeUnknown = true;
+      anyNodeReachable = true;
       problems.add(node.endpoint() + ": no answer in time");
     }
     return Optional.empty();
   }
 
   /// Reads to the end: what was committed is the outcome if nothing follows it.
-  private Optional<EditOutcome> follow(
+  private Optional<SubmissionResult> readProgress(
       NodeClient node, BlockingClientCall<?, EditProgress> call, Duration liveWait)
       throws InterruptedException, StatusException, TimeoutException {
     Committed here = null;
     while (true) {
-      Duration patience = here == null ? min(remaining(), SILENCE_MAX) : liveWait.plus(LIVE_GRACE);
-      EditProgress message = call.read(Math.max(1, patience.toMillis()), TimeUnit.MILLISECONDS);
+      Duration timeout = here == null ? min(remaining(), IDLE_TIMEOUT) : liveWait.plus(LIVE_GRACE);
+      EditProgress message = call.read(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS);
       if (message == null) {
-        return ended(node, here);
+        return onStreamEnd(node, here);
       }
       switch (message.getProgressCase()) {
         case COMMITTED -> {
           here = message.getCommitted();
-          heardOfCommit(here);
+          onCommitted(here);
         }
         case REFUSED -> {
-          return refused(node, message.getRefused());
+          return onRefused(node, message.getRefused());
         }
-        case NODE -> listener.node(message.getNode());
+        case NODE -> listener.nodeStatus(message.getNode());
         case LIVE -> {
           return Optional.of(
-              new EditOutcome.Done(
+              new SubmissionResult.Done(
                   here == null ? Committed.getDefaultInstance() : here,
                   Optional.of(message.getLive())));
         }
@@ -170,8 +170,8 @@ final class Submission {
           listener.importing(message.getImporting());
         }
         case UNKNOWN -> {
-          mayHaveBeenDone = true;
-          somebodyThere = true;
+          isOutcomeUnknown = true;
+          anyNodeReachable = true;
           problems.add(node.endpoint() + ": " + message.getUnknown());
           return Optional.empty();
         }
@@ -182,25 +182,25 @@ final class Submission {
     }
   }
 
-  private void heardOfCommit(Committed here) {
+  private void onCommitted(Committed here) {
     if (committed == null) {
       committed = here;
       listener.committed(here);
     }
   }
 
-  private Optional<EditOutcome> ended(NodeClient node, @Nullable Committed here) {
+  private Optional<SubmissionResult> onStreamEnd(NodeClient node, @Nullable Committed here) {
     if (here != null) {
-      return Optional.of(new EditOutcome.Done(here, Optional.empty()));
+      return Optional.of(new SubmissionResult.Done(here, Optional.empty()));
     }
-    mayHaveBeenDone = true;
-    somebodyThere = true;
+    isOutcomeUnknown = true;
+    anyNodeReachable = true;
     problems.add(node.endpoint() + ": the answer ended without an outcome");
     return Optional.empty();
   }
 
   /// What passes by itself is waited for.
-  static boolean passes(Refused refused) {
+  static boolean isTransient(Refused refused) {
     return switch (refused.getKind()) {
       case NO_LEADER, OVERLOADED, MOVING -> true;
       default -> false;
@@ -210,44 +210,44 @@ final class Submission {
   /// Whether a request that was made just now counts as too old, or as one of the future, and can
   /// be sent with the right time. Of one that was sent by another process nobody knows how old it
   /// is.
-  private boolean putClockRight(Refused refused) {
-    if (refused.getKind() != Refused.Kind.EXPIRED || call.isOld() || clockPutRight) {
+  private boolean correctClock(Refused refused) {
+    if (refused.getKind() != Refused.Kind.EXPIRED || call.hasUserRequestId() || clockCorrected) {
       return false;
     }
-    clockPutRight = true;
+    clockCorrected = true;
     long age = Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
     long right = refused.getNowMillis() - age;
     problems.add(
         "this machine's clock is "
-            + Duration.ofMillis(Math.abs(right - madeMillis)).toSeconds()
+            + Duration.ofMillis(Math.abs(right - createdMillis)).toSeconds()
             + " s "
-            + (right > madeMillis ? "behind" : "ahead of")
+            + (right > createdMillis ? "behind" : "ahead of")
             + " the swarm's");
-    madeMillis = right;
-    somebodyThere = true;
+    createdMillis = right;
+    anyNodeReachable = true;
     return true;
   }
 
-  private Optional<EditOutcome> refused(NodeClient node, Refused refused) {
-    if (putClockRight(refused)) {
+  private Optional<SubmissionResult> onRefused(NodeClient node, Refused refused) {
+    if (correctClock(refused)) {
       return Optional.empty();
     }
-    boolean passes = passes(refused);
+    boolean passes = isTransient(refused);
     if (committed == null && (!passes || remaining().toMillis() <= PAUSE_MAX_MILLIS)) {
       // After an attempt without an outcome only a final refusal tells that nothing was done.
       return Optional.of(
-          passes && mayHaveBeenDone
-              ? new EditOutcome.Unknown(node.endpoint() + ": " + RefusalText.summary(refused))
-              : new EditOutcome.Declined(refused));
+          passes && isOutcomeUnknown
+              ? new SubmissionResult.Unknown(node.endpoint() + ": " + RefusalText.summary(refused))
+              : new SubmissionResult.Rejected(refused));
     }
-    somebodyThere = true;
-    lastPassing = passes && committed == null ? refused : null;
+    anyNodeReachable = true;
+    lastTransientRefusal = passes && committed == null ? refused : null;
     problems.add(node.endpoint() + ": " + RefusalText.summary(refused));
     return Optional.empty();
   }
 
   private void renewDeadline() {
-    deadlineNanos = System.nanoTime() + swarm.timeout().toNanos();
+    deadlineNanos = System.nanoTime() + cluster.timeout().toNanos();
   }
 
   private Duration remaining() {

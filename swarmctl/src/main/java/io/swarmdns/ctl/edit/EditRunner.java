@@ -22,27 +22,27 @@ import java.util.Set;
 
 /// Makes one edit and tells how it gets on and how it has ended: people as it happens, programs by
 /// the fields of an object at the end.
-public final class EditReport implements EditListener {
-  private static final int RETRIES_TOLD_MAX = 3;
+public final class EditRunner implements SubmissionListener {
+  private static final int REPORTED_RETRIES_MAX = 3;
 
   private final CommandSession session;
   private final EditOptions options;
   private final String file;
-  private final Set<String> toldLive = new HashSet<>();
+  private final Set<String> reportedNodes = new HashSet<>();
   private int retries;
   private boolean warned;
   private boolean changedNothing;
-  private String oneOfMany = "";
+  private String bulkZone = "";
 
   /// @param file that the edit's text is from, for problems with lines; empty: none
-  public EditReport(CommandSession session, EditOptions options, String file) {
+  public EditRunner(CommandSession session, EditOptions options, String file) {
     this.session = session;
     this.options = options;
     this.file = file;
   }
 
   /// Makes the edit and tells everything of it; with `--dry-run` tells what it would change.
-  public ExitCode make(EditCall call) throws InterruptedException {
+  public ExitCode run(EditCall call) throws InterruptedException {
     if (options.dryRun()) {
       return plan(call);
     }
@@ -51,20 +51,20 @@ public final class EditReport implements EditListener {
     boolean undeletes =
         call instanceof ChangesetCall edit
             && edit.changeset().getZonesList().stream().anyMatch(ZoneEdit::getUndelete);
-    if (!undeletes && outcome instanceof EditOutcome.Done(Committed committed, var _)) {
-      new ChangesShown(session).of(committed);
+    if (!undeletes && outcome instanceof SubmissionResult.Done(Committed committed, var _)) {
+      new EditDiffPrinter(session).print(committed);
     }
     return finish(outcome, call.requestId());
   }
 
   /// Reports the outcome of a single edit, as JSON too if that is the output format.
-  public ExitCode finish(EditOutcome outcome, RequestId id) {
+  public ExitCode finish(SubmissionResult outcome, RequestId id) {
     if (session.isJson()) {
       var json = session.json().object();
       fields(json, outcome, id);
       json.endObject().end();
     }
-    return conclude(outcome, id);
+    return report(outcome, id);
   }
 
   private ExitCode plan(EditCall call) throws InterruptedException {
@@ -75,28 +75,28 @@ public final class EditReport implements EditListener {
       plan.fields(json);
       json.endObject().end();
     }
-    plan.complain(session, file);
+    plan.printRefusal(session, file);
     return plan.refused() == null ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
-  public EditOutcome submit(EditCall call) throws InterruptedException {
+  public SubmissionResult submit(EditCall call) throws InterruptedException {
     if (options.dryRun()) {
       throw new IllegalStateException("nothing is to be changed");
     }
-    return Submission.of(session.cluster(), call, this);
+    return EditSubmitter.submit(session.cluster(), call, this);
   }
 
   /// The same for one edit of many, which a batch may have made.
   ///
   /// @param zone for lines that would not name it
-  public EditOutcome submit(EditCall call, String zone, Optional<BatchResult> ofBatch)
+  public SubmissionResult submit(EditCall call, String zone, Optional<BatchResult> ofBatch)
       throws InterruptedException {
-    oneOfMany = zone;
+    bulkZone = zone;
     var messages = ofBatch.map(BatchResult::getProgressList).orElse(List.of());
     for (var message : messages) {
       if (message.hasCommitted()) {
         committed(message.getCommitted());
-        return new EditOutcome.Done(
+        return new SubmissionResult.Done(
             message.getCommitted(),
             Optional.of(messages.getLast())
                 .filter(EditProgress::hasLive)
@@ -104,15 +104,15 @@ public final class EditReport implements EditListener {
       }
       var refused = message.getRefused();
       if (message.hasRefused()
-          && !Submission.passes(refused)
+          && !EditSubmitter.isTransient(refused)
           && refused.getKind() != Refused.Kind.EXPIRED) {
-        return new EditOutcome.Declined(refused);
+        return new SubmissionResult.Rejected(refused);
       }
     }
     var outcome = submit(call);
     // The batch may have arrived.
-    return outcome instanceof EditOutcome.NotSent(var why)
-        ? new EditOutcome.Unknown(String.join("; ", why))
+    return outcome instanceof SubmissionResult.NotSent(var why)
+        ? new SubmissionResult.Unknown(String.join("; ", why))
         : outcome;
   }
 
@@ -124,18 +124,18 @@ public final class EditReport implements EditListener {
           zone.getRemoved()
               ? name + " deleted, committed"
               : name + " serial " + SerialConverter.unsigned(zone.getSerial()) + " committed");
-      if (zone.getRecoverable() && oneOfMany.isEmpty()) { // of many, the later push it out
+      if (zone.getRecoverable() && bulkZone.isEmpty()) { // of many, the later push it out
         session.print("to have it back: swarmctl zone undelete " + name);
       }
     }
     changedNothing = committed.getZonesCount() == 0;
     if (changedNothing) {
-      session.print((Printable.of(oneOfMany) + " nothing had to change").strip());
+      session.print((Printable.of(bulkZone) + " nothing had to change").strip());
     }
     if (committed.getRepeated()) {
       session.print("(it had been done already, by the same request before)");
     }
-    if (oneOfMany.isEmpty()) {
+    if (bulkZone.isEmpty()) {
       session.terminal().flush();
     }
   }
@@ -146,8 +146,8 @@ public final class EditReport implements EditListener {
   }
 
   @Override
-  public void node(NodeLive node) {
-    if (!toldLive.add(node.getNode() + node.getLive())) {
+  public void nodeStatus(NodeLive node) {
+    if (!reportedNodes.add(node.getNode() + node.getLive())) {
       return;
     }
     String name = "  " + Printable.of(node.getNode());
@@ -183,29 +183,29 @@ public final class EditReport implements EditListener {
   }
 
   @Override
-  public void tryingAgain(String why) {
-    if (++retries <= RETRIES_TOLD_MAX) {
+  public void retrying(String why) {
+    if (++retries <= REPORTED_RETRIES_MAX) {
       session.terminal().err().println("swarmctl: " + why + "; trying again");
     }
   }
 
   /// Tells people the end, and everybody the exit code.
-  public ExitCode conclude(EditOutcome outcome, RequestId id) {
+  public ExitCode report(SubmissionResult outcome, RequestId id) {
     return switch (outcome) {
-      case EditOutcome.Done(_, var live) ->
-          live.isEmpty() ? ExitCode.DONE : concludeLive(live.get());
-      case EditOutcome.LiveUnknown(_, String why) -> {
-        complain(List.of("committed, but it is not known where it is live: " + why));
+      case SubmissionResult.Done(_, var live) ->
+          live.isEmpty() ? ExitCode.DONE : reportLive(live.get());
+      case SubmissionResult.LiveUnknown(_, String why) -> {
+        printErrors(List.of("committed, but it is not known where it is live: " + why));
         yield ExitCode.NOT_LIVE;
       }
-      case EditOutcome.Declined(Refused refused) -> {
-        complain(RefusalText.lines(refused, file));
-        yield passing(refused) ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
+      case SubmissionResult.Rejected(Refused refused) -> {
+        printErrors(RefusalText.lines(refused, file));
+        yield isNoLeader(refused) ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
       }
-      case EditOutcome.Unknown(String why) -> {
-        complain(
-            !oneOfMany.isEmpty()
-                ? List.of("it is not known whether " + oneOfMany + " was changed: " + why)
+      case SubmissionResult.Unknown(String why) -> {
+        printErrors(
+            !bulkZone.isEmpty()
+                ? List.of("it is not known whether " + bulkZone + " was changed: " + why)
                 : List.of(
                     "it is not known whether the edit was made: " + why,
                     "  ask again with the same command and --request-id "
@@ -213,48 +213,48 @@ public final class EditReport implements EditListener {
                         + ": it is done once at most"));
         yield ExitCode.UNREACHABLE;
       }
-      case EditOutcome.NotSent(List<String> why) -> {
-        complain(List.of("cannot reach the swarm, nothing was changed: " + String.join("; ", why)));
+      case SubmissionResult.NotSent(List<String> why) -> {
+        printErrors(List.of("cannot reach the swarm, nothing was changed: " + String.join("; ", why)));
         yield ExitCode.UNREACHABLE;
       }
     };
   }
 
   /// Without a leader the swarm cannot be reached for edits, whoever answers.
-  private static boolean passing(Refused refused) {
+  private static boolean isNoLeader(Refused refused) {
     return refused.getKind() == Refused.Kind.NO_LEADER;
   }
 
-  private ExitCode concludeLive(LiveOutcome live) {
-    live.getNodesList().forEach(this::node);
+  private ExitCode reportLive(LiveOutcome live) {
+    live.getNodesList().forEach(this::nodeStatus);
     if (live.getAllLive()) {
       return ExitCode.DONE;
     }
-    complain(List.of("committed, but not every live node answers with it yet"));
+    printErrors(List.of("committed, but not every live node answers with it yet"));
     return ExitCode.NOT_LIVE;
   }
 
-  private void complain(List<String> lines) {
+  private void printErrors(List<String> lines) {
     session.terminal().out().flush();
     lines.forEach(line -> session.terminal().err().println("swarmctl: " + line));
   }
 
   /// The outcome as fields of a JSON object.
-  public static void fields(Json json, EditOutcome outcome, RequestId id) {
+  public static void fields(Json json, SubmissionResult outcome, RequestId id) {
     switch (outcome) {
-      case EditOutcome.Done(Committed committed, var live) -> {
+      case SubmissionResult.Done(Committed committed, var live) -> {
         json.field("outcome", "committed");
         fields(json, committed);
         live.ifPresent(nodes -> fields(json, nodes));
       }
-      case EditOutcome.LiveUnknown(Committed committed, String why) -> {
+      case SubmissionResult.LiveUnknown(Committed committed, String why) -> {
         json.field("outcome", "committed");
         fields(json, committed);
         json.field("all_live", null).field("reason", why);
       }
-      case EditOutcome.Declined(Refused refused) -> fields(json, refused);
-      case EditOutcome.Unknown(String why) -> json.field("outcome", "unknown").field("reason", why);
-      case EditOutcome.NotSent(List<String> why) ->
+      case SubmissionResult.Rejected(Refused refused) -> fields(json, refused);
+      case SubmissionResult.Unknown(String why) -> json.field("outcome", "unknown").field("reason", why);
+      case SubmissionResult.NotSent(List<String> why) ->
           json.field("outcome", "not sent").field("reason", String.join("; ", why));
     }
     json.field("request_id", id.toString());

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Shows people what an edit has changed, on standard error, and how to take it back.
-record ChangesShown(CommandSession session) {
+record EditDiffPrinter(CommandSession session) {
   /// More lines are asked for with `zone diff`.
   private static final int LINES_MAX = 20;
 
@@ -23,19 +23,19 @@ record ChangesShown(CommandSession session) {
   private static final int PAUSE_MILLIS = 50;
 
   /// What cannot be shown is left out: the edit was made.
-  void of(Committed committed) throws InterruptedException {
+  void print(Committed committed) throws InterruptedException {
     if (session.isJson() || committed.getRepeated()) {
       return;
     }
     for (ZoneSerial zone : committed.getZonesList()) {
-      for (int i = 0; !zone.getRemoved() && i < ATTEMPTS_MAX && !wasShown(zone); i++) {
+      for (int i = 0; !zone.getRemoved() && i < ATTEMPTS_MAX && !tryPrint(zone); i++) {
         Thread.sleep(PAUSE_MILLIS);
       }
     }
     session.terminal().err().flush();
   }
 
-  private boolean wasShown(ZoneSerial zone) throws InterruptedException {
+  private boolean tryPrint(ZoneSerial zone) throws InterruptedException {
     var request =
         DiffRequest.newBuilder().setOrigin(zone.getOrigin()).setToSerial(zone.getSerial()).build();
     var summary = PlanSummary.getDefaultInstance();
@@ -69,7 +69,7 @@ record ChangesShown(CommandSession session) {
   }
 
   private static boolean isSoa(String line) {
-    return ZoneRecord.of(line.substring(1))
+    return ExportedRecord.of(line.substring(1))
         .filter(record -> record.type().equals("SOA"))
         .isPresent();
   }
