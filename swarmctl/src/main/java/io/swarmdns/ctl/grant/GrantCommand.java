@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class GrantCommand extends SwarmCommand {
   @Parameters(index = "0", paramLabel = "transfer|notify|update", description = "What they may do.")
-  private GrantedVerb verb = GrantedVerb.transfer;
+  private GrantVerb verb = GrantVerb.transfer;
 
   @Parameters(
       index = "1..*",
@@ -70,7 +70,7 @@ public final class GrantCommand extends SwarmCommand {
   @Option(names = "--except", description = "The contrary: they may not, whatever else is granted.")
   private boolean except;
 
-  @Mixin private RecordOptions records = new RecordOptions();
+  @Mixin private UpdateGrantOptions records = new UpdateGrantOptions();
 
   @Override
   protected void checkArguments() {
@@ -79,7 +79,7 @@ public final class GrantCommand extends SwarmCommand {
       throw Failure.usage("which zones? name some, or say --all-zones");
     }
     boolean isForAll = keys.isEmpty() && networks.isEmpty();
-    if (isForAll && !anybody && !except && !records.areByKey()) {
+    if (isForAll && !anybody && !except && !records.usesKeyName()) {
       throw Failure.usage("who may? name a --key, a network with --from, or say --anybody");
     }
     if (anybody && !isForAll) {

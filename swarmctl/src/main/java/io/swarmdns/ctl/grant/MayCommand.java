@@ -33,7 +33,7 @@ public final class MayCommand extends SwarmCommand {
   private String address = "";
 
   @Parameters(index = "1", paramLabel = "transfer|notify|update", description = "What they do.")
-  private GrantedVerb verb = GrantedVerb.transfer;
+  private GrantVerb verb = GrantVerb.transfer;
 
   @Parameters(
       index = "2",
@@ -53,7 +53,7 @@ public final class MayCommand extends SwarmCommand {
 
   @Override
   protected void checkArguments() {
-    if (!type.isEmpty() && verb != GrantedVerb.update) {
+    if (!type.isEmpty() && verb != GrantVerb.update) {
       throw Failure.usage("a type is for update: the others are about whole zones");
     }
   }
@@ -66,7 +66,7 @@ public final class MayCommand extends SwarmCommand {
             .setVerb(verb.verb())
             .setKey(key.isEmpty() ? "" : ZoneNames.absolute(key))
             .setType(type);
-    if (verb == GrantedVerb.update) {
+    if (verb == GrantVerb.update) {
       request.setName(ZoneNames.absolute(name));
     } else {
       request.setZone(ZoneNames.absolute(name));

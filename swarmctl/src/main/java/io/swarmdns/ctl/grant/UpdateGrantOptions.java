@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /// Which records a grant for updates is about.
-final class RecordOptions {
+final class UpdateGrantOptions {
   @Option(
       names = "--name",
       paramLabel = "NAME",
@@ -40,17 +40,17 @@ final class RecordOptions {
   private List<String> types = new ArrayList<>();
 
   /// Whether each key has names of its own, so that nobody need say whose.
-  boolean areByKey() {
+  boolean usesKeyName() {
     return self || selfBelow;
   }
 
-  void check(GrantedVerb verb) {
+  void check(GrantVerb verb) {
     boolean areThere =
-        areByKey() || Stream.of(names, trees, types).anyMatch(each -> !each.isEmpty());
-    if (areThere && verb != GrantedVerb.update) {
+        usesKeyName() || Stream.of(names, trees, types).anyMatch(each -> !each.isEmpty());
+    if (areThere && verb != GrantVerb.update) {
       throw Failure.usage("--name, --below, --self, --self-below and --type are for updates");
     }
-    if (areByKey() && !(names.isEmpty() && trees.isEmpty())) {
+    if (usesKeyName() && !(names.isEmpty() && trees.isEmpty())) {
       throw Failure.usage(
           "--self is for no other names than the key's: make two grants, or name the --key");
     }

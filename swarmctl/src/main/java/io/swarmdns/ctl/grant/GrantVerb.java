@@ -3,14 +3,14 @@ package io.swarmdns.ctl.grant;
 import io.swarmdns.proto.Grant;
 
 /// What others may do, as people type it.
-enum GrantedVerb {
+enum GrantVerb {
   transfer(Grant.Verb.TRANSFER),
   notify(Grant.Verb.NOTIFY),
   update(Grant.Verb.UPDATE);
 
   private final Grant.Verb verb;
 
-  GrantedVerb(Grant.Verb verb) {
+  GrantVerb(Grant.Verb verb) {
     this.verb = verb;
   }
 
