@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Example:", "  swarmctl group spread 8 --copies 3 && swarmctl group list"})
 final class GroupSpreadCommand extends SwarmCommand {
   private static final Duration WAIT_MAX = Duration.ofMinutes(3);
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   @Parameters(paramLabel = "GROUPS", description = "0 to 64.")
   private int groups;
@@ -64,12 +64,12 @@ final class GroupSpreadCommand extends SwarmCommand {
 
   /// Waits until all groups take edits, and tells of each when it does.
   private void awaitGroups(CommandSession session) throws InterruptedException {
-    var told = new HashSet<Integer>();
+    var reported = new HashSet<Integer>();
     long end = System.nanoTime() + WAIT_MAX.toNanos();
-    while (told.size() < groups) {
+    while (reported.size() < groups) {
       if (System.nanoTime() - end > 0) {
         throw Failure.failed(
-            (groups - told.size())
+            (groups - reported.size())
                 + " groups are not there after "
                 + WAIT_MAX.toMinutes()
                 + " minutes; see swarmctl group list, and swarmctl status");
@@ -79,10 +79,10 @@ final class GroupSpreadCommand extends SwarmCommand {
       reply.getGroupsList().stream()
           .filter(group -> group.getGroup() > 0 && group.getGroup() <= groups)
           .filter(GroupInfo::getFounded)
-          .filter(group -> told.add(group.getGroup()))
+          .filter(group -> reported.add(group.getGroup()))
           .forEach(group -> session.print("group " + group.getGroup() + " is there"));
-      if (told.size() < groups) {
-        Thread.sleep(LOOK_MILLIS);
+      if (reported.size() < groups) {
+        Thread.sleep(POLL_MILLIS);
       }
     }
   }
