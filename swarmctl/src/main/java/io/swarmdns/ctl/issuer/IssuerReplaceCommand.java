@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
       "  swarmctl issuer replace --root-key /media/stick/swarm-root.key"
     })
 final class IssuerReplaceCommand extends SwarmCommand {
-  private static final long AGAIN_MILLIS = 300;
+  private static final long POLL_MILLIS = 300;
   private static final int DAYS_MAX = 7300;
 
   @Option(
@@ -71,8 +71,8 @@ final class IssuerReplaceCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session)
       throws InterruptedException, IOException, GeneralSecurityException {
-    var swarm = session.cluster();
-    var before = swarm.call(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
+    var cluster = session.cluster();
+    var before = cluster.call(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
     X509Certificate root = AdminIdentityFile.certificate(before.getRoot().toByteArray());
     PrivateKey signing = AdminIdentityFile.readKey(rootKey, root);
     KeyPair keys = Pkcs10Request.newKeys();
@@ -85,11 +85,11 @@ final class IssuerReplaceCommand extends SwarmCommand {
             .setIssuerKey(ByteString.copyFrom(keys.getPrivate().getEncoded()))
             .setForce(force)
             .build();
-    IssuerStatus now = swarm.callOnce(admin -> admin.replaceIssuer(request));
-    long deadlineNanos = System.nanoTime() + swarm.timeout().toNanos();
+    IssuerStatus now = cluster.callOnce(admin -> admin.replaceIssuer(request));
+    long deadlineNanos = System.nanoTime() + cluster.timeout().toNanos();
     while (now.getFormerAtCount() > 0 && System.nanoTime() - deadlineNanos < 0) {
-      Thread.sleep(AGAIN_MILLIS);
-      now = swarm.call(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
+      Thread.sleep(POLL_MILLIS);
+      now = cluster.call(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
     }
     if (!now.getName().equals(issuer.getSubjectX500Principal().getName())) {
       throw Failure.failed("another issuer has replaced this one meanwhile");
