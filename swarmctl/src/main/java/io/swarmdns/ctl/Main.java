@@ -17,7 +17,7 @@ import io.swarmdns.ctl.grant.MayCommand;
 import io.swarmdns.ctl.grant.RevokeCommand;
 import io.swarmdns.ctl.group.GroupCommand;
 import io.swarmdns.ctl.issuer.IssuerCommand;
-import io.swarmdns.ctl.key.KeyCommand;
+import io.swarmdns.ctl.key.TsigKeyCommand;
 import io.swarmdns.ctl.node.NodeCommand;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.Failure;
@@ -105,7 +105,7 @@ public final class Main extends CommandGroup implements RootCommand {
         ApiKeyCommand.class,
         WebCommand.class,
         IssuerCommand.class,
-        KeyCommand.class,
+        TsigKeyCommand.class,
         DnssecCommand.class,
         GrantCommand.class,
         GrantsCommand.class,

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config;
 
-import io.swarmdns.ctl.key.FoundKey;
+import io.swarmdns.ctl.key.ParsedTsigKey;
 import io.swarmdns.proto.PutKeysRequest.NewKey;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,7 @@ public record LegacyTsigKey(ConfigLocation place, NewKey key) {
       return;
     }
     try {
-      var found = FoundKey.of(place.line(), name, algorithm, secret);
+      var found = ParsedTsigKey.of(place.line(), name, algorithm, secret);
       keys.add(new LegacyTsigKey(place, found.request()));
     } catch (IllegalArgumentException e) {
       remarks.add(place, "key " + name + " cannot be used: " + e.getMessage());

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.peer;
 
-import io.swarmdns.ctl.key.KeyFormat;
+import io.swarmdns.ctl.key.TsigKeyFormat;
 
 /// A program at the other side of transfers.
 public enum PeerProgram {
@@ -9,8 +9,8 @@ public enum PeerProgram {
   nsd,
   pdns;
 
-  KeyFormat keys() {
-    return KeyFormat.valueOf(name());
+  TsigKeyFormat keys() {
+    return TsigKeyFormat.valueOf(name());
   }
 
   PeerText text() {

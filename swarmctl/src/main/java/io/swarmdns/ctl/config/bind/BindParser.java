@@ -2,8 +2,8 @@ package io.swarmdns.ctl.config.bind;
 
 import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.config.LegacyConfigFile;
-import io.swarmdns.ctl.key.BindTokens;
-import io.swarmdns.ctl.key.Token;
+import io.swarmdns.ctl.key.BindLexer;
+import io.swarmdns.ctl.key.ConfigToken;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.List;
 /// Reads statements, with those of included files in their place.
 final class BindParser {
   private final LegacyConfigFile file;
-  private final List<Token> tokens;
+  private final List<ConfigToken> tokens;
   private int at;
 
   /// What included files are relative to: BIND goes there once it has read `directory`.
@@ -20,11 +20,11 @@ final class BindParser {
   private BindParser(LegacyConfigFile file, Path directory) {
     this.file = file;
     this.directory = directory;
-    var read = new BindTokens(file.text());
-    read.faults().stream()
+    var read = new BindLexer(file.text());
+    read.errors().stream()
         .findFirst()
         .ifPresent(fault -> {
-          throw file.at(fault.line()).failure(fault.what());
+          throw file.at(fault.line()).failure(fault.message());
         });
     tokens = read.all();
   }
@@ -82,7 +82,7 @@ final class BindParser {
 
   private BindStatement statement() {
     var begin = currentLocation();
-    var words = new ArrayList<Token>();
+    var words = new ArrayList<ConfigToken>();
     var blocks = new ArrayList<List<BindStatement>>();
     var blockAt = new ArrayList<Integer>();
     while (!is(";")) {

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.bind;
 
 import io.swarmdns.ctl.config.ConfigLocation;
-import io.swarmdns.ctl.key.Token;
+import io.swarmdns.ctl.key.ConfigToken;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param blockPositions behind how many of the words each block stands
 record BindStatement(
-    ConfigLocation place, List<Token> words, List<List<BindStatement>> blocks, List<Integer> blockPositions) {
+    ConfigLocation place, List<ConfigToken> words, List<List<BindStatement>> blocks, List<Integer> blockPositions) {
   boolean is(String word) {
     return !words.isEmpty() && words.getFirst().is(word);
   }

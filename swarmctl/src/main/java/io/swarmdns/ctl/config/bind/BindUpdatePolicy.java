@@ -3,7 +3,7 @@ package io.swarmdns.ctl.config.bind;
 import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.UpdateAcl;
-import io.swarmdns.ctl.key.Token;
+import io.swarmdns.ctl.key.ConfigToken;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ record BindUpdatePolicy(String origin, ImportNotes remarks) {
     return Optional.of(new UpdateAcl.RestrictedRule(who, records.build()));
   }
 
-  private static String upper(Token type) {
+  private static String upper(ConfigToken type) {
     return type.text().toUpperCase(Locale.ROOT);
   }
 }

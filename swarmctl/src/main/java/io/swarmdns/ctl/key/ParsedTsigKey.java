@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// A key as a file has it.
 ///
 /// @param line where it begins
-public record FoundKey(int line, String name, String algorithm, ByteString secret) {
+public record ParsedTsigKey(int line, String name, String algorithm, ByteString secret) {
   private static final Pattern NAME = Pattern.compile("[!-~&&[^\"'{}\\[\\];#,]]+");
   private static final Pattern SHORT_ALGORITHM = Pattern.compile("(?i)(md5|sha\\d+)");
 
@@ -16,12 +16,12 @@ public record FoundKey(int line, String name, String algorithm, ByteString secre
   ///
   /// @param secret in base64
   /// @throws IllegalArgumentException with what is wrong
-  public static FoundKey of(int line, String name, String algorithm, String secret) {
+  public static ParsedTsigKey of(int line, String name, String algorithm, String secret) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("that is no name of a key");
     }
     boolean isShort = SHORT_ALGORITHM.matcher(algorithm).matches(); // NSD knows them so, too
-    return new FoundKey(line, name, isShort ? "hmac-" + algorithm : algorithm, decoded(secret));
+    return new ParsedTsigKey(line, name, isShort ? "hmac-" + algorithm : algorithm, decoded(secret));
   }
 
   private static ByteString decoded(String secret) {
@@ -49,7 +49,7 @@ public record FoundKey(int line, String name, String algorithm, ByteString secre
         .build();
   }
 
-  KeyFile.Fault fault(String why) {
-    return KeyFile.Fault.of(line, name, why);
+  TsigKeyFile.ParseError error(String why) {
+    return TsigKeyFile.ParseError.of(line, name, why);
   }
 }

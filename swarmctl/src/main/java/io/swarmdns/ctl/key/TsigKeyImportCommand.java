@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "  swarmctl key import /etc/bind/named.conf",
       "  tsig-keygen transfer.example.org | swarmctl key import -"
     })
-final class KeyImportCommand extends SwarmCommand {
+final class TsigKeyImportCommand extends SwarmCommand {
   private static final int BYTES_MAX = 64 << 20;
 
   private static final Columns<SharedKeyInfo> COLUMNS =
@@ -54,7 +54,7 @@ final class KeyImportCommand extends SwarmCommand {
       description = "Replaces keys of the same names; without it they stay as they are.")
   private boolean replace;
 
-  private KeyFile read() throws IOException {
+  private TsigKeyFile read() throws IOException {
     boolean isStandardInput = file.equals(StandardInput.ARGUMENT);
     try (InputStream in =
         isStandardInput ? new FileInputStream(FileDescriptor.in) : new FileInputStream(file)) {
@@ -62,7 +62,7 @@ final class KeyImportCommand extends SwarmCommand {
       if (bytes.length > BYTES_MAX) {
         throw Failure.usage(name() + ": more than " + (BYTES_MAX >> 20) + " MiB");
       }
-      return KeyFile.read(bytes);
+      return TsigKeyFile.read(bytes);
     }
   }
 
@@ -77,11 +77,11 @@ final class KeyImportCommand extends SwarmCommand {
         .includes()
         .forEach(other ->
             session.warn(name() + " includes " + other + ", which is not read: import it as well"));
-    if (found.keys().isEmpty() && found.faults().isEmpty()) {
+    if (found.keys().isEmpty() && found.errors().isEmpty()) {
       throw Failure.usage(
           name() + " has no keys: see swarmctl key import --help for what is understood");
     }
-    var faults = new ArrayList<>(found.faults());
+    var faults = new ArrayList<>(found.errors());
     var listing = session.listing(COLUMNS, "keys", "no key was taken");
     if (!found.keys().isEmpty()) {
       var outcomes = put(session, found.keys());
@@ -90,23 +90,23 @@ final class KeyImportCommand extends SwarmCommand {
         if (outcome.getRefused().isEmpty()) {
           listing.add(outcome.getKey());
         } else {
-          faults.add(found.keys().get(i).fault(outcome.getRefused()));
+          faults.add(found.keys().get(i).error(outcome.getRefused()));
         }
       }
     }
     listing.end();
     session.terminal().out().flush();
     faults.stream()
-        .sorted(Comparator.comparingInt(KeyFile.Fault::line))
-        .map(fault -> name() + ":" + fault.line() + ": " + fault.what())
+        .sorted(Comparator.comparingInt(TsigKeyFile.ParseError::line))
+        .map(fault -> name() + ":" + fault.line() + ": " + fault.message())
         .forEach(line -> session.terminal().err().println(Printable.of(line)));
     return faults.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private List<Outcome> put(CommandSession session, List<FoundKey> keys) throws InterruptedException {
+  private List<Outcome> put(CommandSession session, List<ParsedTsigKey> keys) throws InterruptedException {
     var request =
         PutKeysRequest.newBuilder()
-            .addAllKeys(keys.stream().map(FoundKey::request).toList())
+            .addAllKeys(keys.stream().map(ParsedTsigKey::request).toList())
             .setReplace(replace)
             .build();
     return session.cluster().call(admin -> admin.putKeys(request)).getOutcomesList();

@@ -10,42 +10,42 @@ import org.junit.jupiter.api.Test;
 
 /// Configurations as people have them. What BIND, Knot and NSD themselves make of each was looked
 /// up with named-checkconf, knotc and nsd-checkconf.
-class KeyFileTest {
+class TsigKeyFileTest {
   private static final String SECRET = "btuy7UkvHVedk8PHxsMjIf89pPZzFi8HZ50HKHr9Zjw=";
 
-  private static KeyFile read(String text) {
-    return KeyFile.read(text.getBytes(StandardCharsets.UTF_8));
+  private static TsigKeyFile read(String text) {
+    return TsigKeyFile.read(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static List<String> keys(KeyFile file) {
+  private static List<String> keys(TsigKeyFile file) {
     return file.keys().stream()
         .map(key ->
             key.line() + " " + key.name() + " " + key.algorithm() + " " + key.secret().size())
         .toList();
   }
 
-  private static List<String> faults(KeyFile file) {
-    return file.faults().stream().map(fault -> fault.line() + " " + fault.what()).toList();
+  private static List<String> errors(TsigKeyFile file) {
+    return file.errors().stream().map(fault -> fault.line() + " " + fault.message()).toList();
   }
 
-  private static void finds(String text, String... expected) {
+  private static void assertKeys(String text, String... expected) {
     var file = read(text);
-    assertEquals(List.of(), faults(file), text);
+    assertEquals(List.of(), errors(file), text);
     assertEquals(List.of(expected), keys(file), text);
   }
 
-  private static void refuses(String text, String... expected) {
+  private static void assertErrors(String text, String... expected) {
     var file = read(text);
     assertEquals(List.of(), keys(file), text);
-    assertEquals(List.of(expected), faults(file), text);
+    assertEquals(List.of(expected), errors(file), text);
   }
 
   @Test
-  void whatKeygenAndRndcWrite() {
-    finds(
+  void keygenAndRndcOutputIsRead() {
+    assertKeys(
         "key \"Test.Key\" {\n\talgorithm hmac-sha256;\n\tsecret \"" + SECRET + "\";\n};\n",
         "1 Test.Key hmac-sha256 32");
-    finds(
+    assertKeys(
         """
         # Start of rndc.conf
         key "rndc-key" {
@@ -65,7 +65,7 @@ class KeyFileTest {
         # };
         """,
         "2 rndc-key hmac-sha256 32");
-    finds(
+    assertKeys(
         """
         # hmac-sha256:transfer.example.org:Ou9BzftqQuiZWft1hKoklB86kkRGjykgnCWE0xSZcFk=
         key:
@@ -77,7 +77,7 @@ class KeyFileTest {
   }
 
   @Test
-  void keysAmongTheRestOfBindsConfiguration() {
+  void keysAreExtractedFromABindConfiguration() {
     var file =
         read(
             """
@@ -94,13 +94,13 @@ class KeyFileTest {
               zone "key" { type primary; file "key { }"; };
             };
             """);
-    assertEquals(List.of(), faults(file));
+    assertEquals(List.of(), errors(file));
     assertEquals(List.of("6 X.Example.ORG. HMAC-SHA256 32", "10 y hmac-sha512 3"), keys(file));
     assertEquals(List.of("/etc/bind/rndc.key"), file.includes());
   }
 
   @Test
-  void keysAmongTheRestOfKnotsConfiguration() {
+  void keysAreExtractedFromAKnotConfiguration() {
     var file =
         read(
             """
@@ -124,14 +124,14 @@ class KeyFileTest {
                 key: [ a.example, b ]
                 action: transfer
             """);
-    assertEquals(List.of(), faults(file));
+    assertEquals(List.of(), errors(file));
     assertEquals(List.of("8 A.example. hmac-sha384 3", "12 b hmac-sha512 3"), keys(file));
     assertEquals(List.of("keys.d/*.conf"), file.includes());
   }
 
   @Test
-  void keysAmongTheRestOfNsdsConfiguration() {
-    finds(
+  void keysAreExtractedFromAnNsdConfiguration() {
+    assertKeys(
         """
         server:
         	ip-address: 127.0.0.1
@@ -153,26 +153,26 @@ class KeyFileTest {
   }
 
   @Test
-  void linesForDig() {
-    finds(
+  void keysInDigFormatAreRead() {
+    assertKeys(
         "# ours\nhmac-sha256:transfer.example.org.:" + SECRET + "\n\nhmac-sha1:b:AAAA\n",
         "2 transfer.example.org. hmac-sha256 32",
         "4 b hmac-sha1 3");
   }
 
   @Test
-  void linesEndAndBeginAsOnOtherSystems() {
+  void otherLineEndingsAndUtf16AreAccepted() {
     var text = "// keys\n\nkey \"a\" {\n algorithm hmac-sha256;\n secret \"AAAA\";\n};\n";
     for (var end : List.of("\r\n", "\r")) {
-      finds("\ufeff" + text.replace("\n", end), "3 a hmac-sha256 3");
+      assertKeys("\ufeff" + text.replace("\n", end), "3 a hmac-sha256 3");
     }
     for (var charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-      assertEquals(List.of("3 a hmac-sha256 3"), keys(wide(text, charset)));
+      assertEquals(List.of("3 a hmac-sha256 3"), keys(readEncoded(text, charset)));
     }
   }
 
-  private static KeyFile wide(String text, Charset charset) {
-    return KeyFile.read(("\ufeff" + text).getBytes(charset));
+  private static TsigKeyFile readEncoded(String text, Charset charset) {
+    return TsigKeyFile.read(("\ufeff" + text).getBytes(charset));
   }
 
   private static String bind(String name, String secret) {
@@ -180,29 +180,29 @@ class KeyFileTest {
   }
 
   @Test
-  void whatIsNoWholeKeyIsNamedWithItsLine() {
-    refuses(bind("a", "\"btuy7Ukv?\""), "2 key a: its secret is not base64");
-    refuses(bind("a", "\"AAA\""), "2 key a: its secret is not whole: some of it was cut off");
-    refuses(bind("a", "\"AAB=\""), "2 key a: its secret is not whole: some of it was cut off");
-    refuses(bind("a", "\"\""), "2 key a: it has no secret");
-    refuses(bind("\u201ca\u201d", "AAAA"), "2 key \u201ca\u201d: that is no name of a key");
-    refuses(bind("", "AAAA"), "2 key without a name: that is no name of a key");
-    refuses(bind("a", "AAAA; secret AAAB"), "4 key a: 'secret' is not known, or there twice");
+  void anInvalidKeyIsReportedWithItsLine() {
+    assertErrors(bind("a", "\"btuy7Ukv?\""), "2 key a: its secret is not base64");
+    assertErrors(bind("a", "\"AAA\""), "2 key a: its secret is not whole: some of it was cut off");
+    assertErrors(bind("a", "\"AAB=\""), "2 key a: its secret is not whole: some of it was cut off");
+    assertErrors(bind("a", "\"\""), "2 key a: it has no secret");
+    assertErrors(bind("\u201ca\u201d", "AAAA"), "2 key \u201ca\u201d: that is no name of a key");
+    assertErrors(bind("", "AAAA"), "2 key without a name: that is no name of a key");
+    assertErrors(bind("a", "AAAA; secret AAAB"), "4 key a: 'secret' is not known, or there twice");
     // BIND takes what is behind // for a comment, also within a word.
-    refuses(bind("a", "AA//AAAA"), "4 key a: here it does not go on as a key does");
-    refuses("key a { algorithm hmac-sha256; };", "1 key a: it has no secret");
-    refuses("key a { secret AAAA; };", "1 key a: it has no algorithm");
-    refuses("key:\n - id: a\n   secret: AAAA\n", "2 key a: it has no algorithm");
-    refuses("key a {", "1 key a: here it does not go on as a key does");
-    refuses("key:\n - id: a\n   algorithm: hmac-sha256\n   secret:\n", "2 key a: it has no secret");
-    refuses(
+    assertErrors(bind("a", "AA//AAAA"), "4 key a: here it does not go on as a key does");
+    assertErrors("key a { algorithm hmac-sha256; };", "1 key a: it has no secret");
+    assertErrors("key a { secret AAAA; };", "1 key a: it has no algorithm");
+    assertErrors("key:\n - id: a\n   secret: AAAA\n", "2 key a: it has no algorithm");
+    assertErrors("key a {", "1 key a: here it does not go on as a key does");
+    assertErrors("key:\n - id: a\n   algorithm: hmac-sha256\n   secret:\n", "2 key a: it has no secret");
+    assertErrors(
         "key:\n - id: 'a'\n   algorithm: hmac-sha256\n   secret: AAAA\n",
         "2 key 'a': that is no name of a key");
-    refuses(
+    assertErrors(
         "key:\n - id: a\n   id: b\n   algorithm: hmac-sha256\n   secret: AAA#\n",
         "3 key b: it has 'id' twice",
         "2 key b: its secret is not base64");
-    refuses("id: a\nalgorithm: hmac-sha256\nsecret: AAAA\n", "3 a secret, and no key: before it");
+    assertErrors("id: a\nalgorithm: hmac-sha256\nsecret: AAAA\n", "3 a secret, and no key: before it");
   }
 
   @Test
@@ -222,14 +222,14 @@ class KeyFileTest {
             "5 nothing ends the comment that begins here",
             "1 key a: here it does not go on as a key does",
             "3 key b: here it does not go on as a key does"),
-        faults(file));
+        errors(file));
   }
 
   @Test
   void otherFilesHaveNoKeys() {
     for (var text : List.of("", "\n", "www 300 IN A 192.0.2.1\n", "a:b", "{\"key\": 1}", "key")) {
       var file = read(text);
-      assertTrue(file.keys().isEmpty() && file.faults().isEmpty(), text + file);
+      assertTrue(file.keys().isEmpty() && file.errors().isEmpty(), text + file);
     }
   }
 }

@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Whatever a server's configuration says, its keys are found or named with a line; and a key that
 /// was found is the same in every format that swarmctl writes.
-final class KeyFileFuzzTest {
-  private static final List<KeyFormat> READABLE =
-      List.of(KeyFormat.bind, KeyFormat.knot, KeyFormat.nsd, KeyFormat.dig);
+final class TsigKeyFileFuzzTest {
+  private static final List<TsigKeyFormat> READABLE =
+      List.of(TsigKeyFormat.bind, TsigKeyFormat.knot, TsigKeyFormat.nsd, TsigKeyFormat.dig);
 
   /// The cluster refuses others.
   private static final Pattern ALGORITHM = Pattern.compile("(?i)hmac-sha\\d+");
@@ -41,17 +41,17 @@ final class KeyFileFuzzTest {
   @MethodSource("files")
   @FuzzTest
   void anyBytesAreReadOrReported(byte[] bytes) {
-    var file = KeyFile.read(bytes);
-    for (var fault : file.faults()) {
+    var file = TsigKeyFile.read(bytes);
+    for (var fault : file.errors()) {
       assertTrue(fault.line() > 0 && fault.line() <= bytes.length + 1);
-      assertFalse(fault.what().isEmpty());
+      assertFalse(fault.message().isEmpty());
     }
     file.keys().stream()
         .filter(key -> ALGORITHM.matcher(key.algorithm()).matches())
-        .forEach(KeyFileFuzzTest::isTheSameInEveryFormat);
+        .forEach(TsigKeyFileFuzzTest::assertRoundTripsInEveryFormat);
   }
 
-  private static void isTheSameInEveryFormat(FoundKey key) {
+  private static void assertRoundTripsInEveryFormat(ParsedTsigKey key) {
     var request = key.request();
     var info =
         SharedKeyInfo.newBuilder()
@@ -61,8 +61,8 @@ final class KeyFileFuzzTest {
             .build();
     for (var format : READABLE) {
       var written = format.of(info);
-      var read = KeyFile.read(written.getBytes(StandardCharsets.UTF_8));
-      assertEquals(List.of(), read.faults(), written);
+      var read = TsigKeyFile.read(written.getBytes(StandardCharsets.UTF_8));
+      assertEquals(List.of(), read.errors(), written);
       assertEquals(1, read.keys().size(), written);
       assertEquals(request, read.keys().getFirst().request(), written);
     }

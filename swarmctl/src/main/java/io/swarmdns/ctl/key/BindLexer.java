@@ -4,29 +4,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The words and signs of BIND's configuration, without its comments: `//`, `#` and `/* */`.
-public final class BindTokens {
-  private static final String SIGNS = "{};";
+public final class BindLexer {
+  private static final String PUNCTUATION = "{};";
 
   private final String text;
-  private final List<Token> tokens = new ArrayList<>();
-  private final List<KeyFile.Fault> faults = new ArrayList<>();
+  private final List<ConfigToken> tokens = new ArrayList<>();
+  private final List<TsigKeyFile.ParseError> errors = new ArrayList<>();
   private int at;
   private int line = 1;
 
-  public BindTokens(String text) {
+  public BindLexer(String text) {
     this.text = text;
     while (at < text.length()) {
       next();
     }
   }
 
-  public List<Token> all() {
+  public List<ConfigToken> all() {
     return tokens;
   }
 
   /// Quotes and comments that nothing ends: what stands behind them is not read.
-  public List<KeyFile.Fault> faults() {
-    return faults;
+  public List<TsigKeyFile.ParseError> errors() {
+    return errors;
   }
 
   private void next() {
@@ -39,8 +39,8 @@ public final class BindTokens {
       skipTo(endOfComment());
     } else if (c == '"') {
       quoted();
-    } else if (SIGNS.indexOf(c) >= 0) {
-      tokens.add(new Token(line, String.valueOf(c), false));
+    } else if (PUNCTUATION.indexOf(c) >= 0) {
+      tokens.add(new ConfigToken(line, String.valueOf(c), false));
       at++;
     } else {
       word();
@@ -58,10 +58,10 @@ public final class BindTokens {
       end += text.charAt(end) == '\\' ? 2 : 1;
     }
     if (end >= text.length()) {
-      faults.add(new KeyFile.Fault(line, "nothing ends the quotes that begin here"));
+      errors.add(new TsigKeyFile.ParseError(line, "nothing ends the quotes that begin here"));
       end = text.length();
     }
-    tokens.add(new Token(line, text.substring(begin, end).replace("\\\"", "\""), true));
+    tokens.add(new ConfigToken(line, text.substring(begin, end).replace("\\\"", "\""), true));
     skipTo(Math.min(end + 1, text.length()));
   }
 
@@ -69,12 +69,12 @@ public final class BindTokens {
     int begin = at;
     while (at < text.length()
         && !Character.isWhitespace(text.charAt(at))
-        && (SIGNS + '"').indexOf(text.charAt(at)) < 0
+        && (PUNCTUATION + '"').indexOf(text.charAt(at)) < 0
         && !isLineComment()
         && !text.startsWith("/*", at)) {
       at++;
     }
-    tokens.add(new Token(line, text.substring(begin, at), false));
+    tokens.add(new ConfigToken(line, text.substring(begin, at), false));
   }
 
   private int find(String what, int from) {
@@ -85,7 +85,7 @@ public final class BindTokens {
   private int endOfComment() {
     int found = find("*/", at + 2);
     if (found == text.length()) {
-      faults.add(new KeyFile.Fault(line, "nothing ends the comment that begins here"));
+      errors.add(new TsigKeyFile.ParseError(line, "nothing ends the comment that begins here"));
     }
     return Math.min(found + 2, text.length());
   }

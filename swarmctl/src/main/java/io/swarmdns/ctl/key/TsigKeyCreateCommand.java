@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "  swarmctl key create transfer.example.org",
       "  swarmctl key create transfer.example.org --format knot"
     })
-final class KeyCreateCommand extends SwarmCommand {
+final class TsigKeyCreateCommand extends SwarmCommand {
   @Parameters(paramLabel = "NAME", description = "As a domain name; the same on both sides.")
   private String name = "";
 
@@ -35,7 +35,7 @@ final class KeyCreateCommand extends SwarmCommand {
       description = "Default: ${DEFAULT-VALUE}.")
   private String algorithm = "hmac-sha256";
 
-  @Mixin private KeyFormat.Choice format = new KeyFormat.Choice();
+  @Mixin private TsigKeyFormat.FormatOption format = new TsigKeyFormat.FormatOption();
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {

@@ -6,25 +6,25 @@ import java.util.List;
 
 /// The keys of a configuration file.
 ///
-/// @param faults keys that cannot be used, and what may be one
+/// @param errors keys that cannot be used, and what may be one
 /// @param includes other files that it names
-public record KeyFile(List<FoundKey> keys, List<Fault> faults, List<String> includes) {
-  /// @param what for people
-  public record Fault(int line, String what) {
-    static Fault of(int line, String name, String why) {
-      return new Fault(line, "key " + (name.isEmpty() ? "without a name" : name) + ": " + why);
+public record TsigKeyFile(List<ParsedTsigKey> keys, List<ParseError> errors, List<String> includes) {
+  /// @param message for people
+  public record ParseError(int line, String message) {
+    static ParseError of(int line, String name, String why) {
+      return new ParseError(line, "key " + (name.isEmpty() ? "without a name" : name) + ": " + why);
     }
   }
 
-  KeyFile() {
+  TsigKeyFile() {
     this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
   }
 
   /// Reads what BIND, Knot or NSD would read.
-  static KeyFile read(byte[] file) {
+  static TsigKeyFile read(byte[] file) {
     var text = TextFileDecoder.decode(file);
-    var bind = new BindKeys(text);
-    return bind.areThere() ? bind.read() : new SectionKeys(text).read();
+    var bind = new BindKeyParser(text);
+    return bind.hasKeys() ? bind.read() : new KnotNsdKeyParser(text).read();
   }
 
   /// Adds a key, or what is wrong with it.
@@ -34,9 +34,9 @@ public record KeyFile(List<FoundKey> keys, List<Fault> faults, List<String> incl
         var missing = algorithm.isEmpty() ? "algorithm" : "secret";
         throw new IllegalArgumentException("it has no " + missing);
       }
-      keys.add(FoundKey.of(line, name, algorithm, secret));
+      keys.add(ParsedTsigKey.of(line, name, algorithm, secret));
     } catch (IllegalArgumentException e) {
-      faults.add(Fault.of(line, name, String.valueOf(e.getMessage())));
+      errors.add(ParseError.of(line, name, String.valueOf(e.getMessage())));
     }
   }
 }

@@ -20,14 +20,14 @@ import picocli.CommandLine.Command;
       "  swarmctl key create transfer.example.org",
       "  swarmctl key import /etc/bind/named.conf.keys"
     })
-public final class KeyCommand extends CommandGroup {
+public final class TsigKeyCommand extends CommandGroup {
   @Override
   public List<Class<?>> commands() {
     return List.of(
-        KeyCreateCommand.class,
-        KeyImportCommand.class,
-        KeyListCommand.class,
-        KeyShowCommand.class,
-        KeyDeleteCommand.class);
+        TsigKeyCreateCommand.class,
+        TsigKeyImportCommand.class,
+        TsigKeyListCommand.class,
+        TsigKeyShowCommand.class,
+        TsigKeyDeleteCommand.class);
   }
 }

@@ -7,26 +7,30 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.KeyRequest;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `swarmctl key show`.
+/// `swarmctl key delete`.
 @Command(
-    name = "show",
-    description = "Prints a key with its secret. swarmctl audit tells who has done that.",
+    name = "delete",
+    aliases = "rm",
+    description = "Deletes a key: what is signed with it is refused from then on.",
     mixinStandardHelpOptions = true,
     versionProvider = SwarmctlVersion.class,
-    footer = {"", "Example:", "  swarmctl key show transfer.example.org --format nsd"})
-final class KeyShowCommand extends SwarmCommand {
+    footer = {"", "Example:", "  swarmctl key delete transfer.example.org"})
+final class TsigKeyDeleteCommand extends SwarmCommand {
   @Parameters(paramLabel = "NAME", description = "Of key list.")
   private String name = "";
 
-  @Mixin private KeyFormat.Choice format = new KeyFormat.Choice();
+  @Option(names = "--force", description = "Although something uses it.")
+  private boolean force;
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var request = KeyRequest.newBuilder().setName(ZoneNames.absolute(name)).build();
-    format.show(session, session.cluster().call(admin -> admin.showKey(request)));
+    var key = ZoneNames.absolute(name);
+    var request = KeyRequest.newBuilder().setName(key).setForce(force).build();
+    session.cluster().call(admin -> admin.deleteKey(request));
+    session.done(key + " is deleted");
     return ExitCode.DONE;
   }
 }

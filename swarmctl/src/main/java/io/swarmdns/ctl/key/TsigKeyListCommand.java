@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl key list"})
-final class KeyListCommand extends SwarmCommand {
+final class TsigKeyListCommand extends SwarmCommand {
   private static final Columns<SharedKeyInfo> COLUMNS =
       Columns.<SharedKeyInfo>none()
           .with("NAME", "name", SharedKeyInfo::getName)

@@ -7,7 +7,7 @@ import java.util.Base64;
 import picocli.CommandLine.Option;
 
 /// For which program a key is written.
-public enum KeyFormat {
+public enum TsigKeyFormat {
   bind(
       """
       key "%1$s" {
@@ -34,12 +34,12 @@ public enum KeyFormat {
 
   private final String text;
 
-  KeyFormat(String text) {
+  TsigKeyFormat(String text) {
     this.text = text;
   }
 
   /// `--format`.
-  static final class Choice {
+  static final class FormatOption {
     @Option(
         names = "--format",
         paramLabel = "PROGRAM",
@@ -48,7 +48,7 @@ public enum KeyFormat {
           "Whose configuration the key is for: ${COMPLETION-CANDIDATES}.",
           "Default: ${DEFAULT-VALUE}. That of dig is for dig -y and kdig -y."
         })
-    private KeyFormat format = bind;
+    private TsigKeyFormat format = bind;
 
     /// Prints a key with its secret.
     void show(CommandSession session, SharedKeyInfo key) {

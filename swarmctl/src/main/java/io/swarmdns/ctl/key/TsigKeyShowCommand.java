@@ -7,30 +7,26 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.KeyRequest;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `swarmctl key delete`.
+/// `swarmctl key show`.
 @Command(
-    name = "delete",
-    aliases = "rm",
-    description = "Deletes a key: what is signed with it is refused from then on.",
+    name = "show",
+    description = "Prints a key with its secret. swarmctl audit tells who has done that.",
     mixinStandardHelpOptions = true,
     versionProvider = SwarmctlVersion.class,
-    footer = {"", "Example:", "  swarmctl key delete transfer.example.org"})
-final class KeyDeleteCommand extends SwarmCommand {
+    footer = {"", "Example:", "  swarmctl key show transfer.example.org --format nsd"})
+final class TsigKeyShowCommand extends SwarmCommand {
   @Parameters(paramLabel = "NAME", description = "Of key list.")
   private String name = "";
 
-  @Option(names = "--force", description = "Although something uses it.")
-  private boolean force;
+  @Mixin private TsigKeyFormat.FormatOption format = new TsigKeyFormat.FormatOption();
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var key = ZoneNames.absolute(name);
-    var request = KeyRequest.newBuilder().setName(key).setForce(force).build();
-    session.cluster().call(admin -> admin.deleteKey(request));
-    session.done(key + " is deleted");
+    var request = KeyRequest.newBuilder().setName(ZoneNames.absolute(name)).build();
+    format.show(session, session.cluster().call(admin -> admin.showKey(request)));
     return ExitCode.DONE;
   }
 }

@@ -7,16 +7,16 @@ import java.util.TreeMap;
 
 /// Keys as BIND has them, and tsig-keygen and rndc: `key "name" { algorithm hmac-sha256; secret
 /// "…"; };`, among any other statements.
-final class BindKeys {
+final class BindKeyParser {
   private static final Set<String> KNOWN = Set.of("algorithm", "secret");
 
-  private final List<Token> tokens;
-  private final KeyFile file = new KeyFile();
+  private final List<ConfigToken> tokens;
+  private final TsigKeyFile file = new TsigKeyFile();
 
-  BindKeys(String text) {
-    var read = new BindTokens(text);
+  BindKeyParser(String text) {
+    var read = new BindLexer(text);
     tokens = read.all();
-    file.faults().addAll(read.faults());
+    file.errors().addAll(read.errors());
   }
 
   private boolean is(int at, String word) {
@@ -32,7 +32,7 @@ final class BindKeys {
     return begins(at, "key") && (is(at + 2, "{") || is(at + 1, "{"));
   }
 
-  boolean areThere() {
+  boolean hasKeys() {
     for (int at = 0; at < tokens.size(); at++) {
       if (isKey(at)) {
         return true;
@@ -41,7 +41,7 @@ final class BindKeys {
     return false;
   }
 
-  KeyFile read() {
+  TsigKeyFile read() {
     int at = 0;
     while (at < tokens.size()) {
       if (isKey(at)) {
@@ -65,12 +65,12 @@ final class BindKeys {
     int at = from + (hasName ? 3 : 2);
     while (!is(at, "}")) {
       if (!is(at + 2, ";")) {
-        fault(Math.min(at, tokens.size() - 1), name, "here it does not go on as a key does");
+        addError(Math.min(at, tokens.size() - 1), name, "here it does not go on as a key does");
         return Math.max(at, from + 1);
       }
       var word = tokens.get(at).text().toLowerCase(Locale.ROOT);
       if (!KNOWN.contains(word) || values.put(word, tokens.get(at + 1).text()) != null) {
-        fault(at, name, "'" + word + "' is not known, or there twice");
+        addError(at, name, "'" + word + "' is not known, or there twice");
         return at;
       }
       at += 3;
@@ -79,7 +79,7 @@ final class BindKeys {
     return at;
   }
 
-  private void fault(int at, String name, String why) {
-    file.faults().add(KeyFile.Fault.of(tokens.get(at).line(), name, why));
+  private void addError(int at, String name, String why) {
+    file.errors().add(TsigKeyFile.ParseError.of(tokens.get(at).line(), name, why));
   }
 }

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 
 /// Keys as Knot and NSD have them, in sections that begin with `key:`, and lines for `dig -y`. Both
 /// languages have words that end with a colon, and values behind them.
-final class SectionKeys {
+final class KnotNsdKeyParser {
   private static final Pattern TOKEN = Pattern.compile("\"([^\"\n]*)\"|#[^\n]*|\"?[^\\s\"]+|\"|\n");
   private static final Pattern LINE = Pattern.compile("([^:]+):([^:]+):([A-Za-z0-9+/]+=*)");
-  private static final Set<String> OF_KEYS = Set.of("id", "name", "algorithm", "secret", "comment");
+  private static final Set<String> KEY_FIELDS = Set.of("id", "name", "algorithm", "secret", "comment");
 
-  private final KeyFile file = new KeyFile();
-  private final List<Token> tokens;
+  private final TsigKeyFile file = new TsigKeyFile();
+  private final List<ConfigToken> tokens;
 
   /// Of the key that is being read.
   private final Map<String, String> values = new TreeMap<>();
@@ -25,28 +25,28 @@ final class SectionKeys {
   private boolean isInKeys;
   private boolean isInSection;
 
-  SectionKeys(String text) {
+  KnotNsdKeyParser(String text) {
     tokens = tokens(text);
   }
 
-  private static List<Token> tokens(String text) {
-    var tokens = new ArrayList<Token>();
+  private static List<ConfigToken> tokens(String text) {
+    var tokens = new ArrayList<ConfigToken>();
     int line = 1;
     var found = TOKEN.matcher(text);
     while (found.find()) {
       var quoted = found.group(1);
       if (quoted != null) {
-        tokens.add(new Token(line, quoted, true));
+        tokens.add(new ConfigToken(line, quoted, true));
       } else if (found.group().equals("\n")) {
         line++;
       } else if (!found.group().startsWith("#")) {
-        tokens.add(new Token(line, found.group(), false));
+        tokens.add(new ConfigToken(line, found.group(), false));
       }
     }
     return tokens;
   }
 
-  KeyFile read() {
+  TsigKeyFile read() {
     for (int at = 0; at < tokens.size(); at++) {
       var token = tokens.get(at);
       var parts = LINE.matcher(token.text());
@@ -69,17 +69,17 @@ final class SectionKeys {
     return !token.isQuoted() && token.text().endsWith(":");
   }
 
-  private void word(Token token, String value) {
+  private void word(ConfigToken token, String value) {
     var word = token.text().substring(0, token.text().length() - 1).toLowerCase(Locale.ROOT);
-    if (isInKeys && OF_KEYS.contains(word)) {
+    if (isInKeys && KEY_FIELDS.contains(word)) {
       line = values.isEmpty() ? token.line() : line;
       if (values.put(word, value) != null) {
-        file.faults().add(KeyFile.Fault.of(token.line(), name(), "it has '" + word + "' twice"));
+        file.errors().add(TsigKeyFile.ParseError.of(token.line(), name(), "it has '" + word + "' twice"));
       }
       return;
     }
     if (word.equals("secret") && !isInSection) {
-      file.faults().add(new KeyFile.Fault(token.line(), "a secret, and no key: before it"));
+      file.errors().add(new TsigKeyFile.ParseError(token.line(), "a secret, and no key: before it"));
     }
     if (word.equals("include")) {
       file.includes().add(value);
