@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     versionProvider = SwarmctlVersion.class,
     footer = {"", "Example:", "  swarmctl node drain ns3 && swarmctl watch"})
 final class NodeDrainCommand extends SwarmCommand {
-  private static final long AGAIN_MILLIS = 300;
+  private static final long POLL_MILLIS = 300;
 
   @Parameters(paramLabel = "NODE", description = "The node's name.")
   private String node = "";
@@ -32,10 +32,10 @@ final class NodeDrainCommand extends SwarmCommand {
     long deadlineNanos = System.nanoTime() + session.cluster().timeout().toNanos();
     var done = drain(session);
     while (!done.getNeeded().isEmpty() && System.nanoTime() - deadlineNanos < 0) {
-      Thread.sleep(AGAIN_MILLIS);
+      Thread.sleep(POLL_MILLIS);
       done = drain(session);
     }
-    session.done(node + " is draining" + next(done));
+    session.done(node + " is draining" + advice(done));
     return ExitCode.DONE;
   }
 
@@ -44,7 +44,7 @@ final class NodeDrainCommand extends SwarmCommand {
     return session.cluster().call(admin -> admin.drainNode(request));
   }
 
-  private String next(Done done) {
+  private String advice(Done done) {
     if (!done.hasNeeded()) {
       return "; see swarmctl node show " + node;
     }

@@ -20,8 +20,8 @@ final class NodeListCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
     var status = session.cluster().call(admin -> admin.getStatus(request));
-    var listing = session.listing(NodeTexts.COLUMNS, "nodes", "no nodes");
-    NodeTexts.rows(status).forEach(listing::add);
+    var listing = session.listing(NodeColumns.COLUMNS, "nodes", "no nodes");
+    NodeColumns.rows(status).forEach(listing::add);
     listing.end();
     return ExitCode.DONE;
   }

@@ -25,8 +25,8 @@ final class NodeShowCommand extends SwarmCommand {
     var request = StatusRequest.getDefaultInstance();
     var status = session.cluster().call(admin -> admin.getStatus(request));
     session.show(
-        NodeTexts.COLUMNS,
-        NodeTexts.row(status, node)
+        NodeColumns.COLUMNS,
+        NodeColumns.row(status, node)
             .orElseThrow(() -> Failure.refused(node + ": no such node; see swarmctl node list")));
     return ExitCode.DONE;
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.swarm;
 
-import io.swarmdns.ctl.node.NodeTexts;
+import io.swarmdns.ctl.node.NodeColumns;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Json;
@@ -88,7 +88,7 @@ final class StatusTexts {
 
   private static String silence(NodeStatus node, SwarmStatus status) {
     long millis = node.getLastHeardMillisAgo();
-    var text = " has been silent for " + NodeTexts.ago(millis);
+    var text = " has been silent for " + NodeColumns.ago(millis);
     if (node.getNeverHeard()) {
       return text + " at least";
     }
@@ -107,8 +107,8 @@ final class StatusTexts {
     terminal.out().println();
     COLUMNS.sheet(terminal, status);
     terminal.out().println();
-    var table = NodeTexts.COLUMNS.table(terminal);
-    NodeTexts.rows(status).forEach(row -> table.row(NodeTexts.COLUMNS.row(row)));
+    var table = NodeColumns.COLUMNS.table(terminal);
+    NodeColumns.rows(status).forEach(row -> table.row(NodeColumns.COLUMNS.row(row)));
     table.end();
     for (String warning : status.getWarningsList()) {
       terminal.out().println(colours.warning("warning: " + Printable.of(warning)));
@@ -120,9 +120,9 @@ final class StatusTexts {
     json.object();
     COLUMNS.fields(json, status);
     json.field("editable", isEditable(status)).array("nodes");
-    for (NodeTexts.Row row : NodeTexts.rows(status)) {
+    for (NodeColumns.Row row : NodeColumns.rows(status)) {
       json.object();
-      NodeTexts.COLUMNS.fields(json, row);
+      NodeColumns.COLUMNS.fields(json, row);
       json.endObject();
     }
     json.endArray().field("warnings", List.copyOf(status.getWarningsList()));

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What is shown of nodes.
-public final class NodeTexts {
-  private static final long MILLIS_A_SECOND = 1000;
+public final class NodeColumns {
+  private static final long MILLIS_PER_SECOND = 1000;
 
   /// A node, and how far the log is.
   public record Row(NodeStatus node, long committedIndex) {}
@@ -20,10 +20,10 @@ public final class NodeTexts {
           .with("NODE", "node", row -> name(row.node()))
           .with("ROLE", "role", row -> Values.orNull(Values.plain(row.node().getRole())))
           .with("REGION", "region", row -> Values.orNull(row.node().getMetadata().getRegion()))
-          .with("PHASE", "phase", NodeTexts::phase)
+          .with("PHASE", "phase", NodeColumns::phase)
           .with("VOTE", "vote", row -> Values.orNull(Values.plain(row.node().getVote())))
           .with("APPLIED", "applied_index", row -> row.node().getAppliedIndex())
-          .with("LAG", "lag", NodeTexts::lag)
+          .with("LAG", "lag", NodeColumns::lag)
           .with("ALIVE", "alive", row -> alive(row.node()))
           .with(
               "HEARD",
@@ -31,18 +31,18 @@ public final class NodeTexts {
               row ->
                   (row.node().getNeverHeard() ? "> " : "")
                       + ago(row.node().getLastHeardMillisAgo()))
-          .with("NOTE", "note", NodeTexts::note)
+          .with("NOTE", "note", NodeColumns::note)
           .withDetail(
               "VERSION", "version", row -> Values.orNull(row.node().getMetadata().getVersion()))
           .withDetail(
               "ZONE", "zone_label", row -> Values.orNull(row.node().getMetadata().getZoneLabel()))
-          .withDetail("ADDRESS", "address", NodeTexts::address)
+          .withDetail("ADDRESS", "address", NodeColumns::address)
           .withDetail(
               "DNS", "dns", row -> List.copyOf(row.node().getMetadata().getDnsAddressesList()))
           .withDetail("CORES", "cores", row -> row.node().getMetadata().getCores())
           .withDetail("MEMORY MIB", "memory_mib", row -> row.node().getMetadata().getMemoryMib());
 
-  private NodeTexts() {}
+  private NodeColumns() {}
 
   public static List<Row> rows(SwarmStatus status) {
     return status.getNodesList().stream()
@@ -75,10 +75,10 @@ public final class NodeTexts {
 
   /// A time that has passed, short.
   public static String ago(long millis) {
-    if (millis < MILLIS_A_SECOND) {
+    if (millis < MILLIS_PER_SECOND) {
       return millis + " ms";
     }
-    long seconds = millis / MILLIS_A_SECOND;
+    long seconds = millis / MILLIS_PER_SECOND;
     return seconds < 120 ? seconds + " s" : seconds / 60 + " min";
   }
 
