@@ -20,7 +20,7 @@ import io.swarmdns.ctl.issuer.IssuerCommand;
 import io.swarmdns.ctl.key.TsigKeyCommand;
 import io.swarmdns.ctl.node.NodeCommand;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.record.RecordCommand;
 import io.swarmdns.ctl.secondary.SecondaryCommand;
@@ -208,7 +208,7 @@ public final class Main extends CommandGroup implements RootCommand {
   private static int handleFailure(Exception e, CommandLine command) {
     command.getOut().flush();
     PrintWriter err = command.getErr();
-    Failure failure = e instanceof Failure known ? known : Failure.failed(text(e));
+    CommandFailure failure = e instanceof CommandFailure known ? known : CommandFailure.failed(text(e));
     failure.lines().forEach(line -> err.println("swarmctl: " + Printable.of(line)));
     return failure.exitCode().number();
   }

@@ -2,7 +2,7 @@ package io.swarmdns.ctl;
 
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
     try (var answer = node.inputReader()) {
       String address = answer.readLine();
       if (address == null) {
-        throw Failure.failed("there is no node to practise with");
+        throw CommandFailure.failed("there is no node to practise with");
       }
       for (String[] command : COMMANDS) {
         train(directory, Map.of("SWARMCTL_SOCKET", socket.toString()), command);
@@ -90,7 +90,7 @@ final class SwarmctlPrepareCommand implements Callable<Integer> {
     var terminal = new Terminal(nowhere, nowhere, nothing, 0, false, false);
     int code = Main.run(new ProcessContext(terminal, environment, home, home, home), command);
     if (code != 0) {
-      throw Failure.failed("swarmctl " + String.join(" ", command) + " ended with code " + code);
+      throw CommandFailure.failed("swarmctl " + String.join(" ", command) + " ended with code " + code);
     }
   }
 }

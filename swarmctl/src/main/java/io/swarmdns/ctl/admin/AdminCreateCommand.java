@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.AdminIdentityFile;
 import io.swarmdns.ctl.connect.Pkcs10Request;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CreateAdminReply;
@@ -80,13 +80,13 @@ final class AdminCreateCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (!zones.isEmpty() && accessLevel != AccessLevel.editor) {
-      throw Failure.usage("--zone is for editors");
+      throw CommandFailure.usage("--zone is for editors");
     }
     if (out == null && !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-      throw Failure.usage("'" + name + "' is no file's name; say which with --out");
+      throw CommandFailure.usage("'" + name + "' is no file's name; say which with --out");
     }
     if (Files.exists(file())) {
-      throw Failure.failed(file() + ": exists already; name another file with --out");
+      throw CommandFailure.failed(file() + ": exists already; name another file with --out");
     }
   }
 
@@ -125,7 +125,7 @@ final class AdminCreateCommand extends SwarmCommand {
     }
     if (certificates.size() < 2
         || !certificates.getFirst().getPublicKey().equals(keys.getPublic())) {
-      throw Failure.failed(
+      throw CommandFailure.failed(
           "the node sent no certificate for this key; revoke it with: swarmctl admin revoke "
               + name);
     }

@@ -6,7 +6,7 @@ import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.connect.ClusterClient;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -64,7 +64,7 @@ record AdminApiVault(ClusterClient cluster) implements Vault {
       return bytes.toByteArray();
     } catch (InterruptedException e) {
       throw interrupted();
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       throw new IOException(name + ": " + e.getMessage(), e);
     }
   }

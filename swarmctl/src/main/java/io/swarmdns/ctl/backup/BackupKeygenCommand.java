@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.BackupsRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +56,7 @@ final class BackupKeygenCommand extends SwarmCommand {
   protected void checkArguments() {
     for (String ending : new String[] {".key", ".pub"}) {
       if (Files.exists(Path.of(name + ending))) {
-        throw Failure.failed(name + ending + ": exists already; choose another name");
+        throw CommandFailure.failed(name + ending + ": exists already; choose another name");
       }
     }
   }
@@ -65,7 +65,7 @@ final class BackupKeygenCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var reply = session.cluster().call(admin -> admin.getBackups(BackupsRequest.getDefaultInstance()));
     if (!reply.hasSigner()) {
-      throw Failure.failed("the asked node makes no backups: ask a primary, with --server");
+      throw CommandFailure.failed("the asked node makes no backups: ask a primary, with --server");
     }
     var random = new SecureRandom();
     char[] passphrase;

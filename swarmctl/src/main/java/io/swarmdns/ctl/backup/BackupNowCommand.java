@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.BackupsReply;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.SavedGroupInfo;
@@ -62,7 +62,7 @@ final class BackupNowCommand extends SwarmCommand {
     while (!isSaved(reply, requestNumber)) {
       long left = deadline - System.nanoTime();
       if (left <= 0) {
-        throw new Failure(ExitCode.FAILED, describeUnsaved(reply, requestNumber, timeout));
+        throw new CommandFailure(ExitCode.FAILED, describeUnsaved(reply, requestNumber, timeout));
       }
       Thread.sleep(POLL_MILLIS);
       // A node that has fallen silent must not make it much longer.

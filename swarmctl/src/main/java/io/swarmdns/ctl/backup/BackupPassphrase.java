@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.backup;
 
 import io.swarmdns.ctl.command.ProcessContext;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 
 /// The passphrase of an identity that opens backups.
 final class BackupPassphrase {
@@ -22,18 +22,18 @@ final class BackupPassphrase {
     if (chosen == null) {
       chosen = prompt(context, "passphrase for the identity: ");
       if (!chosen.equals(prompt(context, "once more: "))) {
-        throw Failure.usage("these were two passphrases");
+        throw CommandFailure.usage("these were two passphrases");
       }
     }
     if (chosen.length() < LENGTH_MIN) {
-      throw Failure.usage("a passphrase has " + LENGTH_MIN + " characters at least");
+      throw CommandFailure.usage("a passphrase has " + LENGTH_MIN + " characters at least");
     }
     return chosen.toCharArray();
   }
 
   private static String prompt(ProcessContext context, String question) {
     if (!context.terminal().asksPeople()) {
-      throw Failure.usage("there is no terminal to ask on: set " + VARIABLE);
+      throw CommandFailure.usage("there is no terminal to ask on: set " + VARIABLE);
     }
     return context.terminal().secret(question);
   }

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Values;
@@ -57,7 +57,7 @@ final class BackupRecipientsCommand extends CommandGroup {
       try {
         text = Files.readString(file).strip();
       } catch (IOException e) {
-        throw Failure.failed(file + ": cannot be read: " + e.getMessage());
+        throw CommandFailure.failed(file + ": cannot be read: " + e.getMessage());
       }
       var request = AddRecipientRequest.newBuilder().setName(name).setRecipient(text).build();
       session.cluster().callOnce(admin -> admin.addRecipient(request));

@@ -13,7 +13,7 @@ import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.ctl.zone.DeletedZones;
 import io.swarmdns.proto.OpenedKey;
@@ -105,7 +105,7 @@ final class BackupRestoreCommand extends SwarmCommand {
     var plan = ZoneFilePlan.request(session, header.build(), text);
     plan.plan().printRefusal(session, text.name());
     if (plan.plan().refused() != null) {
-      throw new Failure(ExitCode.REFUSED, "nothing was changed");
+      throw new CommandFailure(ExitCode.REFUSED, "nothing was changed");
     }
     if (edit.dryRun() || plan.plan().changesNothing()) {
       if (session.isJson()) {

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.ArchivedStream;
@@ -79,7 +79,7 @@ final class BackupShowCommand extends SwarmCommand {
     }
     listing.end();
     if (!refused.isEmpty()) {
-      throw Failure.failed("not believed: " + String.join("; ", refused));
+      throw CommandFailure.failed("not believed: " + String.join("; ", refused));
     }
     return ExitCode.DONE;
   }

@@ -10,7 +10,7 @@ import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Listing;
 import io.swarmdns.ctl.output.Values;
@@ -102,7 +102,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
     }
     listing.end();
     if (!refused.isEmpty()) {
-      throw Failure.failed("not as it was made: " + String.join("; ", refused));
+      throw CommandFailure.failed("not as it was made: " + String.join("; ", refused));
     }
     return (good ? ExitCode.DONE : ExitCode.FAILED).number();
   }

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.Changeset;
@@ -25,7 +25,7 @@ public record BulkEdit(CommandSession session, EditOptions options, YesOption ye
   /// @param edits of one zone each
   public ExitCode run(String verb, List<Changeset> edits) throws InterruptedException {
     if (options.ifSerial() != null || !options.requestId().isEmpty()) {
-      throw Failure.usage("--if-serial and --request-id are for one zone");
+      throw CommandFailure.usage("--if-serial and --request-id are for one zone");
     }
     var first =
         edits.stream().limit(LISTED_ZONES_MAX).map(BulkEdit::zone).collect(Collectors.joining(" "));

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.bulk;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Json;
 import io.swarmdns.ctl.output.Printable;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class BulkReport {
     ZoneResult end;
     try {
       end = work.run();
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       end = new ZoneResult(e.exitCode(), failure(zone, String.join(" ", e.lines())));
     } catch (IOException e) {
       end = new ZoneResult(ExitCode.FAILED, failure(zone, String.valueOf(e.getMessage())), true);
@@ -59,12 +59,12 @@ public final class BulkReport {
       end.fields.accept(json);
       json.endObject();
     }
-    if (end.code.isMade()) {
+    if (end.code.isCommitted()) {
       done++;
     } else {
       failed++;
     }
-    worst = worst.orWorse(end.code);
+    worst = worst.worst(end.code);
     return end.code != ExitCode.UNREACHABLE && !end.abortsRest;
   }
 

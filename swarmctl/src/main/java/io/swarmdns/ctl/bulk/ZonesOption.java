@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.connect.ZoneListPager;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.ListZonesRequest;
@@ -66,7 +66,7 @@ public final class ZonesOption {
     boolean isPattern = fileOrPattern.contains("*") || fileOrPattern.contains("?");
     var zones = isPattern ? matching(session, fileOrPattern) : readList(fileOrPattern);
     if (zones.isEmpty()) {
-      throw Failure.refused(isPattern ? "no zone matches " + fileOrPattern : fileOrPattern + " names no zone");
+      throw CommandFailure.refused(isPattern ? "no zone matches " + fileOrPattern : fileOrPattern + " names no zone");
     }
     return zones;
   }
@@ -100,7 +100,7 @@ public final class ZonesOption {
       if (NAME.matcher(name).matches()) {
         zones.add(ZoneNames.kept(name));
       } else if (!name.isEmpty()) {
-        throw Failure.usage(
+        throw CommandFailure.usage(
             "%s:%d: '%s' is not one zone's name, in UTF-8"
                 .formatted(file, i + 1, Printable.of(name)));
       }
@@ -111,7 +111,7 @@ public final class ZonesOption {
   private static String text(String file) throws IOException {
     if (!file.equals(StandardInput.ARGUMENT)
         && (!Files.exists(Path.of(file)) || Files.isDirectory(Path.of(file)))) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "--zones " + file + ": no such file; a pattern has * or ?, and stands in quotes");
     }
     byte[] bytes =

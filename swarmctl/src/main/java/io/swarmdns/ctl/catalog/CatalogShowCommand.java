@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ListCatalogsRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -29,7 +29,7 @@ final class CatalogShowCommand extends SwarmCommand {
             .filter(info -> info.getOrigin().equalsIgnoreCase(zone.origin()))
             .findFirst()
             .orElseThrow(() ->
-                new Failure(
+                new CommandFailure(
                     ExitCode.FAILED,
                     List.of("no catalog " + zone.origin() + " here; see swarmctl catalog list")));
     session.show(CatalogColumns.COLUMNS, catalog);

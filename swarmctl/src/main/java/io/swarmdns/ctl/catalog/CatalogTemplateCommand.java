@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.ctl.zone.PrimaryOptions;
@@ -76,7 +76,7 @@ final class CatalogTemplateCommand extends SwarmCommand {
     primaries.check();
     boolean says = primaries.areGiven() || group != null;
     if (name.isEmpty() ? says || delete : says == delete) {
-      throw Failure.usage("say NAME with --from or --group, or with --delete; or nothing at all");
+      throw CommandFailure.usage("say NAME with --from or --group, or with --delete; or nothing at all");
     }
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.ctl.connect.ClusterClient;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Format;
@@ -93,7 +93,7 @@ public record CommandSession(ClusterClient cluster, ProcessContext context, Form
       return true;
     }
     if (!terminal().asksPeople()) {
-      throw Failure.usage("there is no terminal to ask on: say --yes to go on without being asked");
+      throw CommandFailure.usage("there is no terminal to ask on: say --yes to go on without being asked");
     }
     return terminal().confirms(Printable.of(question));
   }

@@ -6,7 +6,7 @@ import io.swarmdns.ctl.connect.ClientDefaults.Value;
 import io.swarmdns.ctl.connect.Endpoint;
 import io.swarmdns.ctl.connect.AdminSocketDiscovery;
 import io.swarmdns.ctl.connect.ClusterClient;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public final class ConnectionOptions {
 
   private List<Endpoint> endpoints(ProcessContext context, ClientDefaults defaults) {
     if (!servers.isEmpty() && socket != null) {
-      throw Failure.usage("say --server or --socket, not both");
+      throw CommandFailure.usage("say --server or --socket, not both");
     }
     if (socket != null) {
       return List.of(new Endpoint.UnixSocket(socket));
@@ -84,7 +84,7 @@ public final class ConnectionOptions {
 
   private static List<Endpoint> parsed(List<String> texts, String origin) {
     if (texts.size() > SERVERS_MAX) {
-      throw Failure.usage(origin + ": more than " + SERVERS_MAX + " servers");
+      throw CommandFailure.usage(origin + ": more than " + SERVERS_MAX + " servers");
     }
     return texts.stream().map(text -> Endpoint.parse(text.strip(), origin)).toList();
   }
@@ -94,7 +94,7 @@ public final class ConnectionOptions {
         AdminSocketDiscovery.search(
             context.workingDirectory(), context.root(), context.environment());
     if (found.isEmpty()) {
-      throw Failure.unreachable(
+      throw CommandFailure.unreachable(
           "no node was named, and none runs on this machine: name one with --server HOST:PORT and"
               + " --identity FILE, or its socket with --socket PATH (see swarmctl --help)");
     }
@@ -122,7 +122,7 @@ public final class ConnectionOptions {
     try {
       return PointInTime.duration(found.value());
     } catch (IllegalArgumentException e) {
-      throw Failure.usage(found.origin() + ": " + e.getMessage());
+      throw CommandFailure.usage(found.origin() + ": " + e.getMessage());
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 
 /// Asks whoever types what was meant, and tells programs what was taken.
@@ -23,7 +23,7 @@ public record NamePrompt(CommandSession session) implements TypedNames.Doubts {
     return switch (session.terminal().answerTo("1 or 2: ")) {
       case "1", "y", "yes" -> true;
       case "2", "n", "no" -> false;
-      default -> throw Failure.failed("nothing was changed");
+      default -> throw CommandFailure.failed("nothing was changed");
     };
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.command;
 
 import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.connect.ClientDefaults.Value;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Format;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -29,7 +29,7 @@ public final class OutputOptions {
       case "text" -> Format.TEXT;
       case "json" -> Format.JSON;
       default ->
-          throw Failure.usage(
+          throw CommandFailure.usage(
               found.origin() + ": '" + found.value() + "' is neither text nor json");
     };
   }

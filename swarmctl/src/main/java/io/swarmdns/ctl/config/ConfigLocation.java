@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.util.Comparator;
 
 /// Where something stands.
@@ -13,8 +13,8 @@ public record ConfigLocation(String file, int line) implements Comparable<Config
   /// What ends the command, because it is unclear what is meant here.
   ///
   /// @param what is wrong, and what to do
-  public Failure failure(String what) {
-    return Failure.usage(this + ": " + what);
+  public CommandFailure failure(String what) {
+    return CommandFailure.usage(this + ": " + what);
   }
 
   @Override

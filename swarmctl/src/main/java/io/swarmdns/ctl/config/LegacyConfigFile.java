@@ -2,7 +2,7 @@ package io.swarmdns.ctl.config;
 
 import io.swarmdns.ctl.command.TextFileDecoder;
 import io.swarmdns.ctl.command.StandardInput;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -31,13 +31,13 @@ public record LegacyConfigFile(String name, Path directory, String text, int dep
       try (var in = new FileInputStream(FileDescriptor.in)) {
         return new LegacyConfigFile(StandardInput.NAME, Path.of(""), text(in, StandardInput.NAME), 0);
       } catch (IOException e) {
-        throw Failure.failed("standard input cannot be read: " + e.getMessage());
+        throw CommandFailure.failed("standard input cannot be read: " + e.getMessage());
       }
     }
     try {
       return read(Path.of(file), 0);
     } catch (IOException | InvalidPathException e) {
-      throw Failure.usage("cannot read " + file + ": " + reason(e));
+      throw CommandFailure.usage("cannot read " + file + ": " + reason(e));
     }
   }
 
@@ -55,7 +55,7 @@ public record LegacyConfigFile(String name, Path directory, String text, int dep
   private static String text(InputStream in, String name) throws IOException {
     byte[] bytes = in.readNBytes(BYTES_MAX + 1);
     if (bytes.length > BYTES_MAX) {
-      throw Failure.usage(name + ": more than " + (BYTES_MAX >> 20) + " MiB");
+      throw CommandFailure.usage(name + ": more than " + (BYTES_MAX >> 20) + " MiB");
     }
     return TextFileDecoder.decode(bytes);
   }

@@ -4,7 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
@@ -147,13 +147,13 @@ public record AdminCallFailure(Kind kind, String message) {
     };
   }
 
-  public Failure toFailure() {
+  public CommandFailure toFailure() {
     var code =
         switch (kind) {
           case UNREACHABLE, NOT_SENT, NO_LEADER, CONNECTION_LOST -> ExitCode.UNREACHABLE;
           case WRONG_NODE, REFUSED -> ExitCode.REFUSED;
           case SERVER_ERROR -> ExitCode.FAILED;
         };
-    return new Failure(code, message);
+    return new CommandFailure(code, message);
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.connect;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,9 +56,9 @@ public record AdminIdentityFile(
       }
       return parse(path, Files.readString(path, StandardCharsets.US_ASCII), now);
     } catch (NoSuchFileException e) {
-      throw Failure.usage(path + ": no such identity file; swarmctl admin create makes one");
+      throw CommandFailure.usage(path + ": no such identity file; swarmctl admin create makes one");
     } catch (IOException e) {
-      throw Failure.failed(path + ": cannot be read: " + e.getMessage());
+      throw CommandFailure.failed(path + ": cannot be read: " + e.getMessage());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw invalid(path, "is damaged: " + e.getMessage());
     }
@@ -142,26 +142,26 @@ public record AdminIdentityFile(
   public static PrivateKey readKey(Path path, X509Certificate owner) {
     try {
       if (Files.size(path) > BYTES_MAX) {
-        throw Failure.usage(path + " is larger than " + BYTES_MAX + " bytes: is it a key?");
+        throw CommandFailure.usage(path + " is larger than " + BYTES_MAX + " bytes: is it a key?");
       }
       var blocks = PemBlocks.read(Files.readString(path, StandardCharsets.ISO_8859_1));
       if (blocks.size() != 1 || !blocks.getFirst().label().equals(KEY_LABEL)) {
-        throw Failure.usage(path + " is no file with one PRIVATE KEY");
+        throw CommandFailure.usage(path + " is no file with one PRIVATE KEY");
       }
       PrivateKey key =
           KeyFactory.getInstance(owner.getPublicKey().getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(blocks.getFirst().bytes()));
       if (!isKeyPair(key, owner.getPublicKey())) {
-        throw Failure.usage(
+        throw CommandFailure.usage(
             path + " is not the key of this swarm's root, " + owner.getSubjectX500Principal());
       }
       return key;
     } catch (NoSuchFileException e) {
-      throw Failure.usage(path + ": no such file");
+      throw CommandFailure.usage(path + ": no such file");
     } catch (IOException e) {
-      throw Failure.failed(path + ": cannot be read: " + e.getMessage());
+      throw CommandFailure.failed(path + ": cannot be read: " + e.getMessage());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw Failure.usage(path + " holds a damaged key, or one of another kind");
+      throw CommandFailure.usage(path + " holds a damaged key, or one of another kind");
     }
   }
 
@@ -195,11 +195,11 @@ public record AdminIdentityFile(
         channel.write(bytes);
       }
     } catch (FileAlreadyExistsException e) {
-      throw Failure.failed(path + ": exists already; name another file with --out");
+      throw CommandFailure.failed(path + ": exists already; name another file with --out");
     }
   }
 
-  private static Failure invalid(Path path, String what) {
-    return Failure.usage("identity file " + path + " " + what);
+  private static CommandFailure invalid(Path path, String what) {
+    return CommandFailure.usage("identity file " + path + " " + what);
   }
 }

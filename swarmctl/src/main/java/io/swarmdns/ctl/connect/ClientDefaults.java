@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.connect;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -63,16 +63,16 @@ public final class ClientDefaults {
   private static Map<Key, Value> read(Path file, boolean required, Path home) {
     try {
       if (Files.size(file) > BYTES_MAX) {
-        throw Failure.usage(file + ": is larger than " + BYTES_MAX + " bytes");
+        throw CommandFailure.usage(file + ": is larger than " + BYTES_MAX + " bytes");
       }
       return parse(file, Files.readAllLines(file), home);
     } catch (NoSuchFileException e) {
       if (required) {
-        throw Failure.usage(file + ": no such configuration file; " + FILE_VARIABLE + " names it");
+        throw CommandFailure.usage(file + ": no such configuration file; " + FILE_VARIABLE + " names it");
       }
       return Map.of();
     } catch (IOException e) {
-      throw Failure.usage(file + ": cannot be read: " + e.getMessage());
+      throw CommandFailure.usage(file + ": cannot be read: " + e.getMessage());
     }
   }
 
@@ -86,7 +86,7 @@ public final class ClientDefaults {
       String origin = file + ":" + (i + 1);
       int equals = line.indexOf('=');
       if (equals < 0) {
-        throw Failure.usage(origin + ": is not of the form: key = value");
+        throw CommandFailure.usage(origin + ": is not of the form: key = value");
       }
       Key key = key(line.substring(0, equals).strip(), origin);
       String value = line.substring(equals + 1).strip();
@@ -94,7 +94,7 @@ public final class ClientDefaults {
         value = home.resolve(value.substring(2)).toString();
       }
       if (found.put(key, new Value(value, origin)) != null) {
-        throw Failure.usage(origin + ": " + key.inFile() + " is set twice");
+        throw CommandFailure.usage(origin + ": " + key.inFile() + " is set twice");
       }
     }
     return found;
@@ -106,7 +106,7 @@ public final class ClientDefaults {
         return key;
       }
     }
-    throw Failure.usage(
+    throw CommandFailure.usage(
         origin
             + ": no such key: "
             + name

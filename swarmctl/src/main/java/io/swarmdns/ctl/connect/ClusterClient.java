@@ -3,7 +3,7 @@ package io.swarmdns.ctl.connect;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +88,7 @@ public final class ClusterClient implements AutoCloseable {
       throw failure.toFailure();
     }
     if (!idempotent && failure.isOutcomeUnknown()) {
-      throw Failure.unreachable("it is not known whether this was done: " + failure.message());
+      throw CommandFailure.unreachable("it is not known whether this was done: " + failure.message());
     }
   }
 
@@ -115,14 +115,14 @@ public final class ClusterClient implements AutoCloseable {
     throw unreachable(failures);
   }
 
-  private static Failure unreachable(List<AdminCallFailure> failures) {
+  private static CommandFailure unreachable(List<AdminCallFailure> failures) {
     if (failures.stream().allMatch(failure -> failure.kind() == AdminCallFailure.Kind.WRONG_NODE)) {
       return failures.getFirst().toFailure();
     }
     var lines = new ArrayList<String>();
     lines.add(failures.size() == 1 ? "cannot reach the swarm:" : "cannot reach any of the nodes:");
     failures.forEach(failure -> lines.add("  " + failure.message()));
-    return new Failure(ExitCode.UNREACHABLE, lines);
+    return new CommandFailure(ExitCode.UNREACHABLE, lines);
   }
 
   @Override

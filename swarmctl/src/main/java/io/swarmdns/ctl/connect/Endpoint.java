@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.connect;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.nio.file.Path;
 
 /// Where a node's admin service listens.
@@ -33,7 +33,7 @@ public sealed interface Endpoint {
     }
     int port = colon < 0 ? 0 : port(text.substring(colon + 1));
     if (host.isEmpty() || port == 0 || (!bracketed && host.indexOf(':') >= 0)) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "%s: '%s' is not HOST:PORT, such as 192.0.2.1:7530, ns1.example.org:7530 or [2001:db8::1]:7530"
               .formatted(origin, text));
     }

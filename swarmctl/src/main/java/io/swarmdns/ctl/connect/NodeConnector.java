@@ -2,7 +2,7 @@ package io.swarmdns.ctl.connect;
 
 import io.swarmdns.ctl.call.NodeChannel;
 import io.swarmdns.ctl.call.ConnectedSocket;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -102,7 +102,7 @@ final class NodeConnector {
     if (tls == null) {
       Path path =
           identityPath.orElseThrow(() ->
-              Failure.usage(
+              CommandFailure.usage(
                   "a server is asked with an identity file: name it with --identity,"
                       + " SWARMCTL_IDENTITY or identity = FILE in the configuration"));
       tls = tls(AdminIdentityFile.read(path, Instant.now()));
@@ -119,7 +119,7 @@ final class NodeConnector {
           null);
       return context.getSocketFactory();
     } catch (GeneralSecurityException e) {
-      throw Failure.failed(
+      throw CommandFailure.failed(
           "identity file " + identity.path() + " cannot be used for TLS: " + e.getMessage());
     }
   }

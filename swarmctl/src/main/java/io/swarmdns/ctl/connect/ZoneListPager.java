@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.connect;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ListZonesReply;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
@@ -27,11 +27,11 @@ public final class ZoneListPager {
 
   private static String next(ListZonesReply page, String after) {
     if (page.getZonesCount() == 0) {
-      throw Failure.failed("the node says that there are more zones, and sends none");
+      throw CommandFailure.failed("the node says that there are more zones, and sends none");
     }
     ZoneInfo last = page.getZones(page.getZonesCount() - 1);
     if (last.getOrigin().equals(after)) {
-      throw Failure.failed("the node sends the same zones again after " + after);
+      throw CommandFailure.failed("the node sends the same zones again after " + after);
     }
     return last.getOrigin();
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -44,7 +44,7 @@ final class DnskeyParser {
       }
     }
     if (found.isEmpty()) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "there is no DNSKEY record in it: take a K*.key file, or what dig "
               + origin
               + " DNSKEY prints");
@@ -56,7 +56,7 @@ final class DnskeyParser {
     if (owner != null
         && !owner.equals("@")
         && !ZoneNames.kept(owner).equals(ZoneNames.kept(origin))) {
-      throw Failure.refused("the key is of " + owner + ", and not of " + origin);
+      throw CommandFailure.refused("the key is of " + owner + ", and not of " + origin);
     }
   }
 
@@ -65,7 +65,7 @@ final class DnskeyParser {
       byte[] publicKey = Base64.getDecoder().decode(key.replaceAll("\\s+", ""));
       return ByteString.copyFrom(KeyData.of(Integer.parseInt(flags), number(algorithm), publicKey));
     } catch (IllegalArgumentException e) {
-      throw Failure.usage("a DNSKEY record is damaged, copy it again: " + e.getMessage());
+      throw CommandFailure.usage("a DNSKEY record is damaged, copy it again: " + e.getMessage());
     }
   }
 

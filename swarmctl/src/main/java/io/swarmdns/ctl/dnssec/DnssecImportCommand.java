@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneKeyPair;
@@ -79,7 +79,7 @@ final class DnssecImportCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (files.isEmpty() && deviceKeys.isEmpty()) {
-      throw Failure.usage("name the files of the private keys, or --device-key");
+      throw CommandFailure.usage("name the files of the private keys, or --device-key");
     }
     var request =
         SignZoneRequest.newBuilder()

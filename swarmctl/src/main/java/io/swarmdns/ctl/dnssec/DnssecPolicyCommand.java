@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.proto.ListSigningPoliciesRequest;
@@ -204,7 +204,7 @@ final class DnssecPolicyCommand extends SwarmCommand {
         .findFirst()
         .map(SigningAlgorithm::number)
         .orElseThrow(() ->
-            Failure.usage(
+            CommandFailure.usage(
                 "algorithm "
                     + algorithm
                     + " is none of ecdsap256sha256, ecdsap384sha384, ed25519,"
@@ -220,7 +220,7 @@ final class DnssecPolicyCommand extends SwarmCommand {
       case "nsec" -> Denial.NSEC;
       case "nsec3" -> Denial.NSEC3;
       case "nsec3-opt-out", "nsec3-optout", "opt-out", "optout" -> Denial.NSEC3_OPT_OUT;
-      default -> throw Failure.usage("--denial is nsec, nsec3 or nsec3-opt-out, not " + denial);
+      default -> throw CommandFailure.usage("--denial is nsec, nsec3 or nsec3-opt-out, not " + denial);
     };
   }
 }

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.dnssec;
 import io.swarmdns.ctl.command.RootCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyResponse;
 import io.swarmdns.zone.offline.RequestText;
@@ -62,7 +62,7 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (kskFiles.isEmpty() && directory == null) {
-      throw Failure.usage("say which KSK signs: --key FILE, or --new-key DIRECTORY to make one");
+      throw CommandFailure.usage("say which KSK signs: --key FILE, or --new-key DIRECTORY to make one");
     }
     var request = read();
     var out = RootCommand.of(spec).context().terminal().out();
@@ -90,7 +90,7 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
     try {
       return KeyResponse.sign(request, ksks);
     } catch (IllegalArgumentException e) {
-      throw Failure.refused(String.valueOf(e.getMessage()));
+      throw CommandFailure.refused(String.valueOf(e.getMessage()));
     }
   }
 
@@ -99,11 +99,11 @@ final class DnssecSignRequestCommand implements Callable<Integer> {
       var request = RequestText.read(Files.readString(requestFile));
       var end = Instant.ofEpochSecond(request.untilSeconds());
       if (end.isBefore(Instant.now())) {
-        throw Failure.refused(requestFile + " was for the time until " + end + ": write another request");
+        throw CommandFailure.refused(requestFile + " was for the time until " + end + ": write another request");
       }
       return request;
     } catch (IllegalArgumentException e) {
-      throw Failure.refused(requestFile + " " + e.getMessage());
+      throw CommandFailure.refused(requestFile + " " + e.getMessage());
     }
   }
 

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ final class ForeignKeyArguments {
       return key;
     }
     if (key.matches("\\S+")) {
-      throw Failure.usage(key + ": there is no such file, and a DNSKEY record goes into quotes");
+      throw CommandFailure.usage(key + ": there is no such file, and a DNSKEY record goes into quotes");
     }
     return key;
   }

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ForeignKeysChange;
 import io.swarmdns.proto.ZoneRequest;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class ForeignRemoveCommand extends SwarmCommand {
           shown.stream()
               .filter(each -> each.getTag() == Integer.parseInt(tag))
               .findFirst()
-              .orElseThrow(() -> Failure.refused("the zone shows no key " + tag + " of others"));
+              .orElseThrow(() -> CommandFailure.refused("the zone shows no key " + tag + " of others"));
       found.addAll(DnskeyParser.read(keys.origin(), key.getDnskey()));
     }
     return found;

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ZoneKeyPair;
 import io.swarmdns.zone.offline.KeyRequest;
 import io.swarmdns.zone.offline.KeyRequest.Role;
@@ -28,13 +28,13 @@ record KskFile(KeyRequest request) {
     return request.of(Role.SWARM).stream()
         .flatMap(data -> SigningAlgorithm.of(KeyData.algorithm(data)).stream())
         .findFirst()
-        .orElseThrow(() -> Failure.refused("the request names no key"));
+        .orElseThrow(() -> CommandFailure.refused("the request names no key"));
   }
 
   ZoneKey read(Path file) throws IOException {
     var name = NAME.matcher(String.valueOf(file.getFileName()));
     if (name.matches() && !name.group(1).equalsIgnoreCase(request.zone().toString())) {
-      throw Failure.refused(
+      throw CommandFailure.refused(
           file + " is a key of " + name.group(1) + "; the request is for " + request.zone());
     }
     return key(
@@ -50,7 +50,7 @@ record KskFile(KeyRequest request) {
       byte[] data = KeyData.of(FLAGS, algorithm().number(), DnskeyPublicKey.of(algorithm(), key));
       return new ZoneKey(data, new JavaSignatures(algorithm(), key));
     } catch (GeneralSecurityException e) {
-      throw Failure.refused(
+      throw CommandFailure.refused(
           name
               + " is no key of the zone's algorithm, which is "
               + algorithm()

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.dnssec;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -58,14 +58,14 @@ final class PrivateKeyParser {
     try {
       return Base64.getMimeDecoder().decode(text.strip());
     } catch (IllegalArgumentException e) {
-      throw Failure.usage(name + ": the key is damaged: " + e.getMessage());
+      throw CommandFailure.usage(name + ": the key is damaged: " + e.getMessage());
     }
   }
 
   private byte[] bytes(String field) {
     var text = fields.get(field);
     if (text == null) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           name
               + " has no private key that is understood: it takes K*.private files of BIND, what"
               + " pdnsutil export-zone-key prints, and PEM files of Knot");
@@ -86,16 +86,16 @@ final class PrivateKeyParser {
         case "14" -> key("EC", new ECPrivateKeySpec(number("privatekey"), curve("secp384r1")));
         case "15" -> key("Ed25519", edwards("Ed25519"));
         case "16" -> key("Ed448", edwards("Ed448"));
-        case "" -> throw Failure.usage(name + " is no private key");
+        case "" -> throw CommandFailure.usage(name + " is no private key");
         default ->
-            throw Failure.usage(
+            throw CommandFailure.usage(
                 name
                     + ": algorithm "
                     + algorithm
                     + " is not used here; replace the keys at the old server first, by algorithm 13");
       };
     } catch (GeneralSecurityException e) {
-      throw Failure.usage(name + ": the key is damaged: " + e.getMessage());
+      throw CommandFailure.usage(name + ": the key is damaged: " + e.getMessage());
     }
   }
 

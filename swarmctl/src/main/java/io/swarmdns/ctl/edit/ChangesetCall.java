@@ -4,7 +4,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditProgress;
@@ -41,13 +41,13 @@ public record ChangesetCall(Changeset changeset, Wait level, RequestId requestId
     try (var pieces = streamPlan(session)) {
       var first = pieces.next();
       refused = first == null ? refused : first.getRefused();
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {
         throw e;
       } // what is wrong with the zone, or with rights to it, is told when the edit is made
     }
     if (refused.getKind() == Refused.Kind.MALFORMED) {
-      throw new Failure(ExitCode.REFUSED, RefusalText.lines(refused, ""));
+      throw new CommandFailure(ExitCode.REFUSED, RefusalText.lines(refused, ""));
     }
   }
 

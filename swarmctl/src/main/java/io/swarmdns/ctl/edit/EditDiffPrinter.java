@@ -2,7 +2,7 @@ package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.Committed;
 import io.swarmdns.proto.DiffRequest;
@@ -45,7 +45,7 @@ record EditDiffPrinter(CommandSession session) {
         summary = piece.hasSummary() ? piece.getSummary() : summary;
         piece.getLines().lines().forEach(lines::add);
       }
-    } catch (Failure _) {
+    } catch (CommandFailure _) {
       return false;
     }
     show(Printable.of(zone.getOrigin()), summary, lines);

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Json;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.PlanPiece;
@@ -125,7 +125,7 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
   /// @throws Failure when what was asked for is refused
   public void throwIfRefused() {
     if (refused != null) {
-      throw new Failure(ExitCode.REFUSED, RefusalText.lines(refused, ""));
+      throw new CommandFailure(ExitCode.REFUSED, RefusalText.lines(refused, ""));
     }
   }
 

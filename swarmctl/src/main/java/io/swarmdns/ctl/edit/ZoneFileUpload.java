@@ -3,7 +3,7 @@ package io.swarmdns.ctl.edit;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.AdminGrpc.AdminBlockingV2Stub;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.ImportRequest;
@@ -62,7 +62,7 @@ public record ZoneFileUpload(Path file, String name, long bytes, FileTime change
       if (open) {
         call.halfClose();
       }
-    } catch (IOException | Failure e) {
+    } catch (IOException | CommandFailure e) {
       call.cancel(e.getMessage(), e);
     } catch (StatusException | IllegalStateException e) {
       // The call has ended, or its reader has given it up: who reads from it knows why.
@@ -82,7 +82,7 @@ public record ZoneFileUpload(Path file, String name, long bytes, FileTime change
       var text = ByteString.copyFrom(Files.readAllBytes(file));
       requireUnchanged();
       return Optional.of(text);
-    } catch (IOException | Failure e) {
+    } catch (IOException | CommandFailure e) {
       return Optional.empty();
     }
   }
@@ -96,7 +96,7 @@ public record ZoneFileUpload(Path file, String name, long bytes, FileTime change
   public void requireUnchanged() {
     try {
       if (Files.size(file) != bytes || !changed(file).equals(changed)) {
-        throw Failure.failed(name + ": was changed while it was being sent; start again");
+        throw CommandFailure.failed(name + ": was changed while it was being sent; start again");
       }
     } catch (IOException e) {
       throw unreadable(file, e);
@@ -109,8 +109,8 @@ public record ZoneFileUpload(Path file, String name, long bytes, FileTime change
     return (FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "lastModifiedTime");
   }
 
-  private static Failure unreadable(Path file, IOException e) {
-    return Failure.failed(
+  private static CommandFailure unreadable(Path file, IOException e) {
+    return CommandFailure.failed(
         e instanceof NoSuchFileException
             ? file + ": no such file"
             : file + ": cannot be read: " + e.getMessage());

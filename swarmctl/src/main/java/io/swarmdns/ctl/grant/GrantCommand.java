@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
@@ -76,14 +76,14 @@ public final class GrantCommand extends SwarmCommand {
   protected void checkArguments() {
     records.check(verb);
     if (zones.isEmpty() != allZones) {
-      throw Failure.usage("which zones? name some, or say --all-zones");
+      throw CommandFailure.usage("which zones? name some, or say --all-zones");
     }
     boolean isForAll = keys.isEmpty() && networks.isEmpty();
     if (isForAll && !anybody && !except && !records.usesKeyName()) {
-      throw Failure.usage("who may? name a --key, a network with --from, or say --anybody");
+      throw CommandFailure.usage("who may? name a --key, a network with --from, or say --anybody");
     }
     if (anybody && !isForAll) {
-      throw Failure.usage("--anybody goes without --key and --from");
+      throw CommandFailure.usage("--anybody goes without --key and --from");
     }
   }
 

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.RightRequest;
@@ -54,7 +54,7 @@ public final class MayCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (!type.isEmpty() && verb != GrantVerb.update) {
-      throw Failure.usage("a type is for update: the others are about whole zones");
+      throw CommandFailure.usage("a type is for update: the others are about whole zones");
     }
   }
 

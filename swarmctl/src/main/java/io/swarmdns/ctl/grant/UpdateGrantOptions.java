@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.grant;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
@@ -48,10 +48,10 @@ final class UpdateGrantOptions {
     boolean areThere =
         usesKeyName() || Stream.of(names, trees, types).anyMatch(each -> !each.isEmpty());
     if (areThere && verb != GrantVerb.update) {
-      throw Failure.usage("--name, --below, --self, --self-below and --type are for updates");
+      throw CommandFailure.usage("--name, --below, --self, --self-below and --type are for updates");
     }
     if (usesKeyName() && !(names.isEmpty() && trees.isEmpty())) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "--self is for no other names than the key's: make two grants, or name the --key");
     }
   }

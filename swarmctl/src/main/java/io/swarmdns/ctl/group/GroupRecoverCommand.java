@@ -12,7 +12,7 @@ import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.GroupNode;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.RecoverGroupRequest;
@@ -79,10 +79,10 @@ final class GroupRecoverCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (fromBackup != node.isEmpty() || (!fromBackup && (key != null || withoutMissing))) {
-      throw Failure.usage("give either --from NODE, or --from-backup --key FILE");
+      throw CommandFailure.usage("give either --from NODE, or --from-backup --key FILE");
     }
     if (fromBackup && key == null && !withoutMissing) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "--from-backup needs --key FILE. If there is no backup, --without-missing gives up the group's zones");
     }
     var request = RecoverGroupRequest.newBuilder().setGroup(group).setNode(node).build();
@@ -119,12 +119,12 @@ final class GroupRecoverCommand extends SwarmCommand {
       try {
         backups.download(zone, zone, file);
         files.put(zone, file);
-      } catch (Failure e) {
+      } catch (CommandFailure e) {
         Files.delete(file);
         var problem = "zone " + zone + " cannot be restored: " + e.getMessage();
         if (!withoutMissing) {
           delete(files.values());
-          throw Failure.failed(
+          throw CommandFailure.failed(
               problem
                   + ". Nothing was changed. To continue without such zones, add --without-missing");
         }
@@ -152,7 +152,7 @@ final class GroupRecoverCommand extends SwarmCommand {
                 && info.getFounded()
                 && info.getNodesList().stream().anyMatch(GroupNode::getReady))) {
       if (System.nanoTime() - deadline > 0) {
-        throw Failure.failed(
+        throw CommandFailure.failed(
             "the new log of placement group " + group + " has not started; see swarmctl status");
       }
       Thread.sleep(POLL_INTERVAL);
@@ -176,7 +176,7 @@ final class GroupRecoverCommand extends SwarmCommand {
             var call = new ZoneImportCall(header.build(), ZoneFileUpload.of(file, "the backup"));
             if (!(new EditRunner(session, options, "the backup").submit(call)
                 instanceof SubmissionResult.Done)) {
-              throw Failure.failed(
+              throw CommandFailure.failed(
                   "was not imported; retry with: swarmctl zone import "
                       + zone
                       + " "

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.GroupInfo;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.SpreadZonesRequest;
@@ -68,7 +68,7 @@ final class GroupSpreadCommand extends SwarmCommand {
     long end = System.nanoTime() + WAIT_MAX.toNanos();
     while (reported.size() < groups) {
       if (System.nanoTime() - end > 0) {
-        throw Failure.failed(
+        throw CommandFailure.failed(
             (groups - reported.size())
                 + " groups are not there after "
                 + WAIT_MAX.toMinutes()

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.connect.AdminIdentityFile;
 import io.swarmdns.ctl.connect.Pkcs10Request;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.IssuerStatus;
 import io.swarmdns.proto.ReplaceIssuerRequest;
 import io.swarmdns.proto.ShowIssuerRequest;
@@ -64,7 +64,7 @@ final class IssuerReplaceCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (days < 1 || days > DAYS_MAX) {
-      throw Failure.usage("--days takes a number from 1 to " + DAYS_MAX);
+      throw CommandFailure.usage("--days takes a number from 1 to " + DAYS_MAX);
     }
   }
 
@@ -92,7 +92,7 @@ final class IssuerReplaceCommand extends SwarmCommand {
       now = cluster.call(admin -> admin.showIssuer(ShowIssuerRequest.getDefaultInstance()));
     }
     if (!now.getName().equals(issuer.getSubjectX500Principal().getName())) {
-      throw Failure.failed("another issuer has replaced this one meanwhile");
+      throw CommandFailure.failed("another issuer has replaced this one meanwhile");
     }
     session.show(IssuerShowCommand.COLUMNS, now);
     if (now.getFormerAtCount() > 0) {

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.PutKeysRequest;
 import picocli.CommandLine.Command;
@@ -46,7 +46,7 @@ final class TsigKeyCreateCommand extends SwarmCommand {
     var request = PutKeysRequest.newBuilder().addKeys(key).build();
     var made = session.cluster().callOnce(admin -> admin.putKeys(request)).getOutcomes(0);
     if (!made.getRefused().isEmpty()) {
-      throw Failure.refused(made.getKey().getName() + ": " + made.getRefused());
+      throw CommandFailure.refused(made.getKey().getName() + ": " + made.getRefused());
     }
     format.show(session, made.getKey());
     return ExitCode.DONE;

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PutKeysReply.Outcome;
@@ -60,7 +60,7 @@ final class TsigKeyImportCommand extends SwarmCommand {
         isStandardInput ? new FileInputStream(FileDescriptor.in) : new FileInputStream(file)) {
       byte[] bytes = in.readNBytes(BYTES_MAX + 1);
       if (bytes.length > BYTES_MAX) {
-        throw Failure.usage(name() + ": more than " + (BYTES_MAX >> 20) + " MiB");
+        throw CommandFailure.usage(name() + ": more than " + (BYTES_MAX >> 20) + " MiB");
       }
       return TsigKeyFile.read(bytes);
     }
@@ -78,7 +78,7 @@ final class TsigKeyImportCommand extends SwarmCommand {
         .forEach(other ->
             session.warn(name() + " includes " + other + ", which is not read: import it as well"));
     if (found.keys().isEmpty() && found.errors().isEmpty()) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           name() + " has no keys: see swarmctl key import --help for what is understood");
     }
     var faults = new ArrayList<>(found.errors());

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.StatusRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,7 +27,7 @@ final class NodeShowCommand extends SwarmCommand {
     session.show(
         NodeColumns.COLUMNS,
         NodeColumns.row(status, node)
-            .orElseThrow(() -> Failure.refused(node + ": no such node; see swarmctl node list")));
+            .orElseThrow(() -> CommandFailure.refused(node + ": no such node; see swarmctl node list")));
     return ExitCode.DONE;
   }
 }

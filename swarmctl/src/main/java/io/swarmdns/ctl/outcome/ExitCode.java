@@ -27,12 +27,12 @@ public enum ExitCode {
   }
 
   /// Whether what was asked for is durable.
-  public boolean isMade() {
+  public boolean isCommitted() {
     return this == DONE || this == NOT_LIVE;
   }
 
   /// An outcome that is not known is worse than a refusal, which is worse than a delay.
-  public ExitCode orWorse(ExitCode other) {
+  public ExitCode worst(ExitCode other) {
     var order = List.of(DONE, NOT_LIVE, REFUSED, FAILED, USAGE, UNREACHABLE);
     return order.indexOf(this) >= order.indexOf(other) ? this : other;
   }

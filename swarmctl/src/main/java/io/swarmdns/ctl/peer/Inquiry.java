@@ -2,7 +2,7 @@ package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.peer.Terms.Task;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.ListCatalogsRequest;
@@ -34,7 +34,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
   private Optional<PrimarySource> source() throws InterruptedException {
     try {
       return Optional.of(session.cluster().call(admin -> admin.getPrimaries(zone())).getSource());
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;
       }
@@ -107,7 +107,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
   /// Without the dot at the end.
   private static String plain(String name) {
     if (!PLAIN.matcher(name).matches()) {
-      throw Failure.failed(
+      throw CommandFailure.failed(
           name + " has characters that mean something else in configurations: write it yourself");
     }
     return name.replaceFirst("(?<=.)\\.$", "");

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.KeyRequest;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,7 +47,7 @@ public record PeerConfiguration(
     var request = KeyRequest.newBuilder().setName(name + ".").build();
     try {
       return program.keys().of(session.cluster().call(admin -> admin.showKey(request)));
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;
       }

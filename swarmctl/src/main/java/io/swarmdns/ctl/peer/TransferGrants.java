@@ -2,7 +2,7 @@ package io.swarmdns.ctl.peer;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.peer.Terms.Task;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
@@ -81,10 +81,10 @@ record TransferGrants(CommandSession session, String origin, Task task, Optional
     return session.cluster().call(admin -> admin.decideRight(request)).getAllowed();
   }
 
-  private Failure nobody() {
+  private CommandFailure nobody() {
     var zone = origin.replaceFirst("(?<=.)\\.$", "");
     var zones = task == Task.CONSUMER ? "--all-zones" : zone; // also those that it lists
-    return new Failure(
+    return new CommandFailure(
         ExitCode.FAILED,
         List.of(
             "nobody may transfer " + origin + " yet (swarmctl grants). First:",

@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.CommandSession;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import java.util.HashSet;
 import java.util.Set;
@@ -20,7 +20,7 @@ final class DoubtsOfMany implements TypedNames.Doubts {
 
   @Override
   public boolean isAbsolute(String name, String inZone) {
-    throw Failure.usage(
+    throw CommandFailure.usage(
         "this would be "
             + inZone
             + " in its zone; if "

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.record;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.Ttl;
 import io.swarmdns.ctl.typed.TypedRecords;
 import io.swarmdns.proto.RRsetText;
@@ -20,10 +20,10 @@ abstract class RRsetEdit extends RecordEdit {
   @Override
   protected final void checkArguments() {
     if (type().isEmpty() && (ttlSeconds == null || !keepsData())) {
-      throw Failure.usage("say of which type the records are, and what they are to hold");
+      throw CommandFailure.usage("say of which type the records are, and what they are to hold");
     }
     if (!hasData() && (ttlSeconds == null || !keepsData())) {
-      throw Failure.usage("say what the records are to hold: DATA is missing");
+      throw CommandFailure.usage("say what the records are to hold: DATA is missing");
     }
   }
 

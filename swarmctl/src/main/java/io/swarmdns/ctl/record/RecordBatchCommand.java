@@ -10,7 +10,7 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.SubmissionResult;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ShellWords;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
@@ -93,7 +93,7 @@ final class RecordBatchCommand extends SwarmCommand {
       }
     }
     if (operations.isEmpty()) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           file.equals(StandardInput.ARGUMENT)
               ? "standard input has no change"
               : file + " has no change");
@@ -127,7 +127,7 @@ final class RecordBatchCommand extends SwarmCommand {
           case "set" -> new RecordSetCommand();
           case "add" -> new RecordAddCommand();
           case "delete", "rm" -> new RecordDeleteCommand();
-          default -> throw Failure.usage("'" + verb + "' is not set, add or delete");
+          default -> throw CommandFailure.usage("'" + verb + "' is not set, add or delete");
         };
     return new CommandLine(command).setExpandAtFiles(false);
   }
@@ -143,11 +143,11 @@ final class RecordBatchCommand extends SwarmCommand {
       RecordEdit command = parser.getCommand();
       command.checkArguments();
       if (command.isForMany()) {
-        throw Failure.usage("a batch is of one zone: --zones is not possible");
+        throw CommandFailure.usage("a batch is of one zone: --zones is not possible");
       }
       return command.operation(command.there(session, changeset));
-    } catch (ParameterException | Failure e) {
-      throw Failure.usage("line " + line + ": " + e.getMessage());
+    } catch (ParameterException | CommandFailure e) {
+      throw CommandFailure.usage("line " + line + ": " + e.getMessage());
     }
   }
 }

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.record;
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.ctl.typed.TypedRecords;
@@ -37,7 +37,7 @@ final class RecordDeleteCommand extends RecordEdit {
   @Override
   protected void checkArguments() {
     if (mustExist && isForMany()) {
-      throw Failure.usage("--must-exist is for one zone");
+      throw CommandFailure.usage("--must-exist is for one zone");
     }
   }
 
@@ -65,7 +65,7 @@ final class RecordDeleteCommand extends RecordEdit {
       if (!terminal.confirms(
           "Delete what %s itself has, but SOA and NS: %s?"
               .formatted(there.origin(), String.join(", ", types)))) {
-        throw Failure.failed("nothing was changed");
+        throw CommandFailure.failed("nothing was changed");
       }
     }
   }

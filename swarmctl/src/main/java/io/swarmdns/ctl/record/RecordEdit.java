@@ -11,7 +11,7 @@ import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.ctl.typed.TypedRecords;
 import io.swarmdns.proto.Changeset;

@@ -9,7 +9,7 @@ import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -49,11 +49,11 @@ final class RecordRenameCommand extends SwarmCommand {
     String from = names.owner(owner);
     String to = names.owner(wanted);
     if (TypedNames.absolute(from, zone.origin()).equalsIgnoreCase(zone.origin())) {
-      throw Failure.usage("the zone's own name has its SOA, and stays");
+      throw CommandFailure.usage("the zone's own name has its SOA, and stays");
     }
     var rrsets = RRsetsThere.at(session, zone.origin(), from, "");
     if (rrsets.isEmpty() && edit.requestId().isEmpty()) { // else it may have been done
-      throw Failure.refused(from + " has no records in " + zone.origin());
+      throw CommandFailure.refused(from + " has no records in " + zone.origin());
     }
     var operations = Operations.newBuilder();
     operations.addOperations(Operation.newBuilder().setRemoveName(from));

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedRecords;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.RRsetText;
@@ -44,12 +44,12 @@ final class RecordSetCommand extends RRsetEdit {
   /// The record set whose TTL is meant.
   private RRsetText only(List<RRsetText> rrsets, String owner) {
     if (rrsets.isEmpty()) {
-      throw Failure.refused(
+      throw CommandFailure.refused(
           owner + " has no records " + (type().isEmpty() ? "" : "of type " + type() + " ") + "yet");
     }
     if (rrsets.size() > 1) {
       var types = rrsets.stream().map(RRsetText::getType).toList();
-      throw Failure.usage(owner + " has " + String.join(", ", types) + ": say of which type");
+      throw CommandFailure.usage(owner + " has " + String.join(", ", types) + ": say of which type");
     }
     return rrsets.getFirst();
   }

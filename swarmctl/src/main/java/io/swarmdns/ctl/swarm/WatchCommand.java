@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Terminal;
 import io.swarmdns.ctl.trail.TrailTexts;
@@ -54,7 +54,7 @@ public final class WatchCommand extends SwarmCommand {
         if (follow(session)) {
           return ExitCode.DONE;
         }
-      } catch (Failure e) {
+      } catch (CommandFailure e) {
         // Who was never reached will not be by waiting, mostly; who was, may come back.
         if (shown == 0 || e.exitCode() != ExitCode.UNREACHABLE) {
           throw e;

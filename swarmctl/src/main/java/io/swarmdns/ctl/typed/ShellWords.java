@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.typed;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,7 +44,7 @@ public final class ShellWords {
       }
     }
     if (quote != 0) {
-      throw Failure.usage("a quote is missing: " + line);
+      throw CommandFailure.usage("a quote is missing: " + line);
     }
     if (isOpen) {
       words.add(word.toString());

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.typed;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.zone.name.AsciiNames;
 import java.util.List;
 import java.util.Locale;
@@ -26,12 +26,12 @@ public record TypedNames(String zone, Doubts doubts) {
   /// @throws Failure when it cannot be one, or might be two
   public static String ascii(String typed) {
     if (typed.chars().anyMatch(c -> c <= ' ')) {
-      throw Failure.usage("'" + typed + "' is no name: it has a space, or what looks like one");
+      throw CommandFailure.usage("'" + typed + "' is no name: it has a space, or what looks like one");
     }
     try {
       return AsciiNames.of(typed);
     } catch (IllegalArgumentException e) {
-      throw Failure.usage(String.valueOf(e.getMessage()));
+      throw CommandFailure.usage(String.valueOf(e.getMessage()));
     }
   }
 
@@ -53,7 +53,7 @@ public record TypedNames(String zone, Doubts doubts) {
     int scheme = typed.indexOf("://");
     if (scheme >= 0) {
       String host = typed.substring(scheme + 3).replaceFirst("[/:?#].*", "");
-      throw Failure.usage("'%s' is a URL; the name in it is %s.".formatted(typed, host));
+      throw CommandFailure.usage("'%s' is a URL; the name in it is %s.".formatted(typed, host));
     }
     String name = owner(typed);
     if (name.endsWith(".") || name.indexOf('.') < 0) {

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.typed;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.zone.name.AsciiNames;
 import io.swarmdns.zone.text.CharacterStrings;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ public record TypedRecords(TypedNames names, String owner, String type) {
 
   private String text(String data) {
     if (data.indexOf('\n') >= 0) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "the text has more than one line; write it in one, without what was put in to break it");
     }
     data.codePoints()
@@ -184,7 +184,7 @@ public record TypedRecords(TypedNames names, String owner, String type) {
   private void checkOwner(String pasted) {
     String pastedName = TypedNames.absolute(names.owner(pasted), names.zone());
     if (!pastedName.equalsIgnoreCase(TypedNames.absolute(owner, names.zone()))) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "the record that was pasted is of %s, not of %s".formatted(pasted, owner));
     }
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.typed;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +28,7 @@ final class Words {
         hasEnded |= depth == 0 && !words.isEmpty();
       } else if (c != ' ' && c != '\t') {
         if (hasEnded) {
-          throw Failure.usage(
+          throw CommandFailure.usage(
               "an argument is one record, and this is more: " + text.substring(at).strip());
         }
         end = c == '"' ? endOfString(text, at) : endOfWord(text, at);
@@ -59,7 +59,7 @@ final class Words {
       }
       at += text.charAt(at) == '\\' ? 1 : 0;
     }
-    throw Failure.usage("a quote is missing at the end of " + text.substring(from));
+    throw CommandFailure.usage("a quote is missing at the end of " + text.substring(from));
   }
 
   static boolean isQuoted(String word) {

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Values;
 import io.swarmdns.ctl.typed.TypedNames;
@@ -117,7 +117,7 @@ final class ApiKeyCreateCommand extends SwarmCommand {
   protected void checkArguments() {
     int limits = names.size() + trees.size() + types.size() + certified.size() + hosts.size();
     if (Stream.of(certified, hosts).anyMatch(some -> !some.isEmpty() && some.size() < limits)) {
-      throw Failure.usage("--acme and --dyndns each say both names and types: make a key for each");
+      throw CommandFailure.usage("--acme and --dyndns each say both names and types: make a key for each");
     }
   }
 

@@ -17,7 +17,7 @@ import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Json;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneNames;
@@ -74,7 +74,7 @@ public final class ApplyCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (paths.size() > 1 && (origin != null || edit.ifSerial() != null)) {
-      throw Failure.usage("--origin and --if-serial are for one file");
+      throw CommandFailure.usage("--origin and --if-serial are for one file");
     }
   }
 
@@ -93,7 +93,7 @@ public final class ApplyCommand extends SwarmCommand {
 
   private ExitCode apply(CommandSession session, List<ZoneFile> files) throws InterruptedException {
     if (files.size() > 1 && !edit.requestId().isEmpty()) {
-      throw Failure.usage("--request-id is of one zone's edit: name the file of that zone alone");
+      throw CommandFailure.usage("--request-id is of one zone's edit: name the file of that zone alone");
     }
     List<ZoneFilePlan> plans = plans(session, files);
     List<ZoneFilePlan> broken =
@@ -158,7 +158,7 @@ public final class ApplyCommand extends SwarmCommand {
   private static ExitCode stopped(CommandSession session, List<ZoneFilePlan> plans, int broken) {
     write(session, plans, List.of());
     String of = plans.size() == 1 ? "" : " (%d of %d files)".formatted(broken, plans.size());
-    throw new Failure(ExitCode.REFUSED, "nothing was changed" + of);
+    throw new CommandFailure(ExitCode.REFUSED, "nothing was changed" + of);
   }
 
   /// The worst outcome is the command's. Where the swarm cannot be reached, or is full, the rest is
@@ -193,9 +193,9 @@ public final class ApplyCommand extends SwarmCommand {
           return code != ExitCode.UNREACHABLE && !outcome.isOutOfCapacity();
         });
     write(session, plans, results);
-    long made = results.stream().filter(result -> result.code().isMade()).count();
+    long made = results.stream().filter(result -> result.code().isCommitted()).count();
     sumUp(session, plans, BulkReport.summary("committed", made, wanted.size() - made));
-    return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::orWorse);
+    return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::worst);
   }
 
   private record Result(RequestId request, SubmissionResult outcome, ExitCode code) {}

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import java.util.List;
 
@@ -36,7 +36,7 @@ record NewZone(TypedNames names) {
     int equals = typed.indexOf('=');
     String name = equals < 0 ? typed : typed.substring(0, equals);
     if (name.isEmpty() || typed.chars().anyMatch(c -> c <= ' ' || c == ';' || c == '(')) {
-      throw Failure.usage("--ns: '" + typed + "' is not NAME or NAME=ADDRESS,...");
+      throw CommandFailure.usage("--ns: '" + typed + "' is not NAME or NAME=ADDRESS,...");
     }
     var addresses =
         equals < 0 ? List.<String>of() : List.of(typed.substring(equals + 1).split(",", -1));

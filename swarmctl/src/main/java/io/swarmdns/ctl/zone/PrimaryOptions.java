@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.zone;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.PrimarySource;
 import java.util.ArrayList;
@@ -60,16 +60,16 @@ public final class PrimaryOptions {
   /// @throws Failure for a key without primaries
   public void check() {
     if (addresses.isEmpty() && !key.isEmpty()) {
-      throw Failure.usage("--key is for the primaries that --from names");
+      throw CommandFailure.usage("--key is for the primaries that --from names");
     }
     if (addresses.isEmpty() && !(name + pin).isEmpty()) {
-      throw Failure.usage("--tls and --tls-pin are for the primaries that --from names");
+      throw CommandFailure.usage("--tls and --tls-pin are for the primaries that --from names");
     }
     if (addresses.isEmpty() && zonemd) {
-      throw Failure.usage("--zonemd is for zones that come from the primaries of --from");
+      throw CommandFailure.usage("--zonemd is for zones that come from the primaries of --from");
     }
     if (!name.isEmpty() && !pin.isEmpty()) {
-      throw Failure.usage("either --tls or --tls-pin");
+      throw CommandFailure.usage("either --tls or --tls-pin");
     }
     if (!pin.isEmpty()) {
       trust(); // so that a mistake is told before anything is asked
@@ -94,7 +94,7 @@ public final class PrimaryOptions {
           .setPin(ByteString.copyFrom(Base64.getDecoder().decode(pin)))
           .build();
     } catch (IllegalArgumentException e) {
-      throw Failure.usage("--tls-pin: '" + pin + "' is not base64");
+      throw CommandFailure.usage("--tls-pin: '" + pin + "' is not base64");
     }
   }
 }

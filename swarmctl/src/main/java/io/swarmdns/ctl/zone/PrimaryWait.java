@@ -3,7 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;
@@ -24,7 +24,7 @@ public record PrimaryWait(CommandSession session) {
     var now = session.cluster().call(admin -> admin.getPrimaries(request));
     while (now.getContact().getAnswered() < asked.getSource().getAsked()) {
       if (System.nanoTime() > deadline) {
-        throw new Failure(
+        throw new CommandFailure(
             ExitCode.NOT_LIVE,
             List.of(
                 origin + " is not here yet after " + patience.toSeconds() + " s: the swarm goes on",
@@ -57,7 +57,7 @@ public record PrimaryWait(CommandSession session) {
   private ExitCode tell(PrimaryStatus now) {
     var contact = now.getContact();
     if (!contact.getFailure().isEmpty()) {
-      throw new Failure(
+      throw new CommandFailure(
           ExitCode.FAILED,
           List.of(
               Printable.of(contact.getFailure()),

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class TextEditor {
             .start();
     int code = process.waitFor();
     if (code != 0) {
-      throw Failure.failed(
+      throw CommandFailure.failed(
           "the editor '%s' ended with code %d; nothing was changed. Your text is in %s"
               .formatted(command, code, file));
     }

@@ -12,7 +12,7 @@ import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ZoneDefaults;
@@ -71,14 +71,14 @@ final class ZoneCreateCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (file != null && !nameServers.isEmpty()) {
-      throw Failure.usage("--ns and --file exclude each other: the file has its name servers");
+      throw CommandFailure.usage("--ns and --file exclude each other: the file has its name servers");
     }
     primaries.check();
     if (primaries.areGiven() && (file != null || !nameServers.isEmpty() || contact != null)) {
-      throw Failure.usage("--from has all of the zone come from there: say nothing else of it");
+      throw CommandFailure.usage("--from has all of the zone come from there: say nothing else of it");
     }
     if (edit.ifSerial() != null) {
-      throw Failure.usage("--if-serial makes no sense for a zone that is new");
+      throw CommandFailure.usage("--if-serial makes no sense for a zone that is new");
     }
   }
 
@@ -102,7 +102,7 @@ final class ZoneCreateCommand extends SwarmCommand {
             : ZoneDefaults.getDefaultInstance();
     var servers = nameServers.isEmpty() ? defaults.getNameServersList() : nameServers;
     if (servers.isEmpty()) {
-      throw Failure.usage(
+      throw CommandFailure.usage(
           "say which name servers it has: --ns ns1.example.net; or once for all new zones:"
               + " swarmctl zone defaults --ns ns1.example.net --ns ns2.example.net");
     }
@@ -122,7 +122,7 @@ final class ZoneCreateCommand extends SwarmCommand {
     var request = GetZoneDefaultsRequest.getDefaultInstance();
     try {
       return session.cluster().call(admin -> admin.getZoneDefaults(request));
-    } catch (Failure _) {
+    } catch (CommandFailure _) {
       return ZoneDefaults.getDefaultInstance(); // an older node, which knows none
     }
   }

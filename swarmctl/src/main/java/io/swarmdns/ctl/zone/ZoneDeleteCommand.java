@@ -12,7 +12,7 @@ import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneInfo;
@@ -80,7 +80,7 @@ final class ZoneDeleteCommand extends SwarmCommand {
     try {
       session.cluster().call(admin -> admin.getZone(request));
       return ""; // somebody has made it meanwhile
-    } catch (Failure missing) {
+    } catch (CommandFailure missing) {
       return String.join("; ", missing.lines());
     }
   }

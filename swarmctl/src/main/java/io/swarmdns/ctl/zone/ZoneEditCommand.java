@@ -15,7 +15,7 @@ import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.Operation;
@@ -100,7 +100,7 @@ final class ZoneEditCommand extends SwarmCommand {
     var soa =
         ExportedRecord.fetch(session, zone.origin(), "@", "SOA").stream()
             .findFirst()
-            .orElseThrow(() -> Failure.refused(zone.origin() + " has no SOA here"));
+            .orElseThrow(() -> CommandFailure.refused(zone.origin() + " has no SOA here"));
     String[] fields = soa.data().split(" ");
     int serial = Integer.parseUnsignedInt(fields[2]);
     fields[1] = new TypedNames(zone.origin(), new NamePrompt(session)).mailbox(typed);

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.bulk.BulkReport;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
@@ -35,7 +35,7 @@ final class ZoneExport {
       throws InterruptedException, IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
-      throw Failure.failed(file + ": there is no such directory");
+      throw CommandFailure.failed(file + ": there is no such directory");
     }
     Path partial = Files.createTempFile(directory, ".swarmctl", ".part");
     try {
@@ -52,7 +52,7 @@ final class ZoneExport {
   static ExitCode toDirectory(CommandSession session, List<String> zones, Path directory)
       throws InterruptedException, IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
-      throw Failure.failed(directory + ": is no directory");
+      throw CommandFailure.failed(directory + ": is no directory");
     }
     Path partial = Files.createTempFile(Files.createDirectories(directory), ".swarmctl", ".part");
     Files.delete(partial); // the name alone is wanted, without the narrow permissions
@@ -91,7 +91,7 @@ final class ZoneExport {
     try {
       Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      throw Failure.failed(String.valueOf(e.getMessage()));
+      throw CommandFailure.failed(String.valueOf(e.getMessage()));
     }
   }
 }

@@ -8,7 +8,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import java.io.IOException;
@@ -62,10 +62,10 @@ final class ZoneExportCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (directory == null && many.isGiven()) {
-      throw Failure.usage("say where the zones are to go: --all DIR");
+      throw CommandFailure.usage("say where the zones are to go: --all DIR");
     }
     if (directory != null && (file != null || serial != null)) {
-      throw Failure.usage("--file and --serial are for one zone");
+      throw CommandFailure.usage("--file and --serial are for one zone");
     }
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
 import java.io.IOException;
@@ -63,7 +63,7 @@ final class ZoneFiles {
               .map(ZoneFiles::named)
               .toList();
       if (found.isEmpty()) {
-        throw Failure.failed(directory + ": holds no file NAME.zone");
+        throw CommandFailure.failed(directory + ": holds no file NAME.zone");
       }
       return found;
     }
@@ -83,7 +83,7 @@ final class ZoneFiles {
   /// @throws Failure when neither name nor text says which
   static ZoneFile of(Path path) throws IOException {
     if (!Files.exists(path)) {
-      throw Failure.failed(path + ": no such file or directory");
+      throw CommandFailure.failed(path + ": no such file or directory");
     }
     if (!isNamed(path) || !Files.isRegularFile(path)) {
       return ZoneFile.of(path, originOf(path, path.toString()));
@@ -106,7 +106,7 @@ final class ZoneFiles {
   private static String originOf(Path text, String name) throws IOException {
     return TextOrigin.of(text)
         .orElseThrow(() ->
-            Failure.usage(
+            CommandFailure.usage(
                 name
                     + ": neither is it called NAME.zone after its zone, nor does the text name it:"
                     + " say which zone it is"));
@@ -135,7 +135,7 @@ final class ZoneFiles {
     for (ZoneFile file : files) {
       Path before = seen.put(file.origin(), file.path());
       if (before != null) {
-        throw Failure.failed(
+        throw CommandFailure.failed(
             "%s and %s are of the same zone %s".formatted(before, file.path(), file.origin()));
       }
     }

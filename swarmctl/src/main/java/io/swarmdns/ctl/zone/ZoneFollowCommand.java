@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.FollowRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +43,7 @@ final class ZoneFollowCommand extends SwarmCommand {
   protected void checkArguments() {
     primaries.check();
     if (primaries.areGiven() && !node.isEmpty()) {
-      throw Failure.usage("a zone comes from primaries (--from) or follows a file (--node)");
+      throw CommandFailure.usage("a zone comes from primaries (--from) or follows a file (--node)");
     }
   }
 

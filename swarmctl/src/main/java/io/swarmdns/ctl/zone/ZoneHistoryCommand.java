@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.NamePrompt;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.HistoryEntry;
@@ -59,7 +59,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
       request.setBeforeSerial(before).setPageSize(Math.min(left, PAGE_MAX));
       HistoryReply page = page(session, request);
       if (!request.getOwner().isEmpty() && !page.getSelected()) {
-        throw Failure.failed("the node is of an older version, and knows no history of a name");
+        throw CommandFailure.failed("the node is of an older version, and knows no history of a name");
       }
       for (HistoryEntry entry : page.getEntriesList()) {
         if (left-- > 0) {
@@ -79,7 +79,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
       throws InterruptedException {
     try {
       return session.cluster().call(admin -> admin.getHistory(request.build()));
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() != ExitCode.REFUSED || request.hasGroup()) {
         throw e;
       }
@@ -93,7 +93,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
   private Optional<Integer> groupOfDeleted(CommandSession session) throws InterruptedException {
     try {
       return DeletedZones.find(session, filter.origin()).map(DeletedZone::getGroup);
-    } catch (Failure _) {
+    } catch (CommandFailure _) {
       return Optional.empty(); // an older node, which keeps none
     }
   }

@@ -9,7 +9,7 @@ import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
 import java.io.IOException;
@@ -55,10 +55,10 @@ final class ZoneImportCommand extends SwarmCommand {
   @Override
   protected void checkArguments() {
     if (arguments.size() > 2) {
-      throw Failure.usage("one file at a time; several: swarmctl apply");
+      throw CommandFailure.usage("one file at a time; several: swarmctl apply");
     }
     if (mustBeNew && edit.ifSerial() != null) {
-      throw Failure.usage("--new and --if-serial exclude each other");
+      throw CommandFailure.usage("--new and --if-serial exclude each other");
     }
   }
 

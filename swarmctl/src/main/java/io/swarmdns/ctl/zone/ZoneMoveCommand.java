@@ -8,7 +8,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.ListGroupsRequest;
 import io.swarmdns.proto.MoveZoneRequest;
@@ -84,7 +84,7 @@ final class ZoneMoveCommand extends SwarmCommand {
     var all =
         session.cluster().call(admin -> admin.listGroups(ListGroupsRequest.getDefaultInstance()));
     if (all.getGroupsList().stream().noneMatch(each -> each.getGroup() == group)) {
-      throw Failure.refused(
+      throw CommandFailure.refused(
           "no placement group " + Integer.toUnsignedString(group) + "; see swarmctl group list");
     }
   }

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.ArrayList;
@@ -27,18 +27,18 @@ final class ZoneReleaseCommand extends SwarmCommand {
   /// What cannot be released holds up no other.
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var failures = new ArrayList<Failure>();
+    var failures = new ArrayList<CommandFailure>();
     for (var origin : zones.stream().map(ZoneNames::absolute).toList()) {
       var request = ZoneRequest.newBuilder().setOrigin(origin).build();
       try {
         session.cluster().call(admin -> admin.releaseZone(request));
         session.print(origin + " is the swarm's own");
-      } catch (Failure e) {
+      } catch (CommandFailure e) {
         failures.add(e);
       }
     }
     if (!failures.isEmpty()) {
-      throw new Failure(
+      throw new CommandFailure(
           failures.getFirst().exitCode(),
           failures.stream().flatMap(failure -> failure.lines().stream()).toList());
     }

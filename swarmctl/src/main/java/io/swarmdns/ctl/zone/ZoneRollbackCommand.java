@@ -11,7 +11,7 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.edit.ZoneChangePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.DiffRequest;
 import io.swarmdns.proto.HistoryRequest;
@@ -73,7 +73,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
   private ZoneChangePlan plan(CommandSession session, Changeset changeset, int to) throws InterruptedException {
     try {
       return new ChangesetCall(changeset, edit.level()).plan(session);
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() != ExitCode.FAILED) {
         throw e;
       }
@@ -98,7 +98,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
     var request = HistoryRequest.newBuilder().setOrigin(zone.origin()).setPageSize(1).build();
     var last = session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
     if (last.isEmpty() || last.getFirst().getSerialBefore() == 0) {
-      throw Failure.refused(zone.origin() + " has not been changed yet");
+      throw CommandFailure.refused(zone.origin() + " has not been changed yet");
     }
     expect(last.getFirst().getSerial(), changeset);
     return last.getFirst().getSerialBefore();

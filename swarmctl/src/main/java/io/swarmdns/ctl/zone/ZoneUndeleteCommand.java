@@ -9,7 +9,7 @@ import io.swarmdns.ctl.edit.ChangesetCall;
 import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ZoneEdit;
 import io.swarmdns.proto.ZoneRequest;
@@ -60,7 +60,7 @@ final class ZoneUndeleteCommand extends SwarmCommand {
   private void check(DeletedZone deleted) {
     var serial = edit.ifSerial();
     if (serial != null && serial != deleted.getSerial()) {
-      throw Failure.refused(
+      throw CommandFailure.refused(
           "%s was deleted at serial %d, not %d"
               .formatted(
                   zone.origin(), SerialConverter.unsigned(deleted.getSerial()), SerialConverter.unsigned(serial)));
@@ -73,7 +73,7 @@ final class ZoneUndeleteCommand extends SwarmCommand {
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     try {
       return session.cluster().call(admin -> admin.getZone(request)).getGroup();
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;
       }

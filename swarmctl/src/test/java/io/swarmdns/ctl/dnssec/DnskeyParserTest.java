@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.zone.sign.KeyData;
 import java.util.Base64;
 import java.util.List;
@@ -63,7 +63,7 @@ class DnskeyParserTest {
             "example.org. IN DS 4757 13 2 aabb",
             "example.net. IN DNSKEY 257 3 13 " + KEY,
             "example.org. IN DNSKEY 257 3 13 " + KEY.substring(3))) {
-      assertThrows(Failure.class, () -> DnskeyParser.read(ZONE, text));
+      assertThrows(CommandFailure.class, () -> DnskeyParser.read(ZONE, text));
     }
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,9 +73,9 @@ class TypedRecordsTest {
     assertEquals(List.of("192.0.2.1"), data("www", "A", "www.example.org. 300 IN A 192.0.2.1"));
     assertEquals(
         List.of("10 mail.example.org."), data("@", "MX", "example.org 1h MX 10 mail.example.org"));
-    var wrong = assertThrows(Failure.class, () -> data("k2._domainkey", "TXT", pasted));
+    var wrong = assertThrows(CommandFailure.class, () -> data("k2._domainkey", "TXT", pasted));
     assertTrue(String.valueOf(wrong.getMessage()).contains("k1._domainkey"), wrong.getMessage());
-    assertThrows(Failure.class, () -> data("www", "A", "www IN A 192.0.2.1\nwww IN A 192.0.2.2"));
+    assertThrows(CommandFailure.class, () -> data("www", "A", "www IN A 192.0.2.1\nwww IN A 192.0.2.2"));
   }
 
   @Test
@@ -120,7 +120,7 @@ class TypedRecordsTest {
     assertEquals(List.of("cdn.example.net. or cdn.example.net.example.org."), warnings);
     meansAbsolute = true;
     assertEquals(List.of("cdn.example.net."), data("shop", "CNAME", "cdn.example.net"));
-    var url = assertThrows(Failure.class, () -> data("shop", "CNAME", "https://cdn.example.net/x"));
+    var url = assertThrows(CommandFailure.class, () -> data("shop", "CNAME", "https://cdn.example.net/x"));
     assertTrue(String.valueOf(url.getMessage()).endsWith("cdn.example.net."), url.getMessage());
   }
 
@@ -140,7 +140,7 @@ class TypedRecordsTest {
     assertEquals("xn--bcher-kva", names.owner("BÜCHER"));
     assertEquals(List.of("10 xn--mil-qla.example.org."), data("@", "MX", "10 mäil.example.org"));
     for (String odd : List.of("stra\u00dfe", "ww\u200bw", "ww\u00a0w", "w\u00adw", "\ufeffwww")) {
-      var refused = assertThrows(Failure.class, () -> names.owner(odd), odd);
+      var refused = assertThrows(CommandFailure.class, () -> names.owner(odd), odd);
       assertTrue(String.valueOf(refused.getMessage()).contains("U+"), refused.getMessage());
     }
   }
@@ -149,7 +149,7 @@ class TypedRecordsTest {
   void whatWasPastedWithoutBeingSeenIsNamed() {
     data("@", "TXT", "\u201cv=spf1 -all\u201d");
     assertTrue(warnings.getFirst().contains("U+201C"), warnings.toString());
-    assertThrows(Failure.class, () -> data("@", "TXT", "v=spf1\n-all"));
+    assertThrows(CommandFailure.class, () -> data("@", "TXT", "v=spf1\n-all"));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.config.bind;
 
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ record BindViews(List<BindStatement> all, List<BindStatement> chosen) {
         .findFirst()
         .map(view -> new BindViews(all, view.block()))
         .orElseThrow(
-            () -> Failure.usage("there is no view " + wanted + ", but these: " + names(all)));
+            () -> CommandFailure.usage("there is no view " + wanted + ", but these: " + names(all)));
   }
 
   private static void requireUnambiguous(List<BindStatement> all, BindAddressMatchLists lists) {

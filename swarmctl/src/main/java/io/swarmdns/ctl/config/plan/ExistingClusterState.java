@@ -5,7 +5,7 @@ import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.peer.NodeAddress;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.Grant;
@@ -83,7 +83,7 @@ record ExistingClusterState(
     try {
       session.cluster().call(admin -> admin.getPrimaries(request));
       return true;
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {
         throw e;
       }

@@ -6,7 +6,7 @@ import io.swarmdns.ctl.config.bind.BindConfigReader;
 import io.swarmdns.ctl.config.knot.KnotConfigReader;
 import io.swarmdns.ctl.config.nsd.NsdConfigReader;
 import io.swarmdns.ctl.config.pdns.PdnsConfigReader;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.util.regex.Pattern;
 
 /// Reads a configuration in whichever language it is.
@@ -25,7 +25,7 @@ final class LegacyConfigReader {
     var file = LegacyConfigFile.read(path);
     var program = detectSoftware(file);
     if (!view.isEmpty() && program != LegacyServer.Software.BIND) {
-      throw Failure.usage("--view is for BIND, and " + file.name() + " is of " + program.title());
+      throw CommandFailure.usage("--view is for BIND, and " + file.name() + " is of " + program.title());
     }
     return switch (program) {
       case BIND -> BindConfigReader.read(file, view);
@@ -39,7 +39,7 @@ final class LegacyConfigReader {
     var text = COMMENTS.matcher(file.text()).replaceAll("");
     var first = text.lines().filter(line -> !line.isBlank()).findFirst().orElse("");
     if (first.isEmpty()) {
-      throw Failure.usage(file.name() + " says nothing: it has only comments, or is empty");
+      throw CommandFailure.usage(file.name() + " says nothing: it has only comments, or is empty");
     }
     if (SETTING.matcher(first).matches() || PDNS_ZONE_LINE.matcher(text).find()) {
       return LegacyServer.Software.PDNS;
@@ -55,6 +55,6 @@ final class LegacyConfigReader {
     if (NSD_KEYWORD.matcher(text).find() || file.name().contains("nsd")) {
       return LegacyServer.Software.NSD;
     }
-    throw Failure.usage(file.name() + " can be of Knot DNS or NSD: name it knot.conf or nsd.conf");
+    throw CommandFailure.usage(file.name() + " can be of Knot DNS or NSD: name it knot.conf or nsd.conf");
   }
 }

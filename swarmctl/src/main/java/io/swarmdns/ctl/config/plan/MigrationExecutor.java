@@ -2,7 +2,7 @@ package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;
@@ -53,7 +53,7 @@ final class MigrationExecutor {
       if (!problem.isEmpty()) {
         problems.add(task.subject() + ": " + problem);
       }
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {
         throw e;
       }
@@ -83,7 +83,7 @@ final class MigrationExecutor {
     PrimaryStatus now;
     try {
       now = session.cluster().call(admin -> admin.getPrimaries(request));
-    } catch (Failure e) {
+    } catch (CommandFailure e) {
       if (e.exitCode() == ExitCode.UNREACHABLE) {
         throw e;
       }

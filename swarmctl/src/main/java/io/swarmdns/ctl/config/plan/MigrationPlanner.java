@@ -6,7 +6,7 @@ import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.proto.SecondarySetting;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -89,7 +89,7 @@ record MigrationPlanner(CommandSession session, LegacyServer server, ExistingClu
                     address -> !address.host().isWithin(LOOPBACK) || cluster.hosts().isWithin(LOOPBACK))
                 .findFirst())
         .orElseThrow(() ->
-            Failure.usage(
+            CommandFailure.usage(
                 "the configuration does not say where nodes reach the old server: say it, such as"
                     + " --from 192.0.2.1"));
   }

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
-import io.swarmdns.ctl.outcome.Failure;
+import io.swarmdns.ctl.outcome.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ record ConfigFixture(Path directory) {
 
   /// What people are told who try to read it.
   String errorMessage(String name) {
-    return String.join("\n", assertThrows(Failure.class, () -> read(name)).lines())
+    return String.join("\n", assertThrows(CommandFailure.class, () -> read(name)).lines())
         .replace(directory + "/", "");
   }
 

@@ -1,0 +1,43 @@
+package io.swarmdns.ctl.outcome;
+
+import java.util.List;
+
+/// Ends a command with an exit code and lines for people: what failed, where, and what to do.
+public final class CommandFailure extends RuntimeException {
+  private final ExitCode exitCode;
+  private final List<String> lines;
+
+  public CommandFailure(ExitCode exitCode, List<String> lines) {
+    super(String.join("\n", lines));
+    this.exitCode = exitCode;
+    this.lines = List.copyOf(lines);
+  }
+
+  public CommandFailure(ExitCode exitCode, String line) {
+    this(exitCode, List.of(line));
+  }
+
+  public static CommandFailure usage(String line) {
+    return new CommandFailure(ExitCode.USAGE, line);
+  }
+
+  public static CommandFailure failed(String line) {
+    return new CommandFailure(ExitCode.FAILED, line);
+  }
+
+  public static CommandFailure refused(String line) {
+    return new CommandFailure(ExitCode.REFUSED, line);
+  }
+
+  public static CommandFailure unreachable(String line) {
+    return new CommandFailure(ExitCode.UNREACHABLE, line);
+  }
+
+  public ExitCode exitCode() {
+    return exitCode;
+  }
+
+  public List<String> lines() {
+    return lines;
+  }
+}
