@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.AdminInfo;
 import io.swarmdns.proto.ListAdminsRequest;
 import java.util.List;
@@ -23,8 +23,8 @@ final class AdminListCommand extends SwarmCommand {
   private static final Columns<AdminInfo> COLUMNS =
       Columns.<AdminInfo>none()
           .with("NAME", "name", AdminInfo::getName)
-          .with("LEVEL", "level", admin -> Values.plain(admin.getLevel()))
-          .with("CREATED", "created", admin -> Values.time(admin.getCreatedMillis()))
+          .with("LEVEL", "level", admin -> Cells.enumText(admin.getLevel()))
+          .with("CREATED", "created", admin -> Cells.time(admin.getCreatedMillis()))
           .with("ZONES", "zones", admin -> List.copyOf(admin.getZonesList()));
 
   @Override

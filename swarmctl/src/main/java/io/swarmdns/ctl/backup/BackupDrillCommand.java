@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.SavedZoneRequest;
@@ -37,11 +37,11 @@ final class BackupDrillCommand extends SwarmCommand {
 
   static final Columns<BackupDrill> COLUMNS =
       Columns.<BackupDrill>none()
-          .with("TIME", "time", drill -> Values.time(drill.getTimeMillis()))
+          .with("TIME", "time", drill -> Cells.time(drill.getTimeMillis()))
           .with("NODE", "node", BackupDrill::getNode)
           .with("GROUPS", "groups", BackupDrill::getGroups)
           .with("ZONES", "zones", BackupDrill::getZones)
-          .with("EDITS UNTIL", "editsUntil", drill -> Values.time(drill.getUntilMillis()))
+          .with("EDITS UNTIL", "editsUntil", drill -> Cells.time(drill.getUntilMillis()))
           .with("OUTCOME", "outcome", BackupDrillCommand::outcome);
 
   @Mixin private final BackupKeyOption key = new BackupKeyOption();

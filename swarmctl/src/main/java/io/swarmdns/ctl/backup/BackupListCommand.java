@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.BackupsReply;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.SavedFilesInfo;
@@ -40,20 +40,20 @@ final class BackupListCommand extends SwarmCommand {
   private static final Columns<SavedGroupInfo> COLUMNS =
       Columns.<SavedGroupInfo>none()
           .with("GROUP", "group", SavedGroupInfo::getGroup)
-          .with("SAVED", "saved", info -> Values.time(info.getSaved().getTimeMillis()))
+          .with("SAVED", "saved", info -> Cells.time(info.getSaved().getTimeMillis()))
           .with("BYTES", "bytes", info -> info.getSaved().getBytes())
           .with("ON", "nodes", info -> List.copyOf(info.getSaved().getNodesList()))
           .with("STATE", "state", info -> state(info.getSaved()))
-          .with("EDITS UNTIL", "editsUntil", info -> Values.time(info.getJournal().getTimeMillis()))
+          .with("EDITS UNTIL", "editsUntil", info -> Cells.time(info.getJournal().getTimeMillis()))
           .with("EDITS ON", "editsNodes", info -> List.copyOf(info.getJournal().getNodesList()))
-          .with("LATE SINCE", "lateSince", info -> Values.time(info.getUnsaved().getSinceMillis()))
-          .withDetail("LATE AT", "lateAt", info -> Values.orNull(info.getUnsaved().getNode()))
-          .withDetail("WHY", "lateWhy", info -> Values.orNull(info.getUnsaved().getWhy()));
+          .with("LATE SINCE", "lateSince", info -> Cells.time(info.getUnsaved().getSinceMillis()))
+          .withDetail("LATE AT", "lateAt", info -> Cells.orNull(info.getUnsaved().getNode()))
+          .withDetail("WHY", "lateWhy", info -> Cells.orNull(info.getUnsaved().getWhy()));
 
   private static final Columns<SavedFilesInfo> FILES =
       Columns.<SavedFilesInfo>none()
           .with("NODE", "node", SavedFilesInfo::getNode)
-          .with("SAVED", "saved", info -> Values.time(info.getSaved().getTimeMillis()))
+          .with("SAVED", "saved", info -> Cells.time(info.getSaved().getTimeMillis()))
           .with("BYTES", "bytes", info -> info.getSaved().getBytes())
           .with("ON", "nodes", info -> List.copyOf(info.getSaved().getNodesList()))
           .with("STATE", "state", info -> state(info.getSaved()))
@@ -106,7 +106,7 @@ final class BackupListCommand extends SwarmCommand {
                     + " has not saved "
                     + unsavedFile(file)
                     + " (since "
-                    + Columns.text(Values.time(file.getSinceMillis()))
+                    + Columns.text(Cells.time(file.getSinceMillis()))
                     + ")"));
       }
     }
@@ -138,7 +138,7 @@ final class BackupListCommand extends SwarmCommand {
       var drill = reply.getDrill();
       session.print(
           "last drill: "
-              + Values.time(drill.getTimeMillis())
+              + Cells.time(drill.getTimeMillis())
               + ", "
               + drill.getZones()
               + " zones, "

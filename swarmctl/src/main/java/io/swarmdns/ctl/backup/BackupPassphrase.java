@@ -32,9 +32,9 @@ final class BackupPassphrase {
   }
 
   private static String prompt(ProcessContext context, String question) {
-    if (!context.terminal().asksPeople()) {
+    if (!context.terminal().isInteractive()) {
       throw CommandFailure.usage("there is no terminal to ask on: set " + VARIABLE);
     }
-    return context.terminal().secret(question);
+    return context.terminal().promptSecret(question);
   }
 }

@@ -8,7 +8,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.RecipientInfo;
@@ -100,7 +100,7 @@ final class BackupRecipientsCommand extends CommandGroup {
     private static final Columns<RecipientInfo> COLUMNS =
         Columns.<RecipientInfo>none()
             .with("NAME", "name", RecipientInfo::getName)
-            .with("SINCE", "since", recipient -> Values.time(recipient.getAddedMillis()));
+            .with("SINCE", "since", recipient -> Cells.time(recipient.getAddedMillis()));
 
     @Override
     protected ExitCode run(CommandSession session) throws InterruptedException {
@@ -116,7 +116,7 @@ final class BackupRecipientsCommand extends CommandGroup {
               "formerly "
                   + Printable.of(former.getName())
                   + ", who can still open the backups up to "
-                  + Columns.text(Values.time(former.getUntilMillis())));
+                  + Columns.text(Cells.time(former.getUntilMillis())));
         }
       }
       return ExitCode.DONE;

@@ -5,9 +5,9 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Listing;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.BackupHistory;
 import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.DamagedBackup;
@@ -41,7 +41,7 @@ final class BackupReportCommand extends SwarmCommand {
 
   private static final Columns<KeptBackup> BACKUPS =
       Columns.<KeptBackup>none()
-          .with("SAVED", "saved", backup -> Values.time(backup.getTimeMillis()))
+          .with("SAVED", "saved", backup -> Cells.time(backup.getTimeMillis()))
           .with("OF", "of", BackupReportCommand::subject)
           .with("BYTES", "bytes", KeptBackup::getBytes)
           .with("ON", "nodes", backup -> List.copyOf(backup.getHoldersList()))
@@ -50,7 +50,7 @@ final class BackupReportCommand extends SwarmCommand {
   private static final Columns<FormerRecipient> FORMER =
       Columns.<FormerRecipient>none()
           .with("FORMER RECIPIENT", "name", FormerRecipient::getName)
-          .with("OPENS BACKUPS UNTIL", "until", former -> Values.time(former.getUntilMillis()));
+          .with("OPENS BACKUPS UNTIL", "until", former -> Cells.time(former.getUntilMillis()));
 
   private static final Columns<DamagedBackup> DAMAGED =
       Columns.<DamagedBackup>none()
@@ -99,7 +99,7 @@ final class BackupReportCommand extends SwarmCommand {
     return ExitCode.DONE;
   }
 
-  private static <T> void fields(Json json, String key, Columns<T> columns, List<T> rows) {
+  private static <T> void fields(JsonOutput json, String key, Columns<T> columns, List<T> rows) {
     json.array(key);
     for (var row : rows) {
       json.object();

@@ -9,7 +9,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ArchivedStream;
 import io.swarmdns.proto.BackupPoint;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class BackupShowCommand extends SwarmCommand {
           .with("ZONE", "zone", saved -> saved.stream().getName().substring(ZONE.length()))
           .with("BYTES", "bytes", saved -> saved.stream().getSize())
           .with("GROUP", "group", saved -> saved.point().getGroup())
-          .with("SAVED", "saved", saved -> Values.time(saved.point().getTimeMillis()));
+          .with("SAVED", "saved", saved -> Cells.time(saved.point().getTimeMillis()));
 
   @Mixin private final BackupKeyOption key = new BackupKeyOption();
 

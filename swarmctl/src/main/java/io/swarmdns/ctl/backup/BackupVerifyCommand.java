@@ -13,7 +13,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Listing;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.BackupPoint;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -50,11 +50,11 @@ final class BackupVerifyCommand implements Callable<Integer> {
   private static final Columns<PointResult> COLUMNS =
       Columns.<PointResult>none()
           .with("GROUP", "group", verdict -> verdict.point().getGroup())
-          .with("SAVED", "saved", verdict -> Values.time(verdict.point().getTimeMillis()))
+          .with("SAVED", "saved", verdict -> Cells.time(verdict.point().getTimeMillis()))
           .with("ZONES", "zones", PointResult::zones)
           .with("BYTES", "bytes", PointResult::bytes)
           .with("STATE", "state", PointResult::state)
-          .with("EDITS UNTIL", "editsUntil", verdict -> Values.time(verdict.editsMillis()));
+          .with("EDITS UNTIL", "editsUntil", verdict -> Cells.time(verdict.editsMillis()));
 
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.bulk;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /// How the work on many zones has ended, zone by zone and in all. The worst end is the command's.
 public final class BulkReport {
   private final CommandSession session;
-  private final Json json;
+  private final JsonOutput json;
   private ExitCode worst = ExitCode.DONE;
   private int done;
   private int failed;
@@ -26,10 +26,10 @@ public final class BulkReport {
 
   /// @param fields of the zone's object, beside its name
   /// @param abortsRest whether no other zone would fare better
-  public record ZoneResult(ExitCode code, Consumer<Json> fields, boolean abortsRest) {
+  public record ZoneResult(ExitCode code, Consumer<JsonOutput> fields, boolean abortsRest) {
     public static final ZoneResult DONE = new ZoneResult(ExitCode.DONE, json -> json.field("outcome", "done"));
 
-    public ZoneResult(ExitCode code, Consumer<Json> fields) {
+    public ZoneResult(ExitCode code, Consumer<JsonOutput> fields) {
       this(code, fields, false);
     }
   }
@@ -68,7 +68,7 @@ public final class BulkReport {
     return end.code != ExitCode.UNREACHABLE && !end.abortsRest;
   }
 
-  private Consumer<Json> failure(String zone, String why) {
+  private Consumer<JsonOutput> failure(String zone, String why) {
     session.terminal().err().println(Printable.of("swarmctl: " + zone + " " + why));
     return fields -> fields.field("outcome", "failed").field("reason", why);
   }

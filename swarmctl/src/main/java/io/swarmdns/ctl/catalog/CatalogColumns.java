@@ -2,7 +2,7 @@ package io.swarmdns.ctl.catalog;
 
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.CatalogInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ final class CatalogColumns {
           .with("ZONES", "zones", CatalogColumns::zones)
           .with("WAITING", "removals_waiting", CatalogColumns::waiting)
           .with("PROBLEM", "problem", CatalogColumns::problem)
-          .withDetail("KEY", "key", info -> Values.orNull(info.getSource().getKey()))
+          .withDetail("KEY", "key", info -> Cells.orNull(info.getSource().getKey()))
           .withDetail("ONLY BELOW", "only_below", info -> orNull(info.getOffered().getZonesList()))
           .withDetail("BY SERIAL", "serial", CatalogColumns::serial)
           .withDetail("NOT HAD", "warnings", info -> orNull(info.getStanding().getWarningsList()))
@@ -40,7 +40,7 @@ final class CatalogColumns {
 
   private static @Nullable Object problem(CatalogInfo info) {
     var problem = info.getStanding().getProblem();
-    return Values.orNull(problem.isEmpty() ? info.getContact().getFailure() : problem);
+    return Cells.orNull(problem.isEmpty() ? info.getContact().getFailure() : problem);
   }
 
   private static @Nullable Object serial(CatalogInfo info) {

@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.zone.PrimaryOptions;
 import io.swarmdns.proto.CatalogTemplate;
 import io.swarmdns.proto.CatalogTemplateSetting;
@@ -40,7 +40,7 @@ final class CatalogTemplateCommand extends SwarmCommand {
       Columns.<CatalogTemplateSetting>none()
           .with("TEMPLATE", "name", CatalogTemplateSetting::getName)
           .with("FROM", "from", CatalogTemplateCommand::from)
-          .with("KEY", "key", setting -> Values.orNull(setting.getTemplate().getKey()))
+          .with("KEY", "key", setting -> Cells.orNull(setting.getTemplate().getKey()))
           .with("GROUP", "group", CatalogTemplateCommand::group);
 
   @Parameters(

@@ -4,8 +4,8 @@ import io.swarmdns.ctl.connect.ClusterClient;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Format;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.OutputFormat;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Listing;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Terminal;
@@ -13,7 +13,7 @@ import io.swarmdns.proto.TextProblem;
 import java.util.List;
 
 /// What a command that is running works with.
-public record CommandSession(ClusterClient cluster, ProcessContext context, Format format) {
+public record CommandSession(ClusterClient cluster, ProcessContext context, OutputFormat format) {
   public Terminal terminal() {
     return context.terminal();
   }
@@ -23,11 +23,11 @@ public record CommandSession(ClusterClient cluster, ProcessContext context, Form
   }
 
   public boolean isJson() {
-    return format == Format.JSON;
+    return format == OutputFormat.JSON;
   }
 
-  public Json json() {
-    return new Json(terminal().out());
+  public JsonOutput json() {
+    return new JsonOutput(terminal().out());
   }
 
   /// A line for people; nothing for programs.
@@ -71,7 +71,7 @@ public record CommandSession(ClusterClient cluster, ProcessContext context, Form
       columns.fields(json, item);
       json.endObject().end();
     } else {
-      columns.sheet(terminal(), item);
+      columns.printDetails(terminal(), item);
     }
   }
 
@@ -92,9 +92,9 @@ public record CommandSession(ClusterClient cluster, ProcessContext context, Form
     if (yes.given()) {
       return true;
     }
-    if (!terminal().asksPeople()) {
+    if (!terminal().isInteractive()) {
       throw CommandFailure.usage("there is no terminal to ask on: say --yes to go on without being asked");
     }
-    return terminal().confirms(Printable.of(question));
+    return terminal().confirm(Printable.of(question));
   }
 }

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.typed.TypedNames;
 public record NamePrompt(CommandSession session) implements TypedNames.Doubts {
   @Override
   public boolean isAbsolute(String name, String inZone) {
-    if (session.terminal().asksPeople()) {
+    if (session.terminal().isInteractive()) {
       return promptForAbsolute(name, inZone);
     }
     warn(inZone + " is taken; if " + name + " is meant, write the dot at its end");
@@ -20,7 +20,7 @@ public record NamePrompt(CommandSession session) implements TypedNames.Doubts {
     err.println("Which name is meant?");
     err.println("  1  " + name);
     err.println("  2  " + inZone);
-    return switch (session.terminal().answerTo("1 or 2: ")) {
+    return switch (session.terminal().prompt("1 or 2: ")) {
       case "1", "y", "yes" -> true;
       case "2", "n", "no" -> false;
       default -> throw CommandFailure.failed("nothing was changed");

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.command;
 import io.swarmdns.ctl.connect.ClientDefaults;
 import io.swarmdns.ctl.connect.ClientDefaults.Value;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Format;
+import io.swarmdns.ctl.output.OutputFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -17,17 +17,17 @@ public final class OutputOptions {
       description = "text, for people (the default), or json, for programs.")
   private @Nullable String format;
 
-  public Format format(ClientDefaults defaults) {
+  public OutputFormat format(ClientDefaults defaults) {
     if (format != null) {
       return parsed(new Value(format, "--output"));
     }
-    return defaults.of(ClientDefaults.Key.OUTPUT).map(OutputOptions::parsed).orElse(Format.TEXT);
+    return defaults.of(ClientDefaults.Key.OUTPUT).map(OutputOptions::parsed).orElse(OutputFormat.TEXT);
   }
 
-  private static Format parsed(Value found) {
+  private static OutputFormat parsed(Value found) {
     return switch (found.value()) {
-      case "text" -> Format.TEXT;
-      case "json" -> Format.JSON;
+      case "text" -> OutputFormat.TEXT;
+      case "json" -> OutputFormat.JSON;
       default ->
           throw CommandFailure.usage(
               found.origin() + ": '" + found.value() + "' is neither text nor json");

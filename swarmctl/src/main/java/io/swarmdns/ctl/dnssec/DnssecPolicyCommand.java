@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ListSigningPoliciesRequest;
 import io.swarmdns.proto.SigningPolicy;
 import io.swarmdns.proto.SigningPolicy.Denial;
@@ -43,7 +43,7 @@ final class DnssecPolicyCommand extends SwarmCommand {
           .with("POLICY", "name", SigningPolicySetting::getName)
           .with("ALGORITHM", "algorithm", each -> orNull(each.getPolicy().getAlgorithm()))
           .with("TWO KEYS", "two_keys", each -> each.getPolicy().getTwoKeys())
-          .with("DENIAL", "denial", each -> Values.plain(each.getPolicy().getDenial()))
+          .with("DENIAL", "denial", each -> Cells.enumText(each.getPolicy().getDenial()))
           .with("ZSK DAYS", "zsk_days", each -> orNull(each.getPolicy().getZoneKeyDays()))
           .with("KSK DAYS", "ksk_days", each -> orNull(each.getPolicy().getEntryKeyDays()))
           .with("PARENTS", "parents", each -> List.copyOf(each.getPolicy().getParentsList()))

@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.SignatureRequest;
 import io.swarmdns.proto.SignatureText;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class DnssecRequestCommand extends SwarmCommand {
   private static final Columns<SignatureText> COLUMNS =
       Columns.<SignatureText>none()
           .with("ZONE", "origin", SignatureText::getOrigin)
-          .with("SIGNS UNTIL", "until", text -> Values.time(text.getUntilMillis()))
+          .with("SIGNS UNTIL", "until", text -> Cells.time(text.getUntilMillis()))
           .with("SUM", "sum", SignatureText::getSum);
 
   @Mixin private ZoneArgument zone = new ZoneArgument();

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.dnssec;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.KeysAtServer;
 import io.swarmdns.proto.SigningKey.Stage;
 import io.swarmdns.proto.ZoneKeyInfo;
@@ -19,14 +19,14 @@ public final class DnssecStatusView {
   static final Columns<ZoneSigning> ZONES =
       Columns.<ZoneSigning>none()
           .with("ZONE", "origin", ZoneSigning::getOrigin)
-          .with("NEXT", "next", zone -> Values.orNull(zone.getNext()))
-          .with("AT", "next_at", zone -> Values.time(zone.getNextMillis()))
-          .with("POLICY", "policy", zone -> Values.orNull(zone.getPolicy()))
-          .withDetail("VALID UNTIL", "valid_until", zone -> Values.time(zone.getValidMillis()))
+          .with("NEXT", "next", zone -> Cells.orNull(zone.getNext()))
+          .with("AT", "next_at", zone -> Cells.time(zone.getNextMillis()))
+          .with("POLICY", "policy", zone -> Cells.orNull(zone.getPolicy()))
+          .withDetail("VALID UNTIL", "valid_until", zone -> Cells.time(zone.getValidMillis()))
           .withDetail(
               "KSK SIGNED UNTIL",
               "ksk_signed_until",
-              zone -> Values.time(zone.getOfflineUntilMillis()))
+              zone -> Cells.time(zone.getOfflineUntilMillis()))
           .withDetail("ENDING", "ending", zone -> zone.getEnding() ? true : null)
           .withDetail(
               "KEYS",
@@ -50,11 +50,11 @@ public final class DnssecStatusView {
       Columns.<ZoneKeyInfo>none()
           .with("TAG", "tag", ZoneKeyInfo::getTag)
           .with("ALGORITHM", "algorithm", ZoneKeyInfo::getAlgorithm)
-          .with("SIGNS ZONE", "zone", key -> Values.orNull(keyState(key.getZone())))
-          .with("AT PARENT", "entry", key -> Values.orNull(keyState(key.getEntry())))
-          .with("CREATED", "created", key -> Values.time(key.getCreatedMillis()))
+          .with("SIGNS ZONE", "zone", key -> Cells.orNull(keyState(key.getZone())))
+          .with("AT PARENT", "entry", key -> Cells.orNull(keyState(key.getEntry())))
+          .with("CREATED", "created", key -> Cells.time(key.getCreatedMillis()))
           .withDetail("OFFLINE", "offline", key -> key.getOffline() ? true : null)
-          .withDetail("IN DEVICE", "device_key", key -> Values.orNull(key.getDeviceKey()))
+          .withDetail("IN DEVICE", "device_key", key -> Cells.orNull(key.getDeviceKey()))
           .withDetail("DNSKEY", "dnskey", ZoneKeyInfo::getDnskey)
           .withDetail("DS", "ds", ZoneKeyInfo::getDs);
 
@@ -93,7 +93,7 @@ public final class DnssecStatusView {
   }
 
   private static String keyState(Stage stage) {
-    return stage == Stage.STAGE_UNSPECIFIED ? "" : Values.plain(stage);
+    return stage == Stage.STAGE_UNSPECIFIED ? "" : Cells.enumText(stage);
   }
 
   /// Shows a zone, and what its parent is to have.

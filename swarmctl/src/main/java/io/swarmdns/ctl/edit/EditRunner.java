@@ -3,7 +3,7 @@ package io.swarmdns.ctl.edit;
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.Committed;
@@ -240,7 +240,7 @@ public final class EditRunner implements SubmissionListener {
   }
 
   /// The outcome as fields of a JSON object.
-  public static void fields(Json json, SubmissionResult outcome, RequestId id) {
+  public static void fields(JsonOutput json, SubmissionResult outcome, RequestId id) {
     switch (outcome) {
       case SubmissionResult.Done(Committed committed, var live) -> {
         json.field("outcome", "committed");
@@ -260,7 +260,7 @@ public final class EditRunner implements SubmissionListener {
     json.field("request_id", id.toString());
   }
 
-  private static void fields(Json json, Committed committed) {
+  private static void fields(JsonOutput json, Committed committed) {
     json.field("index", committed.getIndex()).field("repeated", committed.getRepeated());
     json.array("zones");
     for (ZoneSerial zone : committed.getZonesList()) {
@@ -271,7 +271,7 @@ public final class EditRunner implements SubmissionListener {
     json.endArray();
   }
 
-  private static void fields(Json json, LiveOutcome live) {
+  private static void fields(JsonOutput json, LiveOutcome live) {
     json.field("all_live", live.getAllLive()).array("nodes");
     for (NodeLive node : live.getNodesList()) {
       json.object().field("node", node.getNode()).field("live", node.getLive());
@@ -281,7 +281,7 @@ public final class EditRunner implements SubmissionListener {
   }
 
   /// A refusal as fields of a JSON object.
-  public static void fields(Json json, Refused refused) {
+  public static void fields(JsonOutput json, Refused refused) {
     json.field("outcome", "refused").field("kind", refused.getKind().name());
     json.field("origin", refused.getOrigin().isEmpty() ? null : refused.getOrigin());
     json.array("problems");

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.connect.ResponseIterator;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.proto.BatchResult;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -130,7 +130,7 @@ public record ZoneChangePlan(PlanSummary summary, @Nullable Refused refused, Lis
   }
 
   /// As fields of a JSON object.
-  public void fields(Json json) {
+  public void fields(JsonOutput json) {
     if (refused != null) {
       EditRunner.fields(json, refused);
       return;

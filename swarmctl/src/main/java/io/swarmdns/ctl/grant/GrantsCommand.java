@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.GrantInfo;
 import io.swarmdns.proto.ListGrantsRequest;
@@ -29,15 +29,15 @@ public final class GrantsCommand extends SwarmCommand {
           .with(
               "DO",
               "verbs",
-              grant -> grant.getGrant().getVerbsList().stream().map(Values::plain).toList())
-          .withPicture("ZONES", grant -> orAll(grant.getGrant().getZonesList(), "all"))
-          .withPicture("KEYS", grant -> keys(grant.getGrant()))
-          .withPicture("FROM", grant -> orAll(grant.getGrant().getNetworksList(), "anywhere"))
+              grant -> grant.getGrant().getVerbsList().stream().map(Cells::enumText).toList())
+          .withTableOnly("ZONES", grant -> orAll(grant.getGrant().getZonesList(), "all"))
+          .withTableOnly("KEYS", grant -> keys(grant.getGrant()))
+          .withTableOnly("FROM", grant -> orAll(grant.getGrant().getNetworksList(), "anywhere"))
           .withDetail("ZONES", "zones", grant -> List.copyOf(grant.getGrant().getZonesList()))
           .withDetail("KEYS", "keys", grant -> List.copyOf(grant.getGrant().getKeysList()))
           .withDetail("FROM", "networks", grant -> List.copyOf(grant.getGrant().getNetworksList()))
-          .withPicture("NAMES", grant -> names(grant.getGrant()))
-          .withPicture("TYPES", grant -> types(grant.getGrant()))
+          .withTableOnly("NAMES", grant -> names(grant.getGrant()))
+          .withTableOnly("TYPES", grant -> types(grant.getGrant()))
           .withDetail("NAMES", "names", grant -> List.copyOf(grant.getGrant().getNamesList()))
           .withDetail(
               "NAMES AND BELOW", "below", grant -> List.copyOf(grant.getGrant().getTreesList()))
@@ -45,7 +45,7 @@ public final class GrantsCommand extends SwarmCommand {
           .withDetail(
               "KEY'S AND BELOW", "self_below", grant -> orNull(grant.getGrant().getKeyTree()))
           .withDetail("TYPES", "types", grant -> List.copyOf(grant.getGrant().getTypesList()))
-          .withDetail("CREATED", "created", g -> Values.time(g.getGrant().getCreatedMillis()));
+          .withDetail("CREATED", "created", g -> Cells.time(g.getGrant().getCreatedMillis()));
 
   /// Nothing is said of what somebody has not asked for.
   private static @Nullable Boolean orNull(boolean isSo) {
@@ -75,7 +75,7 @@ public final class GrantsCommand extends SwarmCommand {
   }
 
   private static String orAll(List<String> conditions, String all) {
-    return conditions.isEmpty() ? all : Values.few(conditions);
+    return conditions.isEmpty() ? all : Cells.abbreviate(conditions);
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.IssuerStatus;
 import io.swarmdns.proto.ShowIssuerRequest;
 import java.util.List;
@@ -29,8 +29,8 @@ final class IssuerShowCommand extends SwarmCommand {
   static final Columns<IssuerStatus> COLUMNS =
       Columns.<IssuerStatus>none()
           .with("NAME", "name", IssuerStatus::getName)
-          .with("BEGINS", "begins", issuer -> Values.time(issuer.getBeginMillis()))
-          .with("ENDS", "ends", issuer -> Values.time(issuer.getEndMillis()))
+          .with("BEGINS", "begins", issuer -> Cells.time(issuer.getBeginMillis()))
+          .with("ENDS", "ends", issuer -> Cells.time(issuer.getEndMillis()))
           .with("FORMER AT", "former_at", issuer -> List.copyOf(issuer.getFormerAtList()))
           .with("UNKNOWN", "unknown", issuer -> List.copyOf(issuer.getUnknownList()));
 

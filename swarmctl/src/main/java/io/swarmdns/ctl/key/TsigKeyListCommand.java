@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ListKeysRequest;
 import io.swarmdns.proto.SharedKeyInfo;
 import java.util.List;
@@ -24,7 +24,7 @@ final class TsigKeyListCommand extends SwarmCommand {
       Columns.<SharedKeyInfo>none()
           .with("NAME", "name", SharedKeyInfo::getName)
           .with("ALGORITHM", "algorithm", SharedKeyInfo::getAlgorithm)
-          .with("CREATED", "created", key -> Values.time(key.getCreatedMillis()))
+          .with("CREATED", "created", key -> Cells.time(key.getCreatedMillis()))
           .with("USED BY", "uses", key -> List.copyOf(key.getUsesList()));
 
   @Override

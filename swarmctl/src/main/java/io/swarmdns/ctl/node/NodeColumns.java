@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.node;
 
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.List;
@@ -18,10 +18,10 @@ public final class NodeColumns {
   public static final Columns<Row> COLUMNS =
       Columns.<Row>none()
           .with("NODE", "node", row -> name(row.node()))
-          .with("ROLE", "role", row -> Values.orNull(Values.plain(row.node().getRole())))
-          .with("REGION", "region", row -> Values.orNull(row.node().getMetadata().getRegion()))
+          .with("ROLE", "role", row -> Cells.orNull(Cells.enumText(row.node().getRole())))
+          .with("REGION", "region", row -> Cells.orNull(row.node().getMetadata().getRegion()))
           .with("PHASE", "phase", NodeColumns::phase)
-          .with("VOTE", "vote", row -> Values.orNull(Values.plain(row.node().getVote())))
+          .with("VOTE", "vote", row -> Cells.orNull(Cells.enumText(row.node().getVote())))
           .with("APPLIED", "applied_index", row -> row.node().getAppliedIndex())
           .with("LAG", "lag", NodeColumns::lag)
           .with("ALIVE", "alive", row -> alive(row.node()))
@@ -33,9 +33,9 @@ public final class NodeColumns {
                       + ago(row.node().getLastHeardMillisAgo()))
           .with("NOTE", "note", NodeColumns::note)
           .withDetail(
-              "VERSION", "version", row -> Values.orNull(row.node().getMetadata().getVersion()))
+              "VERSION", "version", row -> Cells.orNull(row.node().getMetadata().getVersion()))
           .withDetail(
-              "ZONE", "zone_label", row -> Values.orNull(row.node().getMetadata().getZoneLabel()))
+              "ZONE", "zone_label", row -> Cells.orNull(row.node().getMetadata().getZoneLabel()))
           .withDetail("ADDRESS", "address", NodeColumns::address)
           .withDetail(
               "DNS", "dns", row -> List.copyOf(row.node().getMetadata().getDnsAddressesList()))
@@ -61,7 +61,7 @@ public final class NodeColumns {
   private static @Nullable Object phase(Row row) {
     return row.node().getDraining()
         ? "draining"
-        : Values.orNull(Values.plain(row.node().getMetadata().getPhase()));
+        : Cells.orNull(Cells.enumText(row.node().getMetadata().getPhase()));
   }
 
   /// How many entries of the log are still to be applied there.

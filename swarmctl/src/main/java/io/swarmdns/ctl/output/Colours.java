@@ -7,34 +7,34 @@ public final class Colours {
   private static final String YELLOW = "\u001b[33m";
   private static final String PLAIN = "\u001b[0m";
 
-  private final boolean used;
+  private final boolean enabled;
 
   public Colours(Terminal terminal) {
-    this.used = terminal.colour();
+    this.enabled = terminal.colour();
   }
 
   /// A line of a diff, coloured by its first character.
   public String ofDiff(String line) {
     String safe = Printable.of(line.replace('\t', ' '));
     if (safe.startsWith("+")) {
-      return in(GREEN, safe);
+      return colourize(GREEN, safe);
     }
-    return safe.startsWith("-") ? in(RED, safe) : safe;
+    return safe.startsWith("-") ? colourize(RED, safe) : safe;
   }
 
   public String bad(String text) {
-    return in(RED, text);
+    return colourize(RED, text);
   }
 
   public String good(String text) {
-    return in(GREEN, text);
+    return colourize(GREEN, text);
   }
 
   public String warning(String text) {
-    return in(YELLOW, text);
+    return colourize(YELLOW, text);
   }
 
-  private String in(String colour, String text) {
-    return used ? colour + text + PLAIN : text;
+  private String colourize(String colour, String text) {
+    return enabled ? colour + text + PLAIN : text;
   }
 }

@@ -18,14 +18,14 @@ public final class Columns<T> {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
 
   /// Where a column is shown.
-  private enum Where {
+  private enum Visibility {
     EVERYWHERE,
     NOT_IN_TABLES,
     IN_TABLES
   }
 
   private record Column<T>(
-      String title, String key, Function<T, @Nullable Object> value, Where where) {}
+      String title, String key, Function<T, @Nullable Object> value, Visibility visibility) {}
 
   private final List<Column<T>> columns;
 
@@ -37,20 +37,20 @@ public final class Columns<T> {
     return new Columns<>(List.of());
   }
 
-  /// With one more: its title for people, its key in JSON, and its value, of a type that [Json]
+  /// With one more: its title for people, its key in JSON, and its value, of a type that [JsonOutput]
   /// takes; null where there is none.
   public Columns<T> with(String title, String key, Function<T, @Nullable Object> value) {
-    return plus(new Column<>(title, key, value, Where.EVERYWHERE));
+    return plus(new Column<>(title, key, value, Visibility.EVERYWHERE));
   }
 
   /// With one more that is too wide or too rarely wanted for tables: in sheets and JSON only.
   public Columns<T> withDetail(String title, String key, Function<T, @Nullable Object> value) {
-    return plus(new Column<>(title, key, value, Where.NOT_IN_TABLES));
+    return plus(new Column<>(title, key, value, Visibility.NOT_IN_TABLES));
   }
 
   /// With one more that draws for people what another one says: in tables only.
-  public Columns<T> withPicture(String title, Function<T, @Nullable Object> value) {
-    return plus(new Column<>(title, "", value, Where.IN_TABLES));
+  public Columns<T> withTableOnly(String title, Function<T, @Nullable Object> value) {
+    return plus(new Column<>(title, "", value, Visibility.IN_TABLES));
   }
 
   private Columns<T> plus(Column<T> column) {
@@ -60,39 +60,39 @@ public final class Columns<T> {
   }
 
   /// An empty table with these columns.
-  public Table table(Terminal terminal) {
-    return new Table(terminal, inTable().map(Column::title).toList());
+  public TextTable table(Terminal terminal) {
+    return new TextTable(terminal, inTable().map(Column::title).toList());
   }
 
   /// The cells of a thing, as the table wants them.
-  public List<@Nullable Object> row(T thing) {
+  public List<@Nullable Object> row(T item) {
     var cells = new ArrayList<@Nullable Object>();
-    inTable().forEach(column -> cells.add(column.value().apply(thing)));
+    inTable().forEach(column -> cells.add(column.value().apply(item)));
     return cells;
   }
 
   private Stream<Column<T>> inTable() {
-    return columns.stream().filter(column -> column.where() != Where.NOT_IN_TABLES);
+    return columns.stream().filter(column -> column.visibility() != Visibility.NOT_IN_TABLES);
   }
 
-  private List<Column<T>> inSheet() {
-    return columns.stream().filter(column -> column.where() != Where.IN_TABLES).toList();
+  private List<Column<T>> inDetails() {
+    return columns.stream().filter(column -> column.visibility() != Visibility.IN_TABLES).toList();
   }
 
   /// The fields of a thing; the object must have been begun.
-  public void fields(Json json, T thing) {
-    for (Column<T> column : inSheet()) {
-      json.field(column.key(), column.value().apply(thing));
+  public void fields(JsonOutput json, T item) {
+    for (Column<T> column : inDetails()) {
+      json.field(column.key(), column.value().apply(item));
     }
   }
 
   /// One thing alone: a title and a value a line; what has no value is left out.
-  public void sheet(Terminal terminal, T thing) {
-    int width = inSheet().stream().mapToInt(column -> column.title().length()).max().orElse(0);
-    for (Column<T> column : inSheet()) {
-      String value = text(column.value().apply(thing));
+  public void printDetails(Terminal terminal, T item) {
+    int width = inDetails().stream().mapToInt(column -> column.title().length()).max().orElse(0);
+    for (Column<T> column : inDetails()) {
+      String value = text(column.value().apply(item));
       if (!value.isEmpty()) {
-        terminal.out().println(Table.pad(column.title() + ":", width + 2) + value);
+        terminal.out().println(TextTable.pad(column.title() + ":", width + 2) + value);
       }
     }
   }

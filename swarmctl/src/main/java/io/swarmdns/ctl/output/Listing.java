@@ -8,76 +8,76 @@ public abstract sealed class Listing<T> {
   /// A listing that is begun.
   ///
   /// @param key of the array in JSON
-  /// @param nothing what people read instead of an empty table
+  /// @param emptyText what people read instead of an empty table
   public static <T> Listing<T> begin(
-      Format format, Terminal terminal, Columns<T> columns, String key, String nothing) {
+      OutputFormat format, Terminal terminal, Columns<T> columns, String key, String emptyText) {
     return switch (format) {
-      case TEXT -> new OfText<>(terminal, columns, nothing);
-      case JSON -> new OfJson<>(terminal.out(), columns, key);
+      case TEXT -> new TextListing<>(terminal, columns, emptyText);
+      case JSON -> new JsonListing<>(terminal.out(), columns, key);
     };
   }
 
-  public abstract void add(T thing);
+  public abstract void add(T item);
 
   /// Ends the listing. Not to be called when it could not be completed: a JSON document is then
   /// left unfinished, so that nobody takes a part for the whole.
   public abstract void end();
 
-  private static final class OfText<T> extends Listing<T> {
+  private static final class TextListing<T> extends Listing<T> {
     private final Terminal terminal;
     private final Columns<T> columns;
-    private final String nothing;
-    private final Table table;
+    private final String emptyText;
+    private final TextTable table;
 
-    OfText(Terminal terminal, Columns<T> columns, String nothing) {
+    TextListing(Terminal terminal, Columns<T> columns, String emptyText) {
       this.terminal = terminal;
       this.columns = columns;
-      this.nothing = nothing;
+      this.emptyText = emptyText;
       this.table = columns.table(terminal);
     }
 
     @Override
-    public void add(T thing) {
-      table.row(columns.row(thing));
+    public void add(T item) {
+      table.row(columns.row(item));
     }
 
     @Override
     public void end() {
       table.end();
       if (table.rows() == 0) {
-        terminal.out().println(nothing);
+        terminal.out().println(emptyText);
       }
     }
   }
 
-  private static final class OfJson<T> extends Listing<T> {
+  private static final class JsonListing<T> extends Listing<T> {
     private final PrintWriter out;
     private final Columns<T> columns;
     private final String key;
     private boolean first = true;
 
-    OfJson(PrintWriter out, Columns<T> columns, String key) {
+    JsonListing(PrintWriter out, Columns<T> columns, String key) {
       this.out = out;
       this.columns = columns;
       this.key = key;
     }
 
-    private String beginning() {
+    private String prefix() {
       return "{\"" + key + "\":[";
     }
 
     @Override
-    public void add(T thing) {
-      out.print(first ? beginning() + "\n" : ",\n");
+    public void add(T item) {
+      out.print(first ? prefix() + "\n" : ",\n");
       first = false;
-      var json = new Json(out).object();
-      columns.fields(json, thing);
+      var json = new JsonOutput(out).object();
+      columns.fields(json, item);
       json.endObject().flush();
     }
 
     @Override
     public void end() {
-      out.print(first ? beginning() + "]}\n" : "\n]}\n");
+      out.print(first ? prefix() + "]}\n" : "\n]}\n");
     }
   }
 }

@@ -29,6 +29,6 @@ public final class Printable {
   }
 
   private static boolean isControl(char c) {
-    return c < ' ' || VisibleWriter.isHidden(c);
+    return c < ' ' || EscapingWriter.isHidden(c);
   }
 }

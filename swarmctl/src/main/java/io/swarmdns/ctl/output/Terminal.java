@@ -28,14 +28,14 @@ import java.util.Optional;
 /// @param err problems, questions and progress
 /// @param columns width of the terminal; 0: output is not a terminal
 /// @param colour whether to use colours
-/// @param asksPeople whether somebody can answer questions
+/// @param isInteractive whether somebody can answer questions
 public record Terminal(
     PrintWriter out,
     PrintWriter err,
     BufferedReader in,
     int columns,
     boolean colour,
-    boolean asksPeople) {
+    boolean isInteractive) {
   private static final int COLUMNS_MIN = 40;
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -61,7 +61,7 @@ public record Terminal(
 
   /// What commands write to: nothing that comes from others can hide text there, or turn it around.
   public static PrintWriter writer(Writer to, boolean flushLines) {
-    return new PrintWriter(new VisibleWriter(to), flushLines);
+    return new PrintWriter(new EscapingWriter(to), flushLines);
   }
 
   /// Whether output goes to a terminal.
@@ -76,24 +76,24 @@ public record Terminal(
   }
 
   /// Asks a question that is answered by yes or no; anything but yes, and an end of input, is no.
-  public boolean confirms(String question) {
-    String answer = answerTo(question + " [y/N] ").toLowerCase(Locale.ROOT);
+  public boolean confirm(String question) {
+    String answer = prompt(question + " [y/N] ").toLowerCase(Locale.ROOT);
     return answer.equals("y") || answer.equals("yes");
   }
 
   /// One line of what is typed, not shown where that can be helped; empty at the end of input.
-  public String secret(String question) {
+  public String promptSecret(String question) {
     // Null on Java 25 where input is no terminal; on 22 to 24 it tells so itself.
     var console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
     if (console.isEmpty()) {
-      return answerTo(question);
+      return prompt(question);
     }
     char[] typed = console.get().readPassword("%s", question);
     return typed == null ? "" : new String(typed);
   }
 
   /// One line of what is typed, without space around it; empty at the end of input.
-  public String answerTo(String question) {
+  public String prompt(String question) {
     out.flush();
     err.print(question);
     err.flush();

@@ -60,9 +60,9 @@ final class RecordDeleteCommand extends RecordEdit {
     var terminal = there.session().terminal();
     boolean isApex =
         TypedNames.absolute(there.owner(), there.origin()).equalsIgnoreCase(there.origin());
-    if (isApex && !dryRun() && terminal.asksPeople()) {
+    if (isApex && !dryRun() && terminal.isInteractive()) {
       var types = there.rrsets("").stream().map(RRsetText::getType).toList();
-      if (!terminal.confirms(
+      if (!terminal.confirm(
           "Delete what %s itself has, but SOA and NS: %s?"
               .formatted(there.origin(), String.join(", ", types)))) {
         throw CommandFailure.failed("nothing was changed");

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ListSecondariesRequest;
 import io.swarmdns.proto.SecondaryStatus;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +34,10 @@ final class SecondaryListCommand extends SwarmCommand {
           .with("ZONES BEHIND", "zones_behind", SecondaryStatus::getZonesBehind)
           .with("SECONDS", "behind_seconds", SecondaryListCommand::behind)
           .with("SUCH AS", "examples", status -> status.getExamplesList())
-          .with("KEY", "key", status -> Values.orNull(status.getSetting().getKey()))
-          .withPicture("ONLY ZONES", status -> Values.few(status.getSetting().getZonesList()))
+          .with("KEY", "key", status -> Cells.orNull(status.getSetting().getKey()))
+          .withTableOnly("ONLY ZONES", status -> Cells.abbreviate(status.getSetting().getZonesList()))
           .withDetail("ONLY ZONES", "zones", SecondaryListCommand::zones)
-          .with("PROBLEM", "problem", status -> Values.orNull(status.getProblem()))
+          .with("PROBLEM", "problem", status -> Cells.orNull(status.getProblem()))
           .withDetail("BY NS RECORDS", "of_ns_records", SecondaryStatus::getOfNsRecords);
 
   private static @Nullable Object state(SecondaryStatus status) {

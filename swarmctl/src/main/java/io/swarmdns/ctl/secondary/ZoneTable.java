@@ -3,7 +3,7 @@ package io.swarmdns.ctl.secondary;
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ZoneAtSecondaries;
 import io.swarmdns.proto.ZoneAtSecondary;
 import java.util.function.Function;
@@ -24,7 +24,7 @@ public final class ZoneTable {
                 "STATE",
                 "state",
                 each -> each.getProblem().isEmpty() ? state.apply(each) : "failed")
-            .with("PROBLEM", "problem", each -> Values.orNull(each.getProblem()));
+            .with("PROBLEM", "problem", each -> Cells.orNull(each.getProblem()));
     var listing = session.listing(columns, "secondaries", "nobody is told of this zone");
     zone.getSecondariesList().forEach(listing::add);
     listing.end();

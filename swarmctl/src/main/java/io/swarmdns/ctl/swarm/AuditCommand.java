@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.AuditEntry;
 import io.swarmdns.proto.AuditRequest;
 import io.swarmdns.proto.AuditedZone;
@@ -36,18 +36,18 @@ import picocli.CommandLine.Option;
 public final class AuditCommand extends SwarmCommand {
   private static final Columns<AuditEntry> COLUMNS =
       Columns.<AuditEntry>none()
-          .with("TIME", "time", entry -> Values.time(entry.getTimeMillis()))
+          .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
           .with("AUTHOR", "author", AuditEntry::getAuthor)
-          .with("NODE", "node", entry -> Values.orNull(entry.getNode()))
+          .with("NODE", "node", entry -> Cells.orNull(entry.getNode()))
           .with("WHAT", "what", AuditCommand::what)
-          .with("COMMENT", "comment", entry -> Values.orNull(entry.getComment()))
+          .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
           .withDetail(
               "ZONES",
               "zones",
               entry -> entry.getZonesList().stream().map(AuditedZone::getOrigin).toList())
           .withDetail("GROUP", "group", AuditEntry::getGroup)
           .withDetail("INDEX", "index", AuditEntry::getIndex)
-          .withDetail("REQUEST", "request_id", entry -> Values.hex(entry.getRequestId()));
+          .withDetail("REQUEST", "request_id", entry -> Cells.hex(entry.getRequestId()));
 
   @Option(
       names = "--since",

@@ -3,10 +3,10 @@ package io.swarmdns.ctl.swarm;
 import io.swarmdns.ctl.node.NodeColumns;
 import io.swarmdns.ctl.output.Colours;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.output.Terminal;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.SwarmStatus;
 import java.time.Instant;
@@ -20,7 +20,7 @@ final class StatusTexts {
       Columns.<SwarmStatus>none()
           .with("SWARM", "swarm", SwarmStatus::getSwarm)
           .with("ASKED", "asked_node", SwarmStatus::getAskedNode)
-          .with("LEADER", "leader", status -> Values.orNull(status.getLeader()))
+          .with("LEADER", "leader", status -> Cells.orNull(status.getLeader()))
           .with("TERM", "term", SwarmStatus::getTerm)
           .with("COMMITTED", "committed_index", SwarmStatus::getCommittedIndex)
           .with("VOTERS", "voters", StatusTexts::voters)
@@ -66,7 +66,7 @@ final class StatusTexts {
     if (isEditable(status) && status.getGroupsWithoutLeaderCount() > 0) {
       facts.add(
           "but not those of placement group "
-              + Values.few(status.getGroupsWithoutLeaderList())
+              + Cells.abbreviate(status.getGroupsWithoutLeaderList())
               + ", where nobody leads");
     }
     if (status.getExpiredZones() > 0) {
@@ -105,7 +105,7 @@ final class StatusTexts {
     var verdict = verdict(status);
     terminal.out().println(isEditable(status) ? verdict : colours.bad(verdict));
     terminal.out().println();
-    COLUMNS.sheet(terminal, status);
+    COLUMNS.printDetails(terminal, status);
     terminal.out().println();
     var table = NodeColumns.COLUMNS.table(terminal);
     NodeColumns.rows(status).forEach(row -> table.row(NodeColumns.COLUMNS.row(row)));
@@ -116,7 +116,7 @@ final class StatusTexts {
   }
 
   /// For programs: one object.
-  static void write(Json json, SwarmStatus status) {
+  static void write(JsonOutput json, SwarmStatus status) {
     json.object();
     COLUMNS.fields(json, status);
     json.field("editable", isEditable(status)).array("nodes");

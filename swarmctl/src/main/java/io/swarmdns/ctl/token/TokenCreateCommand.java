@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.CreateTokenReply;
 import io.swarmdns.proto.CreateTokenRequest;
 import io.swarmdns.proto.Role;
@@ -46,7 +46,7 @@ final class TokenCreateCommand extends SwarmCommand {
       Columns.<CreateTokenReply>none()
           .with("TOKEN", "token", CreateTokenReply::getToken)
           .with("ID", "id", CreateTokenReply::getId)
-          .with("EXPIRES", "expires", reply -> Values.time(reply.getExpiresMillis()));
+          .with("EXPIRES", "expires", reply -> Cells.time(reply.getExpiresMillis()));
 
   @Option(
       names = "--role",

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ListTokensRequest;
 import io.swarmdns.proto.TokenInfo;
 import picocli.CommandLine.Command;
@@ -22,11 +22,11 @@ final class TokenListCommand extends SwarmCommand {
   private static final Columns<TokenInfo> COLUMNS =
       Columns.<TokenInfo>none()
           .with("ID", "id", TokenInfo::getId)
-          .with("ROLE", "role", token -> Values.plain(token.getRole()))
-          .with("NODE", "node", token -> Values.orNull(token.getNode()))
-          .with("EXPIRES", "expires", token -> Values.time(token.getExpiresMillis()))
+          .with("ROLE", "role", token -> Cells.enumText(token.getRole()))
+          .with("NODE", "node", token -> Cells.orNull(token.getNode()))
+          .with("EXPIRES", "expires", token -> Cells.time(token.getExpiresMillis()))
           .with("CREATED BY", "created_by", TokenInfo::getCreatedBy)
-          .with("USED BY", "used_by_node", token -> Values.orNull(token.getUsedByNode()));
+          .with("USED BY", "used_by_node", token -> Cells.orNull(token.getUsedByNode()));
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {

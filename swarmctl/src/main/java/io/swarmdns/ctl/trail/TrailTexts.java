@@ -2,7 +2,7 @@ package io.swarmdns.ctl.trail;
 
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Terminal;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.proto.Trail;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class TrailTexts {
   static final Columns<Row> COLUMNS =
       Columns.<Row>none()
           .with("TO", "node", row -> row.trail().getNode())
-          .withPicture("TRAIL", TrailTexts::bar)
+          .withTableOnly("TRAIL", TrailTexts::bar)
           .with("DELAY MS", "expected_ms", row -> millis(row.trail().getExpectedMicros()))
           .with("NETWORK MS", "network_ms", row -> millis(row.trail().getNetworkMicros()))
           .with("WORK MS", "service_ms", row -> millis(row.trail().getServiceMicros()))
@@ -29,7 +29,7 @@ public final class TrailTexts {
           .with("ANSWERS", "answers", row -> row.trail().getAnswers())
           .with("FAILURES", "failures", row -> row.trail().getFailures())
           .with("GROUPS", "groups", row -> row.trail().getGroupsList().stream().sorted().toList())
-          .with("NOTE", "note", row -> Values.orNull(note(row.trail())));
+          .with("NOTE", "note", row -> Cells.orNull(note(row.trail())));
 
   private TrailTexts() {}
 

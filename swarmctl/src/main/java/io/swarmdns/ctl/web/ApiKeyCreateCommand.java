@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.AdminPolicy;
@@ -51,9 +51,9 @@ final class ApiKeyCreateCommand extends SwarmCommand {
   private static final Columns<NewApiKey> COLUMNS =
       Columns.<NewApiKey>none()
           .with("SECRET", "secret", NewApiKey::getSecret)
-          .with("URL", "url", made -> Values.orNull(made.getUrl()))
+          .with("URL", "url", made -> Cells.orNull(made.getUrl()))
           .with("FOR", "scope", made -> ApiKeyListCommand.scope(made.getKey()))
-          .with("EXPIRES", "expires", made -> Values.time(made.getKey().getExpiresMillis()));
+          .with("EXPIRES", "expires", made -> Cells.time(made.getKey().getExpiresMillis()));
 
   @Parameters(paramLabel = "NAME", description = "Stands in the history of zones.")
   private String name = "";

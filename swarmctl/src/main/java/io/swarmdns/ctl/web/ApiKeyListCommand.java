@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.ListApiKeysRequest;
 import java.util.ArrayList;
@@ -24,11 +24,11 @@ final class ApiKeyListCommand extends SwarmCommand {
   private static final Columns<ApiKey> COLUMNS =
       Columns.<ApiKey>none()
           .with("NAME", "name", ApiKey::getName)
-          .with("LEVEL", "level", key -> Values.plain(key.getLevel()))
+          .with("LEVEL", "level", key -> Cells.enumText(key.getLevel()))
           .with("FOR", "scope", ApiKeyListCommand::scope)
           .with("CREATED BY", "created_by", ApiKey::getCreatedBy)
-          .with("LAST USED", "last_used", key -> Values.time(key.getUsedMillis()))
-          .with("EXPIRES", "expires", key -> Values.time(key.getExpiresMillis()));
+          .with("LAST USED", "last_used", key -> Cells.time(key.getUsedMillis()))
+          .with("EXPIRES", "expires", key -> Cells.time(key.getExpiresMillis()));
 
   static String scope(ApiKey key) {
     var names = new ArrayList<>(key.getNamesList());

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.CreateLinkRequest;
 import picocli.CommandLine.Command;
 
@@ -32,7 +32,7 @@ public final class WebCommand extends SwarmCommand {
           .json()
           .object()
           .field("url", link.getUrl())
-          .field("expires", Values.time(link.getExpiresMillis()))
+          .field("expires", Cells.time(link.getExpiresMillis()))
           .endObject()
           .end();
     } else {

@@ -18,7 +18,7 @@ import io.swarmdns.ctl.edit.RequestId;
 import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
@@ -220,7 +220,7 @@ public final class ApplyCommand extends SwarmCommand {
     json.endArray().endObject().end();
   }
 
-  private static void result(Json json, Result result) {
+  private static void result(JsonOutput json, Result result) {
     json.object("result");
     EditRunner.fields(json, result.outcome(), result.request());
     json.endObject();

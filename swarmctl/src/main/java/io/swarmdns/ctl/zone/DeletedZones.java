@@ -3,7 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.ListDeletedZonesRequest;
 import java.util.List;
@@ -17,9 +17,9 @@ public final class DeletedZones {
           .with("SERIAL", "serial", zone -> SerialConverter.unsigned(zone.getSerial()))
           .with("RECORDS", "records", zone -> zone.getRecoverable() ? zone.getRecords() : null)
           .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
-          .with("DELETED", "deleted", zone -> Values.time(zone.getDeletedMillis()))
+          .with("DELETED", "deleted", zone -> Cells.time(zone.getDeletedMillis()))
           .with("BY", "deleted_by", DeletedZone::getDeletedBy)
-          .with("COMMENT", "comment", zone -> Values.orNull(zone.getComment()));
+          .with("COMMENT", "comment", zone -> Cells.orNull(zone.getComment()));
 
   private DeletedZones() {}
 

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.HistoryEntry;
 
 /// What is shown of a zone's history.
@@ -14,12 +14,12 @@ final class HistoryTexts {
               "BEFORE",
               "serial_before",
               entry -> entry.getCreated() ? null : SerialConverter.unsigned(entry.getSerialBefore()))
-          .with("TIME", "time", entry -> Values.time(entry.getTimeMillis()))
+          .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
           .with("AUTHOR", "author", HistoryEntry::getAuthor)
           .with("RRSETS", "rrsets_changed", HistoryEntry::getRrsetsChanged)
           .with("WHAT", "what", HistoryTexts::what)
-          .with("COMMENT", "comment", entry -> Values.orNull(entry.getComment()))
-          .withDetail("REQUEST", "request_id", entry -> Values.hex(entry.getRequestId()));
+          .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
+          .withDetail("REQUEST", "request_id", entry -> Cells.hex(entry.getRequestId()));
 
   private HistoryTexts() {}
 

@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.ctl.typed.TypedNames;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
@@ -39,7 +39,7 @@ final class ZoneDefaultsCommand extends SwarmCommand {
   private static final Columns<ZoneDefaults> COLUMNS =
       Columns.<ZoneDefaults>none()
           .with("NAME SERVERS", "name_servers", ZoneDefaults::getNameServersList)
-          .with("CONTACT", "contact", defaults -> Values.orNull(defaults.getContact()))
+          .with("CONTACT", "contact", defaults -> Cells.orNull(defaults.getContact()))
           .with("SERIALS", "serials", defaults -> serials(defaults).name());
 
   @Option(

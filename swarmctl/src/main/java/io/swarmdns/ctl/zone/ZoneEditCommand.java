@@ -174,7 +174,7 @@ final class ZoneEditCommand extends SwarmCommand {
     if (yes.given()) {
       return refused ? Answer.QUIT : Answer.COMMIT;
     }
-    if (!session.terminal().asksPeople()) {
+    if (!session.terminal().isInteractive()) {
       if (!refused) {
         session.terminal().err().println("swarmctl: no terminal to ask on: say --yes to commit");
       }
@@ -183,7 +183,7 @@ final class ZoneEditCommand extends SwarmCommand {
     while (true) {
       String question =
           refused ? "Edit again (e) or quit (q)? " : "Commit (y), edit again (e) or quit (q)? ";
-      String typed = session.terminal().answerTo(question).toLowerCase(Locale.ROOT);
+      String typed = session.terminal().prompt(question).toLowerCase(Locale.ROOT);
       switch (typed) {
         case "y", "yes" -> {
           if (!refused) {

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.command.SerialConverter;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.ZoneInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +15,13 @@ final class ZoneTexts {
           .with("RECORDS", "records", zone -> reached(zone, zone.getRecords()))
           .with("SIGNED", "signed", zone -> reached(zone, zone.getIsSigned()))
           .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
-          .with("CHANGED", "changed", zone -> Values.time(zone.getChangedMillis()))
-          .with("BY", "changed_by", zone -> Values.orNull(zone.getChangedBy()))
-          .with("FOLLOWS FILE AT", "follows_node", zone -> Values.orNull(zone.getFollowsNode()))
-          .withPicture("PRIMARY", ZoneTexts::primary)
-          .withDetail("PRIMARY", "primaries", zone -> Values.orNull(primaries(zone)))
-          .withDetail("CONFIRMED", "confirmed", zone -> Values.time(zone.getConfirmedMillis()))
-          .withDetail("FAILURE", "failure", zone -> Values.orNull(zone.getFailure()));
+          .with("CHANGED", "changed", zone -> Cells.time(zone.getChangedMillis()))
+          .with("BY", "changed_by", zone -> Cells.orNull(zone.getChangedBy()))
+          .with("FOLLOWS FILE AT", "follows_node", zone -> Cells.orNull(zone.getFollowsNode()))
+          .withTableOnly("PRIMARY", ZoneTexts::primary)
+          .withDetail("PRIMARY", "primaries", zone -> Cells.orNull(primaries(zone)))
+          .withDetail("CONFIRMED", "confirmed", zone -> Cells.time(zone.getConfirmedMillis()))
+          .withDetail("FAILURE", "failure", zone -> Cells.orNull(zone.getFailure()));
 
   /// With the digest, which costs the node some work and so is not in lists.
   static final Columns<ZoneInfo> SHEET =
@@ -36,12 +36,12 @@ final class ZoneTexts {
   /// Where the zone comes from, and whether it does.
   private static @Nullable Object primary(ZoneInfo zone) {
     return zone.getFailure().isEmpty()
-        ? Values.orNull(primaries(zone))
+        ? Cells.orNull(primaries(zone))
         : primaries(zone) + " fails";
   }
 
   private static @Nullable Object digest(ZoneInfo zone) {
-    return zone.getDigest().isEmpty() ? null : Values.hex(zone.getDigest());
+    return zone.getDigest().isEmpty() ? null : Cells.hex(zone.getDigest());
   }
 
   /// Null where no node could be asked that holds the zone, or it has not come yet.

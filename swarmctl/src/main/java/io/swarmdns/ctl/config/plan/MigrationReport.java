@@ -3,9 +3,9 @@ package io.swarmdns.ctl.config.plan;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.config.ConfigLocation;
-import io.swarmdns.ctl.output.Json;
+import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.output.Values;
+import io.swarmdns.ctl.output.Cells;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -35,7 +35,7 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
           .messages()
           .forEach((text, places) -> {
             print("  " + text);
-            print("      " + Values.few(places));
+            print("      " + Cells.abbreviate(places));
           });
     }
     if (!remarks.ignoredSettings().isEmpty()) {
@@ -71,7 +71,7 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
 
   private static String settings(Map<String, SortedSet<ConfigLocation>> settings) {
     return settings.entrySet().stream()
-        .map(each -> each.getKey() + " (" + Values.few(each.getValue()) + ")")
+        .map(each -> each.getKey() + " (" + Cells.abbreviate(each.getValue()) + ")")
         .collect(Collectors.joining(", "));
   }
 
@@ -93,7 +93,7 @@ record MigrationReport(CommandSession session, String file, MigrationPlan plan) 
         .end();
   }
 
-  private static void writeJson(Json json, String key, Map<String, SortedSet<ConfigLocation>> remarks) {
+  private static void writeJson(JsonOutput json, String key, Map<String, SortedSet<ConfigLocation>> remarks) {
     json.array(key);
     remarks.forEach((text, places) ->
         json.object()

@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 /// A table for people, in constant memory: the first rows decide how wide the columns are, those
 /// after them are written at once, however wide. Numbers stand at the right. On a terminal no line
 /// is wider than it: the last column is cut.
-public final class Table {
-  static final int HELD_ROWS_MAX = 1000;
+public final class TextTable {
+  static final int BUFFERED_ROWS_MAX = 1000;
   private static final String GAP = "  ";
-  private static final String CUT = "…";
+  private static final String ELLIPSIS = "…";
 
   private final Terminal terminal;
   private final List<String> titles;
   private final int[] widths;
   private final boolean[] numbers;
-  private final List<List<@Nullable Object>> held = new ArrayList<>();
-  private boolean begun;
+  private final List<List<@Nullable Object>> buffered = new ArrayList<>();
+  private boolean started;
   private long rows;
 
-  Table(Terminal terminal, List<String> titles) {
+  TextTable(Terminal terminal, List<String> titles) {
     this.terminal = terminal;
     this.titles = titles;
     this.widths = titles.stream().mapToInt(String::length).toArray();
@@ -32,7 +32,7 @@ public final class Table {
   /// Adds a row of as many cells as there are columns.
   public void row(List<@Nullable Object> cells) {
     rows++;
-    if (begun) {
+    if (started) {
       write(cells);
       return;
     }
@@ -40,15 +40,15 @@ public final class Table {
       widths[i] = Math.max(widths[i], text(cells.get(i)).length());
       numbers[i] |= cells.get(i) instanceof Number;
     }
-    held.add(cells);
-    if (held.size() == HELD_ROWS_MAX) {
+    buffered.add(cells);
+    if (buffered.size() == BUFFERED_ROWS_MAX) {
       begin();
     }
   }
 
   /// Writes what is left; without any row, nothing at all.
   public void end() {
-    if (!begun && !held.isEmpty()) {
+    if (!started && !buffered.isEmpty()) {
       begin();
     }
   }
@@ -58,10 +58,10 @@ public final class Table {
   }
 
   private void begin() {
-    begun = true;
+    started = true;
     write(new ArrayList<@Nullable Object>(titles));
-    held.forEach(this::write);
-    held.clear();
+    buffered.forEach(this::write);
+    buffered.clear();
   }
 
   private void write(List<@Nullable Object> cells) {
@@ -73,7 +73,7 @@ public final class Table {
       }
       line.append(numbers[i] ? padLeft(text, widths[i]) : pad(text, widths[i]));
     }
-    terminal.out().println(fitted(line.toString().stripTrailing()));
+    terminal.out().println(truncate(line.toString().stripTrailing()));
   }
 
   /// People see a name beyond ASCII as they know it, too.
@@ -86,12 +86,12 @@ public final class Table {
     return known.equals(text) ? text : text + " (" + Printable.of(known) + ")";
   }
 
-  private String fitted(String line) {
+  private String truncate(String line) {
     int columns = terminal.columns();
     if (columns == 0 || line.length() <= columns) {
       return line;
     }
-    return line.substring(0, columns - 1) + CUT;
+    return line.substring(0, columns - 1) + ELLIPSIS;
   }
 
   static String pad(String text, int width) {

@@ -8,10 +8,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Values of messages as [Columns] take them: null where the message has what stands for nothing.
-public final class Values {
+public final class Cells {
   private static final int SHOWN_MAX = 3;
 
-  private Values() {}
+  private Cells() {}
 
   /// A moment; null for zero, which stands for not known.
   public static @Nullable Instant time(long millis) {
@@ -23,7 +23,7 @@ public final class Values {
   }
 
   /// The first of a list that may be too long for a table's cell, and how many more there are.
-  public static String few(Collection<?> values) {
+  public static String abbreviate(Collection<?> values) {
     var shown = values.stream().limit(SHOWN_MAX).map(String::valueOf).toList();
     int more = values.size() - shown.size();
     return String.join(", ", shown) + (more == 0 ? "" : " and " + more + " more");
@@ -34,7 +34,7 @@ public final class Values {
   }
 
   /// An enum's constant for people: in lower case and without what tells it from others.
-  public static String plain(Enum<?> constant) {
+  public static String enumText(Enum<?> constant) {
     String name = constant.name().toLowerCase(Locale.ROOT);
     if (name.endsWith("unspecified") || name.equals("unrecognized")) {
       return "";

@@ -12,58 +12,58 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Values are strings, booleans, numbers, instants (ISO 8601, UTC), lists of these, and null.
 /// Streaming by Gson's writer: gRPC brings it along already.
-public final class Json {
+public final class JsonOutput {
   private final Writer out;
   private final JsonWriter writer;
 
-  public Json(Writer out) {
+  public JsonOutput(Writer out) {
     this.out = out;
     this.writer = new JsonWriter(out);
     writer.setHtmlSafe(false);
   }
 
   /// Begins an object; as the document, or in an array.
-  public Json object() {
-    return wrote(writer::beginObject);
+  public JsonOutput object() {
+    return emit(writer::beginObject);
   }
 
   /// Begins an object that is the value of a key.
-  public Json object(String key) {
-    return wrote(() -> writer.name(key).beginObject());
+  public JsonOutput object(String key) {
+    return emit(() -> writer.name(key).beginObject());
   }
 
-  public Json endObject() {
-    return wrote(writer::endObject);
+  public JsonOutput endObject() {
+    return emit(writer::endObject);
   }
 
-  public Json array(String key) {
-    return wrote(() -> writer.name(key).beginArray());
+  public JsonOutput array(String key) {
+    return emit(() -> writer.name(key).beginArray());
   }
 
-  public Json endArray() {
-    return wrote(writer::endArray);
+  public JsonOutput endArray() {
+    return emit(writer::endArray);
   }
 
-  public Json field(String key, @Nullable Object value) {
-    return wrote(() -> {
+  public JsonOutput field(String key, @Nullable Object value) {
+    return emit(() -> {
       writer.name(key);
       put(value);
     });
   }
 
   /// A value in an array.
-  public Json value(@Nullable Object value) {
-    return wrote(() -> put(value));
+  public JsonOutput value(@Nullable Object value) {
+    return emit(() -> put(value));
   }
 
   /// Hands over to the writer below what was written so far.
-  public Json flush() {
-    return wrote(writer::flush);
+  public JsonOutput flush() {
+    return emit(writer::flush);
   }
 
   /// Ends the document with a line end.
   public void end() {
-    wrote(() -> {
+    emit(() -> {
       writer.flush();
       out.write('\n');
     });
@@ -86,7 +86,7 @@ public final class Json {
     }
   }
 
-  private Json wrote(Write write) {
+  private JsonOutput emit(Write write) {
     try {
       write.run();
       return this;

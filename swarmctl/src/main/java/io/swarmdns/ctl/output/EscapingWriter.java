@@ -8,11 +8,11 @@ import java.io.Writer;
 /// text around, line ends other than `\n`, and the second set of control characters, which a
 /// terminal may obey. Wherever they come from they are written as `\u202e`, which JSON reads as the
 /// character itself.
-final class VisibleWriter extends FilterWriter {
+final class EscapingWriter extends FilterWriter {
   private static final int DELETE = 0x7f;
   private static final int C1_LAST = 0x9f;
 
-  VisibleWriter(Writer out) {
+  EscapingWriter(Writer out) {
     super(out);
   }
 
