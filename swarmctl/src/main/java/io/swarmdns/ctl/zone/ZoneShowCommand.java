@@ -5,8 +5,8 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.peer.PeerConfiguration;
-import io.swarmdns.ctl.peer.PeerProgram;
+import io.swarmdns.ctl.peer.PeerConfigPrinter;
+import io.swarmdns.ctl.peer.PeerSoftware;
 import io.swarmdns.ctl.typed.ZoneNames;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class ZoneShowCommand extends SwarmCommand {
         "Print the configuration of the other server of the zone's transfers, and the key if you",
         "may see its secret: ${COMPLETION-CANDIDATES}."
       })
-  private @Nullable PeerProgram peer;
+  private @Nullable PeerSoftware peer;
 
   @Option(
       names = "--secondary",
@@ -60,7 +60,7 @@ final class ZoneShowCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (peer != null) {
-      new PeerConfiguration(
+      new PeerConfigPrinter(
               session, peer, zone.origin(), isForSecondary || !key.isEmpty(), wanted())
           .show();
       return ExitCode.DONE;

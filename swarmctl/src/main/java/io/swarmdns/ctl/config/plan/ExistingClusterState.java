@@ -6,7 +6,7 @@ import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.peer.NodeAddress;
+import io.swarmdns.ctl.peer.NodeDnsAddress;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.GrantInfo;
@@ -38,7 +38,7 @@ record ExistingClusterState(
     List<Grant> grants,
     List<SecondarySetting> secondaries,
     Set<String> catalogs,
-    List<NodeAddress> nodes) {
+    List<NodeDnsAddress> nodes) {
   private static final int PAGE_SIZE = 10_000;
 
   static ExistingClusterState fetch(CommandSession session) throws InterruptedException {
@@ -61,7 +61,7 @@ record ExistingClusterState(
             .filter(CatalogInfo::hasFollowed)
             .map(CatalogInfo::getOrigin)
             .collect(Collectors.toSet()),
-        NodeAddress.of(status).stream().filter(NodeAddress::isLiteral).toList());
+        NodeDnsAddress.of(status).stream().filter(NodeDnsAddress::isLiteral).toList());
   }
 
   private static Map<String, ZoneInfo> zones(CommandSession session) throws InterruptedException {

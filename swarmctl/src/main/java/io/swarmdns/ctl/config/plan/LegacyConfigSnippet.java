@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.config.plan;
 
 import io.swarmdns.ctl.config.LegacyServer.Software;
-import io.swarmdns.ctl.peer.NodeAddress;
+import io.swarmdns.ctl.peer.NodeDnsAddress;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /// What to add at the old server, so that nodes may transfer zones and hear of changes.
 ///
 /// @param key that they sign with; empty: none
-record LegacyConfigSnippet(Software program, List<NodeAddress> nodes, String key) {
+record LegacyConfigSnippet(Software program, List<NodeDnsAddress> nodes, String key) {
   LegacyConfigSnippet {
     key = key.replaceFirst("\\.$", ""); // NSD knows no other form
   }
@@ -33,7 +33,7 @@ record LegacyConfigSnippet(Software program, List<NodeAddress> nodes, String key
     };
   }
 
-  private String joinNodes(String between, Function<NodeAddress, String> text) {
+  private String joinNodes(String between, Function<NodeDnsAddress, String> text) {
     return nodes.stream().map(text).distinct().collect(Collectors.joining(between));
   }
 
@@ -76,7 +76,7 @@ record LegacyConfigSnippet(Software program, List<NodeAddress> nodes, String key
   private String pdns() {
     var transfer =
         key.isEmpty()
-            ? "add-meta \"$zone\" ALLOW-AXFR-FROM " + joinNodes(" ", NodeAddress::ip)
+            ? "add-meta \"$zone\" ALLOW-AXFR-FROM " + joinNodes(" ", NodeDnsAddress::ip)
             : "activate-tsig-key \"$zone\" " + key + " primary";
     return """
     for zone in $(pdnsutil list-all-zones); do

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.peer;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.peer.Terms.Task;
+import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.ListCatalogsRequest;
 import io.swarmdns.proto.ListSecondariesRequest;
@@ -19,15 +19,15 @@ import java.util.regex.Pattern;
 /// Asks the swarm what the other server of a zone's transfers has to know.
 ///
 /// @param origin the zone's name
-/// @param wanted the key that a secondary is to use; empty: one that may
-record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
+/// @param requestedKey the key that a secondary is to use; empty: one that may
+record PeerConfigLookup(CommandSession session, String origin, Optional<String> requestedKey) {
   /// What neither shells nor configurations take for something else than a name.
   private static final Pattern PLAIN = Pattern.compile("[\\w./-]+");
 
   /// @param isForSecondary whether it is to have the zone from here in any case
-  Terms terms(boolean isForSecondary) throws InterruptedException {
+  PeerParameters parameters(boolean isForSecondary) throws InterruptedException {
     var source = isForSecondary ? Optional.<PrimarySource>empty() : source();
-    return source.isPresent() ? ofPrimary(source.get()) : ofSecondary();
+    return source.isPresent() ? forPrimary(source.get()) : forSecondary();
   }
 
   /// Where the zone comes from, which may not be there yet.
@@ -46,25 +46,25 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
     return ZoneRequest.newBuilder().setOrigin(origin).build();
   }
 
-  private Terms ofPrimary(PrimarySource source) throws InterruptedException {
+  private PeerParameters forPrimary(PrimarySource source) throws InterruptedException {
     if (source.hasTrust()) {
       session.warn("this swarm asks that server by TLS, which its configuration needs besides");
     }
     var key = Optional.of(source.getKey()).filter(name -> !name.isEmpty());
-    return terms(isCatalog() ? Task.PRODUCER : Task.PRIMARY, key);
+    return parameters(isCatalog() ? PeerRole.PRODUCER : PeerRole.PRIMARY, key);
   }
 
-  private Terms ofSecondary() throws InterruptedException {
+  private PeerParameters forSecondary() throws InterruptedException {
     session.cluster().call(admin -> admin.getZone(zone())); // says so if there is none
-    var task = isCatalog() ? Task.CONSUMER : Task.SECONDARY;
-    var key = new TransferGrants(session, origin, task, wanted).key();
-    if (!isAnybodyTold(key.orElse(""))) {
+    var role = isCatalog() ? PeerRole.CONSUMER : PeerRole.SECONDARY;
+    var key = new TransferGrantLookup(session, origin, role, requestedKey).key();
+    if (!hasNotifyTarget(key.orElse(""))) {
       session.warn(
           "nobody is told when the zone changes. So that this server is: swarmctl secondary add"
               + " ADDRESS"
               + key.map(name -> " --key " + plain(name)).orElse(""));
     }
-    return terms(task, key);
+    return parameters(role, key);
   }
 
   private boolean isCatalog() throws InterruptedException {
@@ -74,7 +74,7 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
         .anyMatch(origin::equalsIgnoreCase);
   }
 
-  private boolean isAnybodyTold(String key) throws InterruptedException {
+  private boolean hasNotifyTarget(String key) throws InterruptedException {
     var request = ListSecondariesRequest.getDefaultInstance();
     return session
         .cluster()
@@ -82,21 +82,21 @@ record Inquiry(CommandSession session, String origin, Optional<String> wanted) {
         .getSecondariesList()
         .stream()
         .map(SecondaryStatus::getSetting)
-        .anyMatch(setting -> setting.getKey().equals(key) && isToldOfZone(setting));
+        .anyMatch(setting -> setting.getKey().equals(key) && isNotifiedOfZone(setting));
   }
 
-  private boolean isToldOfZone(SecondarySetting secondary) {
+  private boolean isNotifiedOfZone(SecondarySetting secondary) {
     return secondary.getZonesCount() == 0
-        || secondary.getZonesList().stream().anyMatch(zone -> TransferGrants.isBelow(origin, zone));
+        || secondary.getZonesList().stream().anyMatch(zone -> TransferGrantLookup.isBelow(origin, zone));
   }
 
-  private Terms terms(Task task, Optional<String> key) throws InterruptedException {
-    return new Terms(plain(origin), task, key.map(Inquiry::plain), nodes());
+  private PeerParameters parameters(PeerRole role, Optional<String> key) throws InterruptedException {
+    return new PeerParameters(plain(origin), role, key.map(PeerConfigLookup::plain), nodes());
   }
 
-  private List<NodeAddress> nodes() throws InterruptedException {
+  private List<NodeDnsAddress> nodes() throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    var nodes = NodeAddress.of(session.cluster().call(admin -> admin.getStatus(request)));
+    var nodes = NodeDnsAddress.of(session.cluster().call(admin -> admin.getStatus(request)));
     nodes.stream()
         .filter(node -> !node.isLiteral())
         .forEach(

@@ -9,7 +9,7 @@ import io.swarmdns.proto.SwarmStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class NodeAddressTest {
+class NodeDnsAddressTest {
   private static NodeStatus node(Role role, String host, String... dns) {
     var metadata = NodeMetadata.newBuilder().setSwarmHost(host).addAllDnsAddresses(List.of(dns));
     return NodeStatus.newBuilder().setRole(role).setMetadata(metadata).build();
@@ -17,11 +17,11 @@ class NodeAddressTest {
 
   private static List<String> texts(NodeStatus... nodes) {
     var status = SwarmStatus.newBuilder().addAllNodes(List.of(nodes)).build();
-    return NodeAddress.of(status).stream().map(address -> address.text("@")).toList();
+    return NodeDnsAddress.of(status).stream().map(address -> address.text("@")).toList();
   }
 
   @Test
-  void thoseAreNamedThatOthersReach() {
+  void externallyReachableAddressesArePreferred() {
     assertEquals(
         List.of("192.0.2.11", "2001:db8::12@5300", "127.0.0.1@5300"),
         texts(
@@ -32,7 +32,7 @@ class NodeAddressTest {
   }
 
   @Test
-  void aNodeThatListensEverywhereIsNamedOnce() {
+  void aNodeOnWildcardAddressesIsListedOnce() {
     assertEquals(
         List.of("192.0.2.11"), texts(node(Role.PRIMARY, "192.0.2.11", "0.0.0.0:53", "[::]:53")));
   }

@@ -1,9 +1,9 @@
 package io.swarmdns.ctl.peer;
 
 /// `knot.conf`.
-final class KnotText implements PeerText {
+final class KnotConfigTemplate implements PeerConfigTemplate {
   @Override
-  public String once(Terms terms) {
+  public String globalSection(PeerParameters params) {
     return """
     remote:
       - id: swarm
@@ -14,14 +14,14 @@ final class KnotText implements PeerText {
         action: [notify, transfer]\
     """
         .formatted(
-            terms.nodes(node -> node.text("@"), ", "),
-            terms.key().map("\n    key: %s"::formatted).orElse(""));
+            params.nodes(node -> node.text("@"), ", "),
+            params.key().map("\n    key: %s"::formatted).orElse(""));
   }
 
   @Override
-  public String zone(Terms terms) {
+  public String zoneSection(PeerParameters params) {
     var text =
-        switch (terms.task()) {
+        switch (params.role()) {
           case SECONDARY ->
               """
               zone:
@@ -64,6 +64,6 @@ final class KnotText implements PeerText {
                   catalog-role: generate\
               """;
         };
-    return text.formatted(terms.zone());
+    return text.formatted(params.zone());
   }
 }

@@ -1,11 +1,11 @@
 package io.swarmdns.ctl.peer;
 
-import io.swarmdns.ctl.peer.Terms.Task;
+import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Commands of `pdnsutil`.
-final class PowerDnsText implements PeerText {
+final class PdnsConfigTemplate implements PeerConfigTemplate {
   private static final String UNSIGNED =
       """
 
@@ -14,37 +14,37 @@ final class PowerDnsText implements PeerText {
       """;
 
   @Override
-  public String once(Terms terms) {
-    return "# pdns.conf needs " + (terms.task().isFromHere() ? "secondary" : "primary") + "=yes";
+  public String globalSection(PeerParameters params) {
+    return "# pdns.conf needs " + (params.role().transfersFromCluster() ? "secondary" : "primary") + "=yes";
   }
 
   @Override
-  public String zone(Terms terms) {
-    var nodes = terms.nodes(PowerDnsText::address, " ");
+  public String zoneSection(PeerParameters params) {
+    var nodes = params.nodes(PdnsConfigTemplate::address, " ");
     var commands =
-        switch (terms.task()) {
+        switch (params.role()) {
           case SECONDARY -> Stream.of("create-secondary-zone %s " + nodes);
           case CONSUMER -> Stream.of("create-secondary-zone %s " + nodes, "set-kind %s consumer");
           case PRIMARY -> Stream.of("set-kind %s primary", "set-meta %s ALSO-NOTIFY " + nodes);
           case PRODUCER -> Stream.of("set-kind %s producer", "set-meta %s ALSO-NOTIFY " + nodes);
         };
-    return Stream.concat(commands, Stream.of(access(terms)))
+    return Stream.concat(commands, Stream.of(access(params)))
         .filter(command -> !command.isEmpty())
-        .map(command -> "pdnsutil " + command.formatted(terms.zone()))
-        .collect(Collectors.joining("\n", "", terms.task() == Task.CONSUMER ? UNSIGNED : ""));
+        .map(command -> "pdnsutil " + command.formatted(params.zone()))
+        .collect(Collectors.joining("\n", "", params.role() == PeerRole.CONSUMER ? UNSIGNED : ""));
   }
 
   /// What lets this swarm transfer the zone, or has it let the other server.
-  private static String access(Terms terms) {
-    boolean isFromHere = terms.task().isFromHere();
-    if (terms.key().isPresent()) {
+  private static String access(PeerParameters params) {
+    boolean isFromHere = params.role().transfersFromCluster();
+    if (params.key().isPresent()) {
       var role = isFromHere ? " secondary" : " primary";
-      return "activate-tsig-key %s " + terms.key().get() + role;
+      return "activate-tsig-key %s " + params.key().get() + role;
     }
-    return isFromHere ? "" : "set-meta %s ALLOW-AXFR-FROM " + terms.nodes(NodeAddress::ip, " ");
+    return isFromHere ? "" : "set-meta %s ALLOW-AXFR-FROM " + params.nodes(NodeDnsAddress::ip, " ");
   }
 
-  private static String address(NodeAddress node) {
+  private static String address(NodeDnsAddress node) {
     return node.ip().contains(":") ? "[" + node.ip() + "]:" + node.port() : node.text(":");
   }
 }

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 /// @param zone without the dot at its end
 /// @param key that signs transfers, without the dot at its end
 /// @param nodes where this swarm answers queries
-record Terms(String zone, Task task, Optional<String> key, List<NodeAddress> nodes) {
+record PeerParameters(String zone, PeerRole role, Optional<String> key, List<NodeDnsAddress> nodes) {
   /// What the other server does with the zone.
-  enum Task {
+  enum PeerRole {
     /// It has the zone from here.
     SECONDARY,
     /// The zone comes from there.
@@ -22,13 +22,13 @@ record Terms(String zone, Task task, Optional<String> key, List<NodeAddress> nod
     /// It lists its zones in this catalog.
     PRODUCER;
 
-    boolean isFromHere() {
+    boolean transfersFromCluster() {
       return this == SECONDARY || this == CONSUMER;
     }
   }
 
   /// All nodes, one after the other.
-  String nodes(Function<NodeAddress, String> text, String between) {
+  String nodes(Function<NodeDnsAddress, String> text, String between) {
     return nodes.stream().map(text).collect(Collectors.joining(between));
   }
 

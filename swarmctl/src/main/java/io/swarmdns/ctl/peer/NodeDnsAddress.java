@@ -9,32 +9,32 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Where a node answers queries, as others reach it.
-public record NodeAddress(String ip, int port) {
-  private static final int USUAL_PORT = 53;
+public record NodeDnsAddress(String ip, int port) {
+  private static final int DEFAULT_PORT = 53;
 
   /// All nodes that answer queries, in the order of their names.
-  public static List<NodeAddress> of(SwarmStatus status) {
+  public static List<NodeDnsAddress> of(SwarmStatus status) {
     return status.getNodesList().stream()
         .filter(node -> node.getRole() != Role.WITNESS)
         .map(NodeStatus::getMetadata)
-        .flatMap(NodeAddress::of)
+        .flatMap(NodeDnsAddress::of)
         .distinct()
         .toList();
   }
 
-  private static Stream<NodeAddress> of(NodeMetadata node) {
+  private static Stream<NodeDnsAddress> of(NodeMetadata node) {
     var all = node.getDnsAddressesList().stream().map(text -> parse(text, node)).toList();
     var forOthers = all.stream().filter(address -> !address.isLoopback()).toList();
     return (forOthers.isEmpty() ? all : forOthers).stream();
   }
 
   /// A node that listens everywhere is reached where the other nodes reach it.
-  private static NodeAddress parse(String text, NodeMetadata node) {
+  private static NodeDnsAddress parse(String text, NodeMetadata node) {
     int colon = text.lastIndexOf(':');
     var ip = text.substring(0, colon).replaceAll("[\\[\\]]", "");
-    boolean isEverywhere = InetAddress.ofLiteral(ip).isAnyLocalAddress();
-    return new NodeAddress(
-        isEverywhere ? node.getSwarmHost() : ip, Integer.parseInt(text.substring(colon + 1)));
+    boolean isWildcard = InetAddress.ofLiteral(ip).isAnyLocalAddress();
+    return new NodeDnsAddress(
+        isWildcard ? node.getSwarmHost() : ip, Integer.parseInt(text.substring(colon + 1)));
   }
 
   private boolean isLoopback() {
@@ -52,6 +52,6 @@ public record NodeAddress(String ip, int port) {
 
   /// @param mark what stands between the address and a port that is not the usual one
   public String text(String mark) {
-    return port == USUAL_PORT ? ip : ip + mark + port;
+    return port == DEFAULT_PORT ? ip : ip + mark + port;
   }
 }

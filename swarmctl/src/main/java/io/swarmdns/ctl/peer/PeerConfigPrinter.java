@@ -13,22 +13,22 @@ import java.util.stream.Stream;
 /// @param origin the zone's name
 /// @param isForSecondary whether it is to have the zone from here, even if that has a primary
 /// @param key that a secondary is to use; empty: one that may
-public record PeerConfiguration(
+public record PeerConfigPrinter(
     CommandSession session,
-    PeerProgram program,
+    PeerSoftware program,
     String origin,
     boolean isForSecondary,
     Optional<String> key) {
 
   /// Prints it, with the key's secret if whoever asks may see that.
   public void show() throws InterruptedException {
-    var terms = new Inquiry(session, origin, key).terms(isForSecondary);
-    var once = Stream.of(key(terms), program.text().once(terms));
+    var params = new PeerConfigLookup(session, origin, key).parameters(isForSecondary);
+    var once = Stream.of(key(params), program.template().globalSection(params));
     var text =
         once.filter(part -> !part.isEmpty())
             .collect(
                 Collectors.joining("\n", "# Once, for all zones:\n", "\n\n# For " + origin + "\n"));
-    show(text + program.text().zone(terms));
+    show(text + program.template().zoneSection(params));
   }
 
   private void show(String text) {
@@ -39,14 +39,14 @@ public record PeerConfiguration(
     }
   }
 
-  private String key(Terms terms) throws InterruptedException {
-    if (terms.key().isEmpty()) {
+  private String key(PeerParameters params) throws InterruptedException {
+    if (params.key().isEmpty()) {
       return "";
     }
-    var name = terms.key().get();
+    var name = params.key().get();
     var request = KeyRequest.newBuilder().setName(name + ".").build();
     try {
-      return program.keys().of(session.cluster().call(admin -> admin.showKey(request)));
+      return program.keyFormat().of(session.cluster().call(admin -> admin.showKey(request)));
     } catch (CommandFailure e) {
       if (e.exitCode() != ExitCode.REFUSED) {
         throw e;

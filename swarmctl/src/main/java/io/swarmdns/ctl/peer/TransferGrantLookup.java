@@ -3,7 +3,7 @@ package io.swarmdns.ctl.peer;
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.peer.Terms.Task;
+import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
 import io.swarmdns.proto.GrantInfo;
@@ -17,40 +17,40 @@ import java.util.stream.Stream;
 /// What lets others transfer a zone from here.
 ///
 /// @param origin the zone's name
-/// @param task of the server that transfers it
-/// @param wanted the key that the server is to use; empty: that of the grant that says most
-record TransferGrants(CommandSession session, String origin, Task task, Optional<String> wanted) {
+/// @param role of the server that transfers it
+/// @param requestedKey the key that the server is to use; empty: that of the grant that says most
+record TransferGrantLookup(CommandSession session, String origin, PeerRole role, Optional<String> requestedKey) {
   /// Somebody of whom nothing else is known.
-  private static final String ANYBODY = "192.0.2.1";
+  private static final String SAMPLE_ADDRESS = "192.0.2.1";
 
   /// Somebody who may, as a grant has it.
   ///
   /// @param key empty: without one
-  private record Asker(String key, String address) {}
+  private record Requester(String key, String address) {}
 
   /// The key that a grant names; empty where requests need none.
   ///
   /// @throws Failure with what to do, where nobody may
   Optional<String> key() throws InterruptedException {
     var request = ListGrantsRequest.getDefaultInstance();
-    var askers =
+    var requesters =
         session.cluster().call(admin -> admin.listGrants(request)).getGrantsList().stream()
             .map(GrantInfo::getGrant)
-            .filter(this::fits)
+            .filter(this::applies)
             .sorted(Comparator.comparing(grant -> grant.getZonesCount() == 0))
-            .flatMap(TransferGrants::askers)
-            .filter(asker -> wanted.isEmpty() || asker.key().equals(wanted.get()))
-            .sorted(Comparator.comparing(asker -> asker.key().isEmpty()))
+            .flatMap(TransferGrantLookup::requesters)
+            .filter(requester -> requestedKey.isEmpty() || requester.key().equals(requestedKey.get()))
+            .sorted(Comparator.comparing(requester -> requester.key().isEmpty()))
             .toList();
-    for (var asker : askers) {
-      if (may(asker)) {
-        return Optional.of(asker.key()).filter(key -> !key.isEmpty());
+    for (var requester : requesters) {
+      if (isAllowed(requester)) {
+        return Optional.of(requester.key()).filter(key -> !key.isEmpty());
       }
     }
-    throw nobody();
+    throw noGrantFailure();
   }
 
-  private boolean fits(Grant grant) {
+  private boolean applies(Grant grant) {
     return grant.getVerbsList().contains(Verb.TRANSFER)
         && !grant.getException()
         && (grant.getZonesCount() == 0
@@ -62,28 +62,28 @@ record TransferGrants(CommandSession session, String origin, Task task, Optional
     return above.equals(".") || ("." + name).endsWith("." + above);
   }
 
-  private static Stream<Asker> askers(Grant grant) {
+  private static Stream<Requester> requesters(Grant grant) {
     var address =
-        grant.getNetworksCount() == 0 ? ANYBODY : grant.getNetworks(0).replaceFirst("/.*", "");
+        grant.getNetworksCount() == 0 ? SAMPLE_ADDRESS : grant.getNetworks(0).replaceFirst("/.*", "");
     var keys = grant.getKeysCount() == 0 ? List.of("") : grant.getKeysList();
-    return keys.stream().map(key -> new Asker(key, address));
+    return keys.stream().map(key -> new Requester(key, address));
   }
 
   /// There may be exceptions.
-  private boolean may(Asker asker) throws InterruptedException {
+  private boolean isAllowed(Requester requester) throws InterruptedException {
     var request =
         RightRequest.newBuilder()
             .setVerb(Verb.TRANSFER)
             .setZone(origin)
-            .setKey(asker.key())
-            .setAddress(asker.address())
+            .setKey(requester.key())
+            .setAddress(requester.address())
             .build();
     return session.cluster().call(admin -> admin.decideRight(request)).getAllowed();
   }
 
-  private CommandFailure nobody() {
+  private CommandFailure noGrantFailure() {
     var zone = origin.replaceFirst("(?<=.)\\.$", "");
-    var zones = task == Task.CONSUMER ? "--all-zones" : zone; // also those that it lists
+    var zones = role == PeerRole.CONSUMER ? "--all-zones" : zone; // also those that it lists
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(

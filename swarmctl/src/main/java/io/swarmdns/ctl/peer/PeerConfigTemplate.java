@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.peer;
 
 /// How a program's configuration says that it exchanges zones with this swarm.
-interface PeerText {
+interface PeerConfigTemplate {
   /// What stands there once, for all zones, beside the key; empty: nothing.
-  String once(Terms terms);
+  String globalSection(PeerParameters params);
 
   /// What is said of this zone.
-  String zone(Terms terms);
+  String zoneSection(PeerParameters params);
 }

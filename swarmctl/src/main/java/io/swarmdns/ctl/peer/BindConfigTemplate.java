@@ -1,0 +1,58 @@
+package io.swarmdns.ctl.peer;
+
+import io.swarmdns.ctl.peer.PeerParameters.PeerRole;
+
+/// `named.conf`.
+final class BindConfigTemplate implements PeerConfigTemplate {
+  @Override
+  public String globalSection(PeerParameters params) {
+    var key = params.key().map(" key \"%s\""::formatted).orElse("");
+    return """
+    primaries swarm {
+      %s
+    };\
+    """
+        .formatted(params.nodes(node -> node.text(" port ") + key + ";", "\n  "));
+  }
+
+  @Override
+  public String zoneSection(PeerParameters params) {
+    return switch (params.role()) {
+      case SECONDARY -> secondary(params);
+      case CONSUMER ->
+          """
+          options { # if there are options already, this belongs into them
+            catalog-zones {
+              zone "%s" default-primaries { swarm; } in-memory yes;
+            };
+          };
+          """
+                  .formatted(params.zone())
+              + secondary(params);
+      case PRIMARY, PRODUCER ->
+          """
+          zone "%s" {
+            type primary; file "%s";
+            allow-transfer { %s };
+            also-notify { swarm; };
+          };\
+          """
+                  .formatted(params.zone(), params.file(), allowed(params))
+              + (params.role() == PeerRole.PRODUCER
+                  ? "\n# allow-transfer and also-notify are needed for each zone that it lists, too"
+                  : "");
+    };
+  }
+
+  private static String secondary(PeerParameters params) {
+    return "zone \"%s\" { type secondary; primaries { swarm; }; file \"%s\"; };"
+        .formatted(params.zone(), params.file());
+  }
+
+  private static String allowed(PeerParameters params) {
+    return params
+        .key()
+        .map("key \"%s\";"::formatted)
+        .orElseGet(() -> params.nodes(node -> node.ip() + ";", " "));
+  }
+}
