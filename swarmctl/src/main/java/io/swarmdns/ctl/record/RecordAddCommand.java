@@ -19,9 +19,9 @@ import picocli.CommandLine.Command;
       "  swarmctl record add example.org @ MX 10 mail.example.net.",
       "  swarmctl record add example.org www AAAA 2001:db8::1 --comment \"dual stack\""
     })
-final class RecordAddCommand extends RRsetEdit {
+final class RecordAddCommand extends RRsetEditCommand {
   @Override
-  Operation operation(TypedRecords records, There there) {
-    return Operation.newBuilder().setAdd(wholeRrset(records)).build();
+  Operation operation(TypedRecords records, OwnerState existing) {
+    return Operation.newBuilder().setAdd(rrsetWithTtl(records)).build();
   }
 }

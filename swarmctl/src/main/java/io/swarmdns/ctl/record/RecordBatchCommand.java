@@ -122,7 +122,7 @@ final class RecordBatchCommand extends SwarmCommand {
   }
 
   private static CommandLine parser(String verb) {
-    RecordEdit command =
+    RecordEditCommand command =
         switch (verb) {
           case "set" -> new RecordSetCommand();
           case "add" -> new RecordAddCommand();
@@ -140,12 +140,12 @@ final class RecordBatchCommand extends SwarmCommand {
     try {
       var parser = parsers.computeIfAbsent(words.getFirst(), RecordBatchCommand::parser);
       parser.parseArgs(arguments.toArray(new String[0])); // resets the previous line's values
-      RecordEdit command = parser.getCommand();
+      RecordEditCommand command = parser.getCommand();
       command.checkArguments();
-      if (command.isForMany()) {
+      if (command.isBulk()) {
         throw CommandFailure.usage("a batch is of one zone: --zones is not possible");
       }
-      return command.operation(command.there(session, changeset));
+      return command.operation(command.ownerState(session, changeset));
     } catch (ParameterException | CommandFailure e) {
       throw CommandFailure.usage("line " + line + ": " + e.getMessage());
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
       "  swarmctl record delete example.org www A             all addresses of www",
       "  swarmctl record delete example.org www               all that www has"
     })
-final class RecordDeleteCommand extends RecordEdit {
+final class RecordDeleteCommand extends RecordEditCommand {
   @Option(
       names = "--must-exist",
       description = "End with exit code 3 when there is nothing to delete.")
@@ -36,16 +36,16 @@ final class RecordDeleteCommand extends RecordEdit {
 
   @Override
   protected void checkArguments() {
-    if (mustExist && isForMany()) {
+    if (mustExist && isBulk()) {
       throw CommandFailure.usage("--must-exist is for one zone");
     }
   }
 
   @Override
-  Operation operation(TypedRecords typed, There there) throws InterruptedException {
+  Operation operation(TypedRecords typed, OwnerState existing) throws InterruptedException {
     var operation = Operation.newBuilder();
     if (type().isEmpty()) {
-      confirm(there);
+      confirm(existing);
       return operation.setRemoveName(typed.owner()).build();
     }
     if (!hasData()) {
@@ -56,31 +56,31 @@ final class RecordDeleteCommand extends RecordEdit {
   }
 
   /// The zone's own name has what makes mail and the web site work.
-  private void confirm(There there) throws InterruptedException {
-    var terminal = there.session().terminal();
+  private void confirm(OwnerState existing) throws InterruptedException {
+    var terminal = existing.session().terminal();
     boolean isApex =
-        TypedNames.absolute(there.owner(), there.origin()).equalsIgnoreCase(there.origin());
+        TypedNames.absolute(existing.owner(), existing.origin()).equalsIgnoreCase(existing.origin());
     if (isApex && !dryRun() && terminal.isInteractive()) {
-      var types = there.rrsets("").stream().map(RRsetText::getType).toList();
+      var types = existing.rrsets("").stream().map(RRsetText::getType).toList();
       if (!terminal.confirm(
           "Delete what %s itself has, but SOA and NS: %s?"
-              .formatted(there.origin(), String.join(", ", types)))) {
+              .formatted(existing.origin(), String.join(", ", types)))) {
         throw CommandFailure.failed("nothing was changed");
       }
     }
   }
 
   @Override
-  ExitCode conclude(There there, boolean changedNothing, ExitCode code)
+  ExitCode afterEdit(OwnerState existing, boolean changedNothing, ExitCode code)
       throws InterruptedException {
     if (!changedNothing || code != ExitCode.DONE) {
       return code;
     }
-    var err = there.session().terminal().err();
-    var rrsets = there.rrsets("");
+    var err = existing.session().terminal().err();
+    var rrsets = existing.rrsets("");
     err.println(
         "swarmctl: "
-            + Printable.of(there.owner())
+            + Printable.of(existing.owner())
             + (rrsets.isEmpty() ? " has no records" : " has other records:"));
     for (var rrset : rrsets) {
       rrset.getRecordsList().forEach(data -> err.println("  " + rrset.getType() + " " + data));

@@ -51,7 +51,7 @@ final class RecordRenameCommand extends SwarmCommand {
     if (TypedNames.absolute(from, zone.origin()).equalsIgnoreCase(zone.origin())) {
       throw CommandFailure.usage("the zone's own name has its SOA, and stays");
     }
-    var rrsets = RRsetsThere.at(session, zone.origin(), from, "");
+    var rrsets = ExistingRRsets.fetch(session, zone.origin(), from, "");
     if (rrsets.isEmpty() && edit.requestId().isEmpty()) { // else it may have been done
       throw CommandFailure.refused(from + " has no records in " + zone.origin());
     }

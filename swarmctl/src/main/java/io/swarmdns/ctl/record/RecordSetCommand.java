@@ -24,25 +24,25 @@ import picocli.CommandLine.Command;
       "  swarmctl record set --zones '*' @ MX 10 mail.example.net.",
       "  swarmctl record set example.org @ TXT \"v=spf1 mx -all\" --wait live"
     })
-final class RecordSetCommand extends RRsetEdit {
+final class RecordSetCommand extends RRsetEditCommand {
   @Override
-  boolean keepsData() {
+  boolean allowsTtlOnly() {
     return true;
   }
 
   @Override
-  Operation operation(TypedRecords records, There there) throws InterruptedException {
-    var rrset = wholeRrset(records);
+  Operation operation(TypedRecords records, OwnerState existing) throws InterruptedException {
+    var rrset = rrsetWithTtl(records);
     if (rrset.getRecordsCount() == 0) {
-      var now = only(there.rrsets(type()), records.owner());
-      there.expect(now);
+      var now = singleRrset(existing.rrsets(type()), records.owner());
+      existing.expect(now);
       rrset.setType(now.getType()).addAllRecords(now.getRecordsList());
     }
     return Operation.newBuilder().setSet(rrset).build();
   }
 
   /// The record set whose TTL is meant.
-  private RRsetText only(List<RRsetText> rrsets, String owner) {
+  private RRsetText singleRrset(List<RRsetText> rrsets, String owner) {
     if (rrsets.isEmpty()) {
       throw CommandFailure.refused(
           owner + " has no records " + (type().isEmpty() ? "" : "of type " + type() + " ") + "yet");

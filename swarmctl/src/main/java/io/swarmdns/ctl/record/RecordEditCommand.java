@@ -27,9 +27,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// A command that makes one operation on the records of a name.
-abstract class RecordEdit extends SwarmCommand {
+abstract class RecordEditCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
-  @Mixin private ZonesOption many = new ZonesOption();
+  @Mixin private ZonesOption zonesOption = new ZonesOption();
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private YesOption yes = new YesOption();
 
@@ -59,21 +59,21 @@ abstract class RecordEdit extends SwarmCommand {
   protected void checkArguments() {}
 
   /// @param records reads data as it was typed
-  /// @param there the records that the name has in the zone, for edits that build on them
+  /// @param existing the records that the name has in the zone, for edits that build on them
   /// @throws Failure when it is not to be done
-  abstract Operation operation(TypedRecords records, There there) throws InterruptedException;
+  abstract Operation operation(TypedRecords records, OwnerState existing) throws InterruptedException;
 
   /// The record sets that the owner has now.
   ///
   /// @param changeset is refused when they are others by then
-  record There(CommandSession session, TypedNames names, String owner, Changeset.Builder changeset) {
+  record OwnerState(CommandSession session, TypedNames names, String owner, Changeset.Builder changeset) {
     String origin() {
       return names.zone();
     }
 
     /// @param type empty: of every type
     List<RRsetText> rrsets(String type) throws InterruptedException {
-      return RRsetsThere.at(session, origin(), owner, type);
+      return ExistingRRsets.fetch(session, origin(), owner, type);
     }
 
     /// The edit is made only while this is there.
@@ -86,13 +86,13 @@ abstract class RecordEdit extends SwarmCommand {
   /// Ends a command whose edit has been made, or not.
   ///
   /// @param changedNothing because all was so already
-  ExitCode conclude(There there, boolean changedNothing, ExitCode code)
+  ExitCode afterEdit(OwnerState existing, boolean changedNothing, ExitCode code)
       throws InterruptedException {
     return code;
   }
 
-  final boolean isForMany() {
-    return many.isGiven();
+  final boolean isBulk() {
+    return zonesOption.isGiven();
   }
 
   final boolean dryRun() {
@@ -116,43 +116,43 @@ abstract class RecordEdit extends SwarmCommand {
         .addAllRecords(typed.data(data));
   }
 
-  final There there(CommandSession session, Changeset.Builder changeset) {
+  final OwnerState ownerState(CommandSession session, Changeset.Builder changeset) {
     var names = new TypedNames(zone.origin(), new NamePrompt(session));
-    return new There(session, names, names.owner(owner), changeset);
+    return new OwnerState(session, names, names.owner(owner), changeset);
   }
 
   /// What the command does, as a part of an edit.
-  final Operation operation(There there) throws InterruptedException {
-    return operation(new TypedRecords(there.names, there.owner, type()), there);
+  final Operation operation(OwnerState existing) throws InterruptedException {
+    return operation(new TypedRecords(existing.names, existing.owner, type()), existing);
   }
 
   @Override
   protected final ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    if (many.isGiven()) {
+    if (zonesOption.isGiven()) {
       return new BulkEdit(session, edit, yes).run("Change", changesets(session));
     }
-    var there = there(session, edit.changeset(zone.origin()));
+    var existing = ownerState(session, edit.changeset(zone.origin()));
     var report = new EditRunner(session, edit, "");
-    var code = report.run(new ChangesetCall(changeset(there), edit.level()));
-    return conclude(there, report.changedNothing(), code);
+    var code = report.run(new ChangesetCall(changeset(existing), edit.level()));
+    return afterEdit(existing, report.changedNothing(), code);
   }
 
-  private Changeset changeset(There there) throws InterruptedException {
-    var operations = Operations.newBuilder().addOperations(operation(there));
-    return there
+  private Changeset changeset(OwnerState existing) throws InterruptedException {
+    var operations = Operations.newBuilder().addOperations(operation(existing));
+    return existing
         .changeset
-        .addZones(ZoneEdit.newBuilder().setOrigin(there.origin()).setOperations(operations))
+        .addZones(ZoneEdit.newBuilder().setOrigin(existing.origin()).setOperations(operations))
         .build();
   }
 
   /// All before the first is sent: what was typed wrongly changes no zone.
   private List<Changeset> changesets(CommandSession session) throws InterruptedException, IOException {
-    var doubts = new DoubtsOfMany(session);
+    var resolver = new BulkAmbiguityResolver(session);
     var changesets = new ArrayList<Changeset>();
-    for (var origin : many.zones(session)) {
-      var names = new TypedNames(origin, doubts);
+    for (var origin : zonesOption.zones(session)) {
+      var names = new TypedNames(origin, resolver);
       changesets.add(
-          changeset(new There(session, names, names.owner(owner), edit.changeset(origin))));
+          changeset(new OwnerState(session, names, names.owner(owner), edit.changeset(origin))));
     }
     new ChangesetCall(changesets.getFirst(), edit.level()).requireWellFormed(session);
     return changesets;

@@ -8,17 +8,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /// The record sets that a name has: what an edit that builds on them is made from.
-final class RRsetsThere {
-  private RRsetsThere() {}
+final class ExistingRRsets {
+  private ExistingRRsets() {}
 
   /// @param type empty: all of them
-  static List<RRsetText> at(CommandSession session, String origin, String owner, String type)
+  static List<RRsetText> fetch(CommandSession session, String origin, String owner, String type)
       throws InterruptedException {
     var byType = new LinkedHashMap<String, List<ExportedRecord>>();
     for (var record : ExportedRecord.fetch(session, origin, owner, type)) {
       byType.computeIfAbsent(record.type(), _ -> new ArrayList<>()).add(record);
     }
-    return byType.values().stream().map(RRsetsThere::rrset).toList();
+    return byType.values().stream().map(ExistingRRsets::rrset).toList();
   }
 
   private static RRsetText rrset(List<ExportedRecord> records) {

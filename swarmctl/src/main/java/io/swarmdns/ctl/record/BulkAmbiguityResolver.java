@@ -8,13 +8,13 @@ import java.util.Set;
 
 /// Doubts about what is typed for many zones: nothing is guessed, and nothing told a thousand
 /// times.
-final class DoubtsOfMany implements TypedNames.Doubts {
+final class BulkAmbiguityResolver implements TypedNames.Doubts {
   private static final int WARNINGS_MAX = 3;
 
   private final CommandSession session;
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> reported = new HashSet<>();
 
-  DoubtsOfMany(CommandSession session) {
+  BulkAmbiguityResolver(CommandSession session) {
     this.session = session;
   }
 
@@ -30,7 +30,7 @@ final class DoubtsOfMany implements TypedNames.Doubts {
 
   @Override
   public void warn(String text) {
-    if (told.size() < WARNINGS_MAX && told.add(text)) {
+    if (reported.size() < WARNINGS_MAX && reported.add(text)) {
       session.warn(text);
     }
   }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// A command about a record set that is given with its data and, if wanted, its TTL.
-abstract class RRsetEdit extends RecordEdit {
+abstract class RRsetEditCommand extends RecordEditCommand {
   @Option(
       names = "--ttl",
       paramLabel = "TTL",
@@ -19,21 +19,21 @@ abstract class RRsetEdit extends RecordEdit {
 
   @Override
   protected final void checkArguments() {
-    if (type().isEmpty() && (ttlSeconds == null || !keepsData())) {
+    if (type().isEmpty() && (ttlSeconds == null || !allowsTtlOnly())) {
       throw CommandFailure.usage("say of which type the records are, and what they are to hold");
     }
-    if (!hasData() && (ttlSeconds == null || !keepsData())) {
+    if (!hasData() && (ttlSeconds == null || !allowsTtlOnly())) {
       throw CommandFailure.usage("say what the records are to hold: DATA is missing");
     }
   }
 
   /// Whether the command can leave the data as it is, and change the TTL.
-  boolean keepsData() {
+  boolean allowsTtlOnly() {
     return false;
   }
 
   /// With its TTL.
-  final RRsetText.Builder wholeRrset(TypedRecords typed) {
+  final RRsetText.Builder rrsetWithTtl(TypedRecords typed) {
     var rrset = rrset(typed);
     if (ttlSeconds != null) {
       rrset.setTtlSeconds(ttlSeconds);
