@@ -10,10 +10,10 @@ final class SecondaryArgument {
   static final String NAME_SERVERS = "ns";
 
   @ArgGroup(multiplicity = "1")
-  private Which which = new Which();
+  private Target target = new Target();
 
   /// One of the two.
-  static final class Which {
+  static final class Target {
     @Parameters(
         index = "0",
         paramLabel = "ADDRESS[:PORT]",
@@ -28,11 +28,11 @@ final class SecondaryArgument {
   }
 
   String name() {
-    return which.toNs ? NAME_SERVERS : which.address;
+    return target.toNs ? NAME_SERVERS : target.address;
   }
 
   /// For people.
   String text() {
-    return which.toNs ? "the servers in NS records" : which.address;
+    return target.toNs ? "the servers in NS records" : target.address;
   }
 }

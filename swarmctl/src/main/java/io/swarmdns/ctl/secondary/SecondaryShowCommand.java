@@ -25,7 +25,7 @@ final class SecondaryShowCommand extends SwarmCommand {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var reply = session.cluster().call(admin -> admin.getZoneAtSecondaries(request));
     session.print("the swarm has serial " + SerialConverter.unsigned(reply.getSerial()));
-    ZoneTable.show(session, reply, each -> state(each.getSerial() - reply.getSerial()));
+    SecondarySerialTable.show(session, reply, each -> state(each.getSerial() - reply.getSerial()));
     return ExitCode.DONE;
   }
 

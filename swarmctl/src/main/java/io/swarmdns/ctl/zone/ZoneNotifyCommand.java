@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.secondary.ZoneTable;
+import io.swarmdns.ctl.secondary.SecondarySerialTable;
 import io.swarmdns.proto.ZoneRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +31,7 @@ final class ZoneNotifyCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var reply = session.cluster().call(admin -> admin.notifyZone(request));
-    ZoneTable.show(session, reply, _ -> "told");
+    SecondarySerialTable.show(session, reply, _ -> "told");
     boolean isDone =
         reply.getSecondariesList().stream().allMatch(each -> each.getProblem().isEmpty());
     return isDone ? ExitCode.DONE : ExitCode.FAILED;

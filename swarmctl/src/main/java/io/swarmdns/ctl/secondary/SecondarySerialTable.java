@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// What the secondaries of one zone have answered.
-public final class ZoneTable {
-  private ZoneTable() {}
+public final class SecondarySerialTable {
+  private SecondarySerialTable() {}
 
   /// @param state what is said of one that has answered well
   public static void show(
@@ -19,7 +19,7 @@ public final class ZoneTable {
     var columns =
         Columns.<ZoneAtSecondary>none()
             .with("SECONDARY", "address", ZoneAtSecondary::getAddress)
-            .with("SERIAL", "serial", ZoneTable::serial)
+            .with("SERIAL", "serial", SecondarySerialTable::serial)
             .with(
                 "STATE",
                 "state",
