@@ -21,9 +21,9 @@ public final class StatusCommand extends SwarmCommand {
     var request = StatusRequest.getDefaultInstance();
     SwarmStatus status = session.cluster().call(admin -> admin.getStatus(request));
     if (session.isJson()) {
-      StatusTexts.write(session.json(), status);
+      ClusterStatusView.write(session.json(), status);
     } else {
-      StatusTexts.write(session.terminal(), status);
+      ClusterStatusView.write(session.terminal(), status);
     }
     return ExitCode.DONE;
   }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
     })
 public final class WatchCommand extends SwarmCommand {
   /// A node tells something every five seconds at least.
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(12);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(12);
 
   private static final long PAUSE_MILLIS = 500;
   private static final String CLEAR = "\u001b[H\u001b[2J";
@@ -68,7 +68,7 @@ public final class WatchCommand extends SwarmCommand {
   /// Returns whether enough was shown.
   private boolean follow(CommandSession session) throws InterruptedException {
     var request = StatusRequest.getDefaultInstance();
-    try (var states = session.cluster().stream(admin -> admin.watchStatus(request), SILENCE_MAX)) {
+    try (var states = session.cluster().stream(admin -> admin.watchStatus(request), IDLE_TIMEOUT)) {
       for (var status = states.next(); status != null; status = states.next()) {
         show(session, status);
         if (++shown == count || session.terminal().out().checkError()) {
@@ -82,14 +82,14 @@ public final class WatchCommand extends SwarmCommand {
   private static void show(CommandSession session, SwarmStatus status) {
     Terminal terminal = session.terminal();
     if (session.isJson()) {
-      StatusTexts.write(session.json(), status);
+      ClusterStatusView.write(session.json(), status);
       return;
     }
     if (terminal.isTerminal()) {
       terminal.out().print(CLEAR);
     }
     terminal.out().println("swarmctl watch, " + Columns.text(Instant.now()));
-    StatusTexts.write(terminal, status);
+    ClusterStatusView.write(terminal, status);
     if (status.getTrailsList().stream().anyMatch(trail -> trail.getAnswers() > 0)) {
       terminal.out().println();
       terminal.out().println("queries that " + status.getAskedNode() + " passes on:");

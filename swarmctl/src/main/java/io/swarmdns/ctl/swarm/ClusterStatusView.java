@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// What is shown of the swarm as a whole.
-final class StatusTexts {
+final class ClusterStatusView {
   static final Columns<SwarmStatus> COLUMNS =
       Columns.<SwarmStatus>none()
           .with("SWARM", "swarm", SwarmStatus::getSwarm)
@@ -23,7 +23,7 @@ final class StatusTexts {
           .with("LEADER", "leader", status -> Cells.orNull(status.getLeader()))
           .with("TERM", "term", SwarmStatus::getTerm)
           .with("COMMITTED", "committed_index", SwarmStatus::getCommittedIndex)
-          .with("VOTERS", "voters", StatusTexts::voters)
+          .with("VOTERS", "voters", ClusterStatusView::voters)
           .with("WANTED VOTERS", "wanted_voters", SwarmStatus::getWantedVoters)
           .with("ZONES", "zones", SwarmStatus::getZones)
           .with("RECORDS HERE", "records", SwarmStatus::getRecords)
@@ -31,7 +31,7 @@ final class StatusTexts {
 
   private static final int SILENT_MAX = 5;
 
-  private StatusTexts() {}
+  private ClusterStatusView() {}
 
   private static long voters(SwarmStatus status) {
     return status.getNodesList().stream()
@@ -51,7 +51,7 @@ final class StatusTexts {
   }
 
   /// How it is, in one line.
-  private static String verdict(SwarmStatus status) {
+  private static String summary(SwarmStatus status) {
     var facts = new ArrayList<String>();
     facts.add(
         isLeaderFull(status)
@@ -76,7 +76,7 @@ final class StatusTexts {
         .filter(node -> node.getLiveness() == NodeStatus.Liveness.SILENT)
         .limit(SILENT_MAX)
         .forEach(
-            node -> facts.add(Printable.of(node.getMetadata().getName()) + silence(node, status)));
+            node -> facts.add(Printable.of(node.getMetadata().getName()) + describeSilence(node, status)));
     if (status.getWarningsCount() > 0) {
       facts.add(
           status.getWarningsCount() == 1
@@ -86,7 +86,7 @@ final class StatusTexts {
     return String.join("; ", facts);
   }
 
-  private static String silence(NodeStatus node, SwarmStatus status) {
+  private static String describeSilence(NodeStatus node, SwarmStatus status) {
     long millis = node.getLastHeardMillisAgo();
     var text = " has been silent for " + NodeColumns.ago(millis);
     if (node.getNeverHeard()) {
@@ -102,7 +102,7 @@ final class StatusTexts {
   /// For people: how it is, the swarm, its nodes, and what needs attention.
   static void write(Terminal terminal, SwarmStatus status) {
     var colours = new Colours(terminal);
-    var verdict = verdict(status);
+    var verdict = summary(status);
     terminal.out().println(isEditable(status) ? verdict : colours.bad(verdict));
     terminal.out().println();
     COLUMNS.printDetails(terminal, status);
