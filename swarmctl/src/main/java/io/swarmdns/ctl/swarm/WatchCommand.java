@@ -7,7 +7,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Terminal;
-import io.swarmdns.ctl.trail.TrailTexts;
+import io.swarmdns.ctl.trail.PheromoneTable;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
 import java.time.Duration;
@@ -93,7 +93,7 @@ public final class WatchCommand extends SwarmCommand {
     if (status.getTrailsList().stream().anyMatch(trail -> trail.getAnswers() > 0)) {
       terminal.out().println();
       terminal.out().println("queries that " + status.getAskedNode() + " passes on:");
-      TrailTexts.write(terminal, status);
+      PheromoneTable.write(terminal, status);
     }
     if (!terminal.isTerminal()) {
       terminal.out().println();

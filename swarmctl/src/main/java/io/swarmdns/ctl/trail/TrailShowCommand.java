@@ -24,8 +24,8 @@ final class TrailShowCommand extends SwarmCommand {
     var request = StatusRequest.getDefaultInstance();
     var status = session.cluster().call(admin -> admin.getStatus(request));
     session.print("from " + status.getAskedNode());
-    var listing = session.listing(TrailTexts.COLUMNS, "trails", "there is no other node");
-    TrailTexts.rows(status).forEach(listing::add);
+    var listing = session.listing(PheromoneTable.COLUMNS, "trails", "there is no other node");
+    PheromoneTable.rows(status).forEach(listing::add);
     listing.end();
     return ExitCode.DONE;
   }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /// What is shown of the trails from the asked node to its peers: the stronger a trail, the sooner
 /// an answer is to be expected there, and the more queries follow it.
-public final class TrailTexts {
+public final class PheromoneTable {
   private static final int BAR_LENGTH = 20;
 
   /// A trail beside the strongest.
@@ -20,7 +20,7 @@ public final class TrailTexts {
   static final Columns<Row> COLUMNS =
       Columns.<Row>none()
           .with("TO", "node", row -> row.trail().getNode())
-          .withTableOnly("TRAIL", TrailTexts::bar)
+          .withTableOnly("TRAIL", PheromoneTable::bar)
           .with("DELAY MS", "expected_ms", row -> millis(row.trail().getExpectedMicros()))
           .with("NETWORK MS", "network_ms", row -> millis(row.trail().getNetworkMicros()))
           .with("WORK MS", "service_ms", row -> millis(row.trail().getServiceMicros()))
@@ -31,25 +31,25 @@ public final class TrailTexts {
           .with("GROUPS", "groups", row -> row.trail().getGroupsList().stream().sorted().toList())
           .with("NOTE", "note", row -> Cells.orNull(note(row.trail())));
 
-  private TrailTexts() {}
+  private PheromoneTable() {}
 
   static List<Row> rows(SwarmStatus status) {
     double least =
         status.getTrailsList().stream()
-            .filter(TrailTexts::isOpen)
+            .filter(PheromoneTable::isUsable)
             .mapToDouble(Trail::getExpectedMicros)
             .min()
             .orElse(0);
     return status.getTrailsList().stream().map(trail -> new Row(trail, least)).toList();
   }
 
-  private static boolean isOpen(Trail trail) {
+  private static boolean isUsable(Trail trail) {
     return trail.getConnected() && !trail.getEjected() && !trail.getDraining();
   }
 
   /// The strength as a share of the strongest trail's.
   private static String bar(Row row) {
-    if (!isOpen(row.trail()) || row.trail().getExpectedMicros() <= 0) {
+    if (!isUsable(row.trail()) || row.trail().getExpectedMicros() <= 0) {
       return "";
     }
     double share = row.leastMicros() / row.trail().getExpectedMicros();
