@@ -8,7 +8,7 @@ import io.swarmdns.ctl.connect.AdminIdentityFile;
 import io.swarmdns.ctl.connect.Pkcs10Request;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CreateAdminReply;
 import io.swarmdns.proto.CreateAdminRequest;
@@ -102,7 +102,7 @@ final class AdminCreateCommand extends SwarmCommand {
         CreateAdminRequest.newBuilder()
             .setName(name)
             .setLevel(accessLevel.level)
-            .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
+            .addAllZones(zones.stream().map(ZoneOrigins::absolute).toList())
             .setSigningRequest(ByteString.copyFrom(Pkcs10Request.of(keys, name)))
             .build();
     CreateAdminReply reply = session.cluster().callOnce(admin -> admin.createAdmin(request));

@@ -14,7 +14,7 @@ import io.swarmdns.ctl.edit.ZoneFilePlan;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.DeletedZones;
 import io.swarmdns.proto.OpenedKey;
 import java.io.IOException;
@@ -74,7 +74,7 @@ final class BackupRestoreCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     Path text = Files.createTempFile("swarmctl", ".zone"); // for its owner alone
     try {
-      var origin = ZoneNames.absolute(zone);
+      var origin = ZoneOrigins.absolute(zone);
       new BackupZoneDownloader(session, key, origin, until).download(origin, restoredName(), text);
       return restore(session, ZoneFileUpload.of(text, "the backup"));
     } finally {
@@ -83,7 +83,7 @@ final class BackupRestoreCommand extends SwarmCommand {
   }
 
   private String restoredName() {
-    return ZoneNames.absolute(as == null ? zone : as);
+    return ZoneOrigins.absolute(as == null ? zone : as);
   }
 
   /// What a node needs to read what was sealed in an epoch.
@@ -99,7 +99,7 @@ final class BackupRestoreCommand extends SwarmCommand {
     if (header.getComment().isEmpty()) {
       header.setComment(
           "out of a backup"
-              + (as == null ? "" : " of " + ZoneNames.absolute(zone))
+              + (as == null ? "" : " of " + ZoneOrigins.absolute(zone))
               + (until == null ? "" : ", as of " + until));
     }
     var plan = ZoneFilePlan.request(session, header.build(), text);

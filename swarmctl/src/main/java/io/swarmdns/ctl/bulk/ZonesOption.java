@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.connect.ZoneListPager;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ListZonesRequest;
 import io.swarmdns.proto.ZoneInfo;
 import java.io.IOException;
@@ -75,7 +75,7 @@ public final class ZonesOption {
       throws InterruptedException {
     var matches =
         Pattern.compile(
-                Pattern.quote(ZoneNames.kept(pattern))
+                Pattern.quote(ZoneOrigins.canonical(pattern))
                     .replaceAll("\\*+", "\\\\E.*\\\\Q")
                     .replace("?", "\\E.\\Q"),
                 Pattern.CASE_INSENSITIVE)
@@ -98,7 +98,7 @@ public final class ZonesOption {
       var name =
           lines.get(i).replaceAll("[\\h\\uFEFF]", " ").replaceFirst("(^| )[#;].*", "").strip();
       if (NAME.matcher(name).matches()) {
-        zones.add(ZoneNames.kept(name));
+        zones.add(ZoneOrigins.canonical(name));
       } else if (!name.isEmpty()) {
         throw CommandFailure.usage(
             "%s:%d: '%s' is not one zone's name, in UTF-8"

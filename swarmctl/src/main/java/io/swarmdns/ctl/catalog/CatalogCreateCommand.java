@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.OfferCatalogRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -43,7 +43,7 @@ final class CatalogCreateCommand extends SwarmCommand {
     var request =
         OfferCatalogRequest.newBuilder()
             .setOrigin(zone.origin())
-            .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
+            .addAllZones(zones.stream().map(ZoneOrigins::absolute).toList())
             .build();
     session.cluster().call(admin -> admin.offerCatalog(request));
     session.done(

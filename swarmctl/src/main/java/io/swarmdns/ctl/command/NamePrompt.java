@@ -1,10 +1,10 @@
 package io.swarmdns.ctl.command;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 
 /// Asks whoever types what was meant, and tells programs what was taken.
-public record NamePrompt(CommandSession session) implements TypedNames.Doubts {
+public record NamePrompt(CommandSession session) implements NameArguments.AmbiguityResolver {
   @Override
   public boolean isAbsolute(String name, String inZone) {
     if (session.terminal().isInteractive()) {

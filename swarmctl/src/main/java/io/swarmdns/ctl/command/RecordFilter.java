@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.ctl.typed.TypedNames;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.NameArguments;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.Locale;
 import picocli.CommandLine.Parameters;
 
@@ -28,11 +28,11 @@ public final class RecordFilter {
 
   /// The zone's name, absolute.
   public String origin() {
-    return ZoneNames.absolute(zone);
+    return ZoneOrigins.absolute(zone);
   }
 
   /// As the swarm takes it; empty: of every name.
-  public String owner(TypedNames names) {
+  public String owner(NameArguments names) {
     return owner.isEmpty() ? "" : names.owner(owner);
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.command;
 
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import picocli.CommandLine.Parameters;
 
 /// The zone that a command is about.
@@ -10,6 +10,6 @@ public final class ZoneArgument {
 
   /// Absolute: with the dot at its end.
   public String origin() {
-    return ZoneNames.absolute(zone);
+    return ZoneOrigins.absolute(zone);
   }
 }

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ final class DnskeyParser {
   private static void requireOwner(String origin, @Nullable String owner) {
     if (owner != null
         && !owner.equals("@")
-        && !ZoneNames.kept(owner).equals(ZoneNames.kept(origin))) {
+        && !ZoneOrigins.canonical(owner).equals(ZoneOrigins.canonical(origin))) {
       throw CommandFailure.refused("the key is of " + owner + ", and not of " + origin);
     }
   }

@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.SignZoneRequest;
 import io.swarmdns.proto.ZoneKeyPair;
 import java.io.IOException;
@@ -83,7 +83,7 @@ final class DnssecImportCommand extends SwarmCommand {
     }
     var request =
         SignZoneRequest.newBuilder()
-            .setOrigin(ZoneNames.absolute(zone))
+            .setOrigin(ZoneOrigins.absolute(zone))
             .setPolicy(policy)
             .setOfflineKsk(offlineKsk)
             .addAllDelegation(delegation)

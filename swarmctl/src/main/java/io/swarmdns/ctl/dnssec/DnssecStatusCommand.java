@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ListSigningRequest;
 import io.swarmdns.proto.ZoneRequest;
 import picocli.CommandLine.Command;
@@ -48,7 +48,7 @@ final class DnssecStatusCommand extends SwarmCommand {
       return ExitCode.DONE;
     }
     var request =
-        ZoneRequest.newBuilder().setOrigin(ZoneNames.absolute(zone)).setNameServers(true).build();
+        ZoneRequest.newBuilder().setOrigin(ZoneOrigins.absolute(zone)).setNameServers(true).build();
     DnssecStatusView.show(session, session.cluster().call(admin -> admin.getSigning(request)));
     return ExitCode.DONE;
   }

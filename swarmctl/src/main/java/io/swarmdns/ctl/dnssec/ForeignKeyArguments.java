@@ -2,7 +2,7 @@ package io.swarmdns.ctl.dnssec;
 
 import com.google.protobuf.ByteString;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -24,7 +24,7 @@ final class ForeignKeyArguments {
   private List<String> keys = new ArrayList<>();
 
   String origin() {
-    return ZoneNames.absolute(zone);
+    return ZoneOrigins.absolute(zone);
   }
 
   List<String> words() {

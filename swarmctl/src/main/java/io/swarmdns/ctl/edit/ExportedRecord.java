@@ -2,7 +2,7 @@ package io.swarmdns.ctl.edit;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.output.Columns;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.TextPiece;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public record ExportedRecord(String name, long ttlSeconds, String type, String d
   /// @param request of any of them; an older node sends all
   public static void forEach(CommandSession session, ExportRequest request, Consumer<ExportedRecord> consumer)
       throws InterruptedException {
-    String owner = TypedNames.absolute(request.getOwner(), request.getOrigin());
+    String owner = NameArguments.absolute(request.getOwner(), request.getOrigin());
     try (var pieces = session.cluster().stream(admin -> admin.exportZone(request))) {
       for (TextPiece piece = pieces.next(); piece != null; piece = pieces.next()) {
         piece

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,12 +89,12 @@ public final class GrantCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var origins = zones.stream().map(ZoneNames::absolute).toList();
+    var origins = zones.stream().map(ZoneOrigins::absolute).toList();
     var request =
         Grant.newBuilder()
             .addVerbs(verb.verb())
             .addAllZones(origins)
-            .addAllKeys(keys.stream().map(ZoneNames::absolute).toList())
+            .addAllKeys(keys.stream().map(ZoneOrigins::absolute).toList())
             .addAllNetworks(networks)
             .setException(except);
     records.add(request, origins);

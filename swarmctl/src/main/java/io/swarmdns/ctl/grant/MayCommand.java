@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.RightRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -64,12 +64,12 @@ public final class MayCommand extends SwarmCommand {
         RightRequest.newBuilder()
             .setAddress(address)
             .setVerb(verb.verb())
-            .setKey(key.isEmpty() ? "" : ZoneNames.absolute(key))
+            .setKey(key.isEmpty() ? "" : ZoneOrigins.absolute(key))
             .setType(type);
     if (verb == GrantVerb.update) {
-      request.setName(ZoneNames.absolute(name));
+      request.setName(ZoneOrigins.absolute(name));
     } else {
-      request.setZone(ZoneNames.absolute(name));
+      request.setZone(ZoneOrigins.absolute(name));
     }
     var decision = session.cluster().call(admin -> admin.decideRight(request.build()));
     if (session.isJson()) {

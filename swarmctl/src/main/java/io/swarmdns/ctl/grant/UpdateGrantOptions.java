@@ -1,7 +1,7 @@
 package io.swarmdns.ctl.grant;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +59,8 @@ final class UpdateGrantOptions {
   /// @param zones that are granted, absolute
   void add(Grant.Builder grant, List<String> zones) {
     grant
-        .addAllNames(names.stream().map(name -> TypedNames.within(name, zones)).toList())
-        .addAllTrees(trees.stream().map(name -> TypedNames.within(name, zones)).toList())
+        .addAllNames(names.stream().map(name -> NameArguments.within(name, zones)).toList())
+        .addAllTrees(trees.stream().map(name -> NameArguments.within(name, zones)).toList())
         .setKeyName(self)
         .setKeyTree(selfBelow)
         .addAllTypes(types);

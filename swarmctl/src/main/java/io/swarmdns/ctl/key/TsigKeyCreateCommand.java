@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PutKeysRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +41,7 @@ final class TsigKeyCreateCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var key =
         PutKeysRequest.NewKey.newBuilder()
-            .setName(ZoneNames.absolute(name))
+            .setName(ZoneOrigins.absolute(name))
             .setAlgorithm(algorithm);
     var request = PutKeysRequest.newBuilder().addKeys(key).build();
     var made = session.cluster().callOnce(admin -> admin.putKeys(request)).getOutcomes(0);

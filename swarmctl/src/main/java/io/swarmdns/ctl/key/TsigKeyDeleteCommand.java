@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.KeyRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +27,7 @@ final class TsigKeyDeleteCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var key = ZoneNames.absolute(name);
+    var key = ZoneOrigins.absolute(name);
     var request = KeyRequest.newBuilder().setName(key).setForce(force).build();
     session.cluster().call(admin -> admin.deleteKey(request));
     session.done(key + " is deleted");

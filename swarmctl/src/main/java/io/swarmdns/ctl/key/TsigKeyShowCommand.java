@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.KeyRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +25,7 @@ final class TsigKeyShowCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var request = KeyRequest.newBuilder().setName(ZoneNames.absolute(name)).build();
+    var request = KeyRequest.newBuilder().setName(ZoneOrigins.absolute(name)).build();
     format.show(session, session.cluster().call(admin -> admin.showKey(request)));
     return ExitCode.DONE;
   }

@@ -2,13 +2,13 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import java.util.HashSet;
 import java.util.Set;
 
 /// Doubts about what is typed for many zones: nothing is guessed, and nothing told a thousand
 /// times.
-final class BulkAmbiguityResolver implements TypedNames.Doubts {
+final class BulkAmbiguityResolver implements NameArguments.AmbiguityResolver {
   private static final int WARNINGS_MAX = 3;
 
   private final CommandSession session;

@@ -1,8 +1,8 @@
 package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.Ttl;
-import io.swarmdns.ctl.typed.TypedRecords;
+import io.swarmdns.ctl.typed.TtlConverter;
+import io.swarmdns.ctl.typed.RdataArguments;
 import io.swarmdns.proto.RRsetText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -12,7 +12,7 @@ abstract class RRsetEditCommand extends RecordEditCommand {
   @Option(
       names = "--ttl",
       paramLabel = "TTL",
-      converter = Ttl.class,
+      converter = TtlConverter.class,
       description =
           "Seconds, or like 5m. Default: that of the records there, else the SOA's minimum.")
   private @Nullable Integer ttlSeconds;
@@ -33,7 +33,7 @@ abstract class RRsetEditCommand extends RecordEditCommand {
   }
 
   /// With its TTL.
-  final RRsetText.Builder rrsetWithTtl(TypedRecords typed) {
+  final RRsetText.Builder rrsetWithTtl(RdataArguments typed) {
     var rrset = rrset(typed);
     if (ttlSeconds != null) {
       rrset.setTtlSeconds(ttlSeconds);

@@ -2,7 +2,7 @@ package io.swarmdns.ctl.record;
 
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.SwarmctlVersion;
-import io.swarmdns.ctl.typed.TypedRecords;
+import io.swarmdns.ctl.typed.RdataArguments;
 import io.swarmdns.proto.Operation;
 import picocli.CommandLine.Command;
 
@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
     })
 final class RecordAddCommand extends RRsetEditCommand {
   @Override
-  Operation operation(TypedRecords records, OwnerState existing) {
+  Operation operation(RdataArguments records, OwnerState existing) {
     return Operation.newBuilder().setAdd(rrsetWithTtl(records)).build();
   }
 }

@@ -5,8 +5,8 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.typed.TypedNames;
-import io.swarmdns.ctl.typed.TypedRecords;
+import io.swarmdns.ctl.typed.NameArguments;
+import io.swarmdns.ctl.typed.RdataArguments;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.RRsetKey;
 import io.swarmdns.proto.RRsetText;
@@ -42,7 +42,7 @@ final class RecordDeleteCommand extends RecordEditCommand {
   }
 
   @Override
-  Operation operation(TypedRecords typed, OwnerState existing) throws InterruptedException {
+  Operation operation(RdataArguments typed, OwnerState existing) throws InterruptedException {
     var operation = Operation.newBuilder();
     if (type().isEmpty()) {
       confirm(existing);
@@ -59,7 +59,7 @@ final class RecordDeleteCommand extends RecordEditCommand {
   private void confirm(OwnerState existing) throws InterruptedException {
     var terminal = existing.session().terminal();
     boolean isApex =
-        TypedNames.absolute(existing.owner(), existing.origin()).equalsIgnoreCase(existing.origin());
+        NameArguments.absolute(existing.owner(), existing.origin()).equalsIgnoreCase(existing.origin());
     if (isApex && !dryRun() && terminal.isInteractive()) {
       var types = existing.rrsets("").stream().map(RRsetText::getType).toList();
       if (!terminal.confirm(

@@ -12,8 +12,8 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
-import io.swarmdns.ctl.typed.TypedRecords;
+import io.swarmdns.ctl.typed.NameArguments;
+import io.swarmdns.ctl.typed.RdataArguments;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -61,12 +61,12 @@ abstract class RecordEditCommand extends SwarmCommand {
   /// @param records reads data as it was typed
   /// @param existing the records that the name has in the zone, for edits that build on them
   /// @throws Failure when it is not to be done
-  abstract Operation operation(TypedRecords records, OwnerState existing) throws InterruptedException;
+  abstract Operation operation(RdataArguments records, OwnerState existing) throws InterruptedException;
 
   /// The record sets that the owner has now.
   ///
   /// @param changeset is refused when they are others by then
-  record OwnerState(CommandSession session, TypedNames names, String owner, Changeset.Builder changeset) {
+  record OwnerState(CommandSession session, NameArguments names, String owner, Changeset.Builder changeset) {
     String origin() {
       return names.zone();
     }
@@ -109,7 +109,7 @@ abstract class RecordEditCommand extends SwarmCommand {
   }
 
   /// The record set as it was meant.
-  final RRsetText.Builder rrset(TypedRecords typed) {
+  final RRsetText.Builder rrset(RdataArguments typed) {
     return RRsetText.newBuilder()
         .setOwner(typed.owner())
         .setType(type)
@@ -117,13 +117,13 @@ abstract class RecordEditCommand extends SwarmCommand {
   }
 
   final OwnerState ownerState(CommandSession session, Changeset.Builder changeset) {
-    var names = new TypedNames(zone.origin(), new NamePrompt(session));
+    var names = new NameArguments(zone.origin(), new NamePrompt(session));
     return new OwnerState(session, names, names.owner(owner), changeset);
   }
 
   /// What the command does, as a part of an edit.
   final Operation operation(OwnerState existing) throws InterruptedException {
-    return operation(new TypedRecords(existing.names, existing.owner, type()), existing);
+    return operation(new RdataArguments(existing.names, existing.owner, type()), existing);
   }
 
   @Override
@@ -150,7 +150,7 @@ abstract class RecordEditCommand extends SwarmCommand {
     var resolver = new BulkAmbiguityResolver(session);
     var changesets = new ArrayList<Changeset>();
     for (var origin : zonesOption.zones(session)) {
-      var names = new TypedNames(origin, resolver);
+      var names = new NameArguments(origin, resolver);
       changesets.add(
           changeset(new OwnerState(session, names, names.owner(owner), edit.changeset(origin))));
     }

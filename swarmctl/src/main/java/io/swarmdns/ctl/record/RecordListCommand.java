@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.ExportRequest;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -33,7 +33,7 @@ final class RecordListCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var names = new TypedNames(filter.origin(), new NamePrompt(session));
+    var names = new NameArguments(filter.origin(), new NamePrompt(session));
     String value = filter.value();
     var request =
         ExportRequest.newBuilder()

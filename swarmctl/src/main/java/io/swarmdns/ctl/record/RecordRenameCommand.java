@@ -10,7 +10,7 @@ import io.swarmdns.ctl.edit.EditOptions;
 import io.swarmdns.ctl.edit.EditRunner;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
 import io.swarmdns.proto.Precondition;
@@ -45,10 +45,10 @@ final class RecordRenameCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var names = new TypedNames(zone.origin(), new NamePrompt(session));
+    var names = new NameArguments(zone.origin(), new NamePrompt(session));
     String from = names.owner(owner);
     String to = names.owner(wanted);
-    if (TypedNames.absolute(from, zone.origin()).equalsIgnoreCase(zone.origin())) {
+    if (NameArguments.absolute(from, zone.origin()).equalsIgnoreCase(zone.origin())) {
       throw CommandFailure.usage("the zone's own name has its SOA, and stays");
     }
     var rrsets = ExistingRRsets.fetch(session, zone.origin(), from, "");

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.record;
 import io.swarmdns.ctl.bulk.ZonesOption;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedRecords;
+import io.swarmdns.ctl.typed.RdataArguments;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.RRsetText;
 import java.util.List;
@@ -31,7 +31,7 @@ final class RecordSetCommand extends RRsetEditCommand {
   }
 
   @Override
-  Operation operation(TypedRecords records, OwnerState existing) throws InterruptedException {
+  Operation operation(RdataArguments records, OwnerState existing) throws InterruptedException {
     var rrset = rrsetWithTtl(records);
     if (rrset.getRecordsCount() == 0) {
       var now = singleRrset(existing.rrsets(type()), records.owner());

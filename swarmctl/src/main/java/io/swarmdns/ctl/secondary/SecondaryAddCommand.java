@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.CommandSession;
 import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.SecondarySetting;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -48,7 +48,7 @@ final class SecondaryAddCommand extends SwarmCommand {
         SecondarySetting.newBuilder()
             .setAddress(server.name())
             .setKey(key)
-            .addAllZones(zones.stream().map(ZoneNames::absolute).toList())
+            .addAllZones(zones.stream().map(ZoneOrigins::absolute).toList())
             .build();
     session.cluster().call(admin -> admin.addSecondary(request));
     session.done(server.text() + " will be told when zones change; see swarmctl secondary list");

@@ -8,8 +8,8 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
-import io.swarmdns.ctl.typed.TypedNames;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.NameArguments;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.ApiKey;
 import io.swarmdns.proto.NewApiKey;
@@ -123,7 +123,7 @@ final class ApiKeyCreateCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var origins = zones.stream().map(ZoneNames::absolute).toList();
+    var origins = zones.stream().map(ZoneOrigins::absolute).toList();
     var key =
         ApiKey.newBuilder()
             .setName(name)
@@ -131,12 +131,12 @@ final class ApiKeyCreateCommand extends SwarmCommand {
             .addAllZones(origins)
             .addAllTypes(types)
             .setExpiresMillis(valid == null ? 0 : Instant.now().plus(valid).toEpochMilli());
-    names.forEach(each -> key.addNames(TypedNames.within(each, origins)));
-    trees.forEach(each -> key.addTrees(TypedNames.within(each, origins)));
+    names.forEach(each -> key.addNames(NameArguments.within(each, origins)));
+    trees.forEach(each -> key.addTrees(NameArguments.within(each, origins)));
     hosts.forEach(
-        each -> key.addNames(TypedNames.within(each, origins)).addTypes("A").addTypes("AAAA"));
+        each -> key.addNames(NameArguments.within(each, origins)).addTypes("A").addTypes("AAAA"));
     for (var each : certified) {
-      var host = TypedNames.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
+      var host = NameArguments.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
       key.addNames(CHALLENGE + host).addTypes("TXT");
     }
     var made = session.cluster().callOnce(admin -> admin.createApiKey(key.build()));

@@ -20,7 +20,7 @@ import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.WholeImport;
@@ -80,7 +80,7 @@ public final class ApplyCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    String zone = origin == null ? null : ZoneNames.absolute(origin);
+    String zone = origin == null ? null : ZoneOrigins.absolute(origin);
     if (!paths.equals(List.of(Path.of(StandardInput.ARGUMENT)))) {
       return apply(
           session,

@@ -1,13 +1,13 @@
 package io.swarmdns.ctl.zone;
 
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import java.util.List;
 
 /// The text of a zone that holds what every zone must.
 ///
 /// @param names reads them as they were typed
-record NewZone(TypedNames names) {
+record NewZone(NameArguments names) {
   private static final int TTL_SECONDS = 3600;
 
   /// @param nameServers each `NAME` or `NAME=ADDRESS,ADDRESS`, the primary first
@@ -41,6 +41,6 @@ record NewZone(TypedNames names) {
     var addresses =
         equals < 0 ? List.<String>of() : List.of(typed.substring(equals + 1).split(",", -1));
     return new Server(
-        addresses.isEmpty() ? names.serverElsewhere(name) : names.target(name), addresses);
+        addresses.isEmpty() ? names.externalNameServer(name) : names.target(name), addresses);
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.ctl.zone;
 
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ final class TextOrigin {
         }
         if (hasSoa(words)) {
           String name = owner.equals("@") ? origin : within(owner, origin);
-          return name.isEmpty() ? Optional.empty() : Optional.of(ZoneNames.absolute(name));
+          return name.isEmpty() ? Optional.empty() : Optional.of(ZoneOrigins.absolute(name));
         }
       }
     }

@@ -13,7 +13,7 @@ import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ZoneDefaults;
 import io.swarmdns.proto.ZoneEdit;
@@ -95,7 +95,7 @@ final class ZoneCreateCommand extends SwarmCommand {
       return new EditRunner(session, edit, text.name())
           .run(new ZoneImportCall(placement.applyTo(header).build(), text));
     }
-    var names = new TypedNames(zone.origin(), new NamePrompt(session));
+    var names = new NameArguments(zone.origin(), new NamePrompt(session));
     var defaults =
         nameServers.isEmpty() || contact == null
             ? defaults(session)

@@ -7,8 +7,8 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.output.Columns;
 import io.swarmdns.ctl.output.Cells;
-import io.swarmdns.ctl.typed.TypedNames;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.NameArguments;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.GetZoneDefaultsRequest;
 import io.swarmdns.proto.ZoneDefaults;
 import java.util.List;
@@ -78,11 +78,11 @@ final class ZoneDefaultsCommand extends SwarmCommand {
     var next = now.toBuilder();
     if (!nameServers.isEmpty()) {
       next.clearNameServers();
-      nameServers.forEach(name -> next.addNameServers(ZoneNames.absolute(name)));
+      nameServers.forEach(name -> next.addNameServers(ZoneOrigins.absolute(name)));
     }
     if (contact != null) {
-      var names = new TypedNames(".", new NamePrompt(session));
-      next.setContact(contact.contains("@") ? names.mailbox(contact) : ZoneNames.absolute(contact));
+      var names = new NameArguments(".", new NamePrompt(session));
+      next.setContact(contact.contains("@") ? names.mailbox(contact) : ZoneOrigins.absolute(contact));
     }
     if (serials != null) {
       next.setDatedSerials(serials == Serial.date);

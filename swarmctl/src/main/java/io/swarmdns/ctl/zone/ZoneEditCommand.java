@@ -16,7 +16,7 @@ import io.swarmdns.ctl.edit.ExportedRecord;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -103,7 +103,7 @@ final class ZoneEditCommand extends SwarmCommand {
             .orElseThrow(() -> CommandFailure.refused(zone.origin() + " has no SOA here"));
     String[] fields = soa.data().split(" ");
     int serial = Integer.parseUnsignedInt(fields[2]);
-    fields[1] = new TypedNames(zone.origin(), new NamePrompt(session)).mailbox(typed);
+    fields[1] = new NameArguments(zone.origin(), new NamePrompt(session)).mailbox(typed);
     fields[2] = Integer.toUnsignedString(serial + 1);
     var changed =
         RRsetText.newBuilder()

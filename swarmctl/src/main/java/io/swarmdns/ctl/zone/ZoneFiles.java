@@ -3,7 +3,7 @@ package io.swarmdns.ctl.zone;
 import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -127,7 +127,7 @@ final class ZoneFiles {
   private static ZoneFile named(Path path) {
     String name = String.valueOf(path.getFileName());
     String origin = name.substring(0, name.length() - SUFFIX.length());
-    return ZoneFile.of(path, name.equals(ROOT) ? "." : ZoneNames.absolute(origin));
+    return ZoneFile.of(path, name.equals(ROOT) ? "." : ZoneOrigins.absolute(origin));
   }
 
   private static void refuseTwice(List<ZoneFile> files) {

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.TypedNames;
+import io.swarmdns.ctl.typed.NameArguments;
 import io.swarmdns.proto.DeletedZone;
 import io.swarmdns.proto.HistoryEntry;
 import io.swarmdns.proto.HistoryReply;
@@ -49,7 +49,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
     int left = Math.max(1, limit);
     int before = 0;
     boolean more = true;
-    var names = new TypedNames(filter.origin(), new NamePrompt(session));
+    var names = new NameArguments(filter.origin(), new NamePrompt(session));
     var request =
         HistoryRequest.newBuilder()
             .setOrigin(filter.origin())

@@ -10,7 +10,7 @@ import io.swarmdns.ctl.edit.ZoneImportCall;
 import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class ZoneImportCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     String file = arguments.getLast();
-    String zone = arguments.size() == 2 ? ZoneNames.absolute(arguments.getFirst()) : null;
+    String zone = arguments.size() == 2 ? ZoneOrigins.absolute(arguments.getFirst()) : null;
     if (!file.equals(StandardInput.ARGUMENT)) {
       Path path = Path.of(file);
       return imported(session, zone == null ? ZoneFiles.of(path) : ZoneFile.of(path, zone));

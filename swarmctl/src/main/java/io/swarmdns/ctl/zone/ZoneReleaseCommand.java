@@ -5,7 +5,7 @@ import io.swarmdns.ctl.command.SwarmCommand;
 import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ final class ZoneReleaseCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var failures = new ArrayList<CommandFailure>();
-    for (var origin : zones.stream().map(ZoneNames::absolute).toList()) {
+    for (var origin : zones.stream().map(ZoneOrigins::absolute).toList()) {
       var request = ZoneRequest.newBuilder().setOrigin(origin).build();
       try {
         session.cluster().call(admin -> admin.releaseZone(request));

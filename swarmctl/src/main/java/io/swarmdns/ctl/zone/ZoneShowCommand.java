@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.peer.PeerConfigPrinter;
 import io.swarmdns.ctl.peer.PeerSoftware;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.ZoneRequest;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +71,6 @@ final class ZoneShowCommand extends SwarmCommand {
   }
 
   private Optional<String> wanted() {
-    return key.isEmpty() ? Optional.empty() : Optional.of(ZoneNames.absolute(key));
+    return key.isEmpty() ? Optional.empty() : Optional.of(ZoneOrigins.absolute(key));
   }
 }

@@ -4,7 +4,7 @@ import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -73,7 +73,7 @@ final class BindAddressMatchLists {
       return of(element.block(), possibly, depth + 1);
     }
     if (element.isKey()) {
-      return Requesters.withKey(ZoneNames.kept(element.words().get(1).text()));
+      return Requesters.withKey(ZoneOrigins.canonical(element.words().get(1).text()));
     }
     var word = element.words().getFirst().text().toLowerCase(Locale.ROOT);
     return switch (word) {

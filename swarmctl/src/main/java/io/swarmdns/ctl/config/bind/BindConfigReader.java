@@ -5,7 +5,7 @@ import io.swarmdns.ctl.config.LegacyServer;
 import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigFile;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public final class BindConfigReader {
         .find("catalog-zones").stream()
             .flatMap(option -> option.block().stream())
             .filter(each -> each.is("zone"))
-            .map(each -> ZoneNames.kept(each.word(1)))
+            .map(each -> ZoneOrigins.canonical(each.word(1)))
             .collect(Collectors.toSet());
   }
 
@@ -78,7 +78,7 @@ public final class BindConfigReader {
     var used = zones.stream().flatMap(LegacyZone::keys).collect(Collectors.toSet());
     var keys = new ArrayList<LegacyTsigKey>();
     for (var key : statements.stream().filter(each -> each.is("key")).toList()) {
-      var name = ZoneNames.kept(key.word(1));
+      var name = ZoneOrigins.canonical(key.word(1));
       if (ofControls.contains(name) && !used.contains(name)) {
         remarks.add(key.place(), "key " + name + " is left out: it is only for rndc");
         continue;
@@ -94,7 +94,7 @@ public final class BindConfigReader {
         .map(inet -> inet.blockAfter("keys"))
         .flatMap(Optional::stream)
         .flatMap(List::stream)
-        .map(key -> ZoneNames.kept(key.word(0)))
+        .map(key -> ZoneOrigins.canonical(key.word(0)))
         .collect(Collectors.toSet());
   }
 }

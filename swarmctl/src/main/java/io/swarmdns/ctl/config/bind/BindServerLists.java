@@ -3,7 +3,7 @@ package io.swarmdns.ctl.config.bind;
 import io.swarmdns.ctl.config.AddressSet;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ImportNotes;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ final class BindServerLists {
         return Optional.empty();
       }
       return Optional.of(
-          RemoteServer.of(element.place(), address, port, key.isEmpty() ? "" : ZoneNames.kept(key), trust));
+          RemoteServer.of(element.place(), address, port, key.isEmpty() ? "" : ZoneOrigins.canonical(key), trust));
     } catch (IllegalArgumentException e) {
       throw element
           .place()

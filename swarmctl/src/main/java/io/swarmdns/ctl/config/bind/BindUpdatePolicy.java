@@ -4,7 +4,7 @@ import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.UpdateAcl;
 import io.swarmdns.ctl.key.ConfigToken;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 import java.util.Locale;
@@ -51,8 +51,8 @@ record BindUpdatePolicy(String origin, ImportNotes remarks) {
     }
     var records = Grant.newBuilder();
     switch (kind) {
-      case "name" -> records.addNames(ZoneNames.kept(rule.word(3)));
-      case "subdomain" -> records.addTrees(ZoneNames.kept(rule.word(3)));
+      case "name" -> records.addNames(ZoneOrigins.canonical(rule.word(3)));
+      case "subdomain" -> records.addTrees(ZoneOrigins.canonical(rule.word(3)));
       case "self" -> records.setKeyName(true);
       case "selfsub" -> records.setKeyTree(true);
       case "zonesub" -> records.addTrees(origin); // not as if nothing were said: NS must be named
@@ -68,7 +68,7 @@ record BindUpdatePolicy(String origin, ImportNotes remarks) {
       }
       records.addTypes(upper(type));
     }
-    var who = isForAnyKey ? Requesters.ANYBODY : Requesters.withKey(ZoneNames.kept(rule.word(1)));
+    var who = isForAnyKey ? Requesters.ANYBODY : Requesters.withKey(ZoneOrigins.canonical(rule.word(1)));
     return Optional.of(new UpdateAcl.RestrictedRule(who, records.build()));
   }
 

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.config.LegacyZone;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.UpdateAcl;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,7 +39,7 @@ record BindZoneReader(
   /// @param levels options of the zone, the view and the server
   Optional<LegacyZone> zone(BindStatement statement, List<List<BindStatement>> levels) {
     var scope = new BindOptionScope(levels);
-    var origin = ZoneNames.kept(statement.word(1));
+    var origin = ZoneOrigins.canonical(statement.word(1));
     var type = scope.word("type").toLowerCase(Locale.ROOT);
     if (LOCALLY_SERVED_ZONES.contains(origin) || EMPTY_FILES.contains(fileName(scope))) {
       remarks.add(statement.place(), "zones that every resolver has by itself are left out");
@@ -111,7 +111,7 @@ record BindZoneReader(
   private UpdateAcl updateAcl(BindStatement statement, BindOptionScope scope) {
     return new BindOptionScope(List.of(statement.block()))
         .find("update-policy")
-        .map(policy -> new BindUpdatePolicy(ZoneNames.kept(statement.word(1)), remarks).read(policy))
+        .map(policy -> new BindUpdatePolicy(ZoneOrigins.canonical(statement.word(1)), remarks).read(policy))
         .orElseGet(() -> UpdateAcl.unrestricted(acl(scope, "allow-update")));
   }
 

@@ -5,7 +5,7 @@ import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -92,7 +92,7 @@ record KnotAcls(List<LegacyConfigSection> items, KnotRemotes remotes, boolean is
     var keys =
         rule.all("key")
             .flatMap(line -> line.values().stream())
-            .map(key -> Requesters.withKey(ZoneNames.kept(key)))
+            .map(key -> Requesters.withKey(ZoneOrigins.canonical(key)))
             .reduce(Requesters::or);
     return Requesters.from(from.orElse(AddressSet.ALL)).and(keys.orElse(Requesters.ANYBODY));
   }

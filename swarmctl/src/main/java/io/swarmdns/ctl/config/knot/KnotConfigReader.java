@@ -10,7 +10,7 @@ import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.UpdateAcl;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +121,7 @@ public final class KnotConfigReader {
     return Optional.of(
         new LegacyZone(
             zone.place(),
-            ZoneNames.kept(zone.value("domain")),
+            ZoneOrigins.canonical(zone.value("domain")),
             isSigned ? List.of() : primaries, // only the server itself has the signatures
             zone.value("catalog-role").equals("interpret"),
             isSigned,

@@ -7,7 +7,7 @@ import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.Base64;
 import java.util.List;
@@ -44,7 +44,7 @@ record KnotRemotes(List<LegacyConfigSection> items, ImportNotes remarks) {
 
   static String key(LegacyConfigSection remote) {
     var key = remote.value("key");
-    return key.isEmpty() ? "" : ZoneNames.kept(key);
+    return key.isEmpty() ? "" : ZoneOrigins.canonical(key);
   }
 
   private Stream<RemoteServer> peers(LegacyConfigSection remote) {

@@ -3,7 +3,7 @@ package io.swarmdns.ctl.config.knot;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.UpdateAcl;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.Grant;
 import java.util.ArrayList;
 
@@ -37,7 +37,7 @@ record KnotUpdateAcls(KnotAcls acls, ImportNotes remarks) {
     if (match.equals("sub")) {
       return Grant.getDefaultInstance();
     }
-    var origin = ZoneNames.kept(zone.value("domain"));
+    var origin = ZoneOrigins.canonical(zone.value("domain"));
     switch (rule.value("update-owner")) {
       case "key" -> {
         grant.setKeyName(isExact).setKeyTree(!isExact);
@@ -61,6 +61,6 @@ record KnotUpdateAcls(KnotAcls acls, ImportNotes remarks) {
   }
 
   private static String absolute(String name, String origin) {
-    return ZoneNames.kept(name.endsWith(".") ? name : name + "." + origin);
+    return ZoneOrigins.canonical(name.endsWith(".") ? name : name + "." + origin);
   }
 }

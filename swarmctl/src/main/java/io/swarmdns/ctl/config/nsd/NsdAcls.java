@@ -5,7 +5,7 @@ import io.swarmdns.ctl.config.Requesters;
 import io.swarmdns.ctl.config.ImportNotes;
 import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
@@ -40,7 +40,7 @@ record NsdAcls(ImportNotes remarks) {
     }
     return line.value(1).equals("NOKEY")
         ? from
-        : from.and(Requesters.withKey(ZoneNames.kept(line.value(1))));
+        : from.and(Requesters.withKey(ZoneOrigins.canonical(line.value(1))));
   }
 
   private static AddressSet addresses(LegacyConfigLine line) {

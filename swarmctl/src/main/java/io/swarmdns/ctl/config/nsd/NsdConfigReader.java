@@ -10,7 +10,7 @@ import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.UpdateAcl;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import io.swarmdns.proto.PrimarySource.Trust;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +109,7 @@ public final class NsdConfigReader {
   }
 
   private static String key(String text) {
-    return text.isEmpty() || text.equals("NOKEY") ? "" : ZoneNames.kept(text);
+    return text.isEmpty() || text.equals("NOKEY") ? "" : ZoneOrigins.canonical(text);
   }
 
   private static RemoteServer notifyTarget(LegacyConfigLine line) {
@@ -135,7 +135,7 @@ public final class NsdConfigReader {
     return Optional.of(
         new LegacyZone(
             zone.place(),
-            ZoneNames.kept(name),
+            ZoneOrigins.canonical(name),
             primaries,
             zone.value("catalog").equals("consumer"),
             false,

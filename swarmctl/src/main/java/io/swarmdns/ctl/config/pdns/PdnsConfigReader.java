@@ -9,7 +9,7 @@ import io.swarmdns.ctl.config.LegacyConfigSection;
 import io.swarmdns.ctl.config.LegacyConfigLine;
 import io.swarmdns.ctl.config.LegacyConfigFile;
 import io.swarmdns.ctl.config.UpdateAcl;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,7 +96,7 @@ public final class PdnsConfigReader {
                   + " swarmctl catalog create");
       return Optional.empty();
     }
-    var key = words(zone, "axfr-master-tsig").map(ZoneNames::kept).findFirst().orElse("");
+    var key = words(zone, "axfr-master-tsig").map(ZoneOrigins::canonical).findFirst().orElse("");
     // Only PowerDNS itself has the signatures that it makes.
     var primaries =
         zone.value(PdnsParser.SIGNED).equals(PdnsParser.SIGNED_BY_PDNS)
@@ -106,7 +106,7 @@ public final class PdnsConfigReader {
     return Optional.of(
         new LegacyZone(
             zone.place(),
-            ZoneNames.kept(zone.keyword()),
+            ZoneOrigins.canonical(zone.keyword()),
             primaries,
             kind.equals("consumer"),
             zone.find(PdnsParser.SIGNED).isPresent(),
@@ -119,7 +119,7 @@ public final class PdnsConfigReader {
 
   /// PowerDNS signs what it tells with the first key that lets somebody transfer the zone.
   private Set<RemoteServer> notifyTargets(LegacyConfigSection zone) {
-    var key = words(zone, "tsig-allow-axfr").map(ZoneNames::kept).findFirst().orElse("");
+    var key = words(zone, "tsig-allow-axfr").map(ZoneOrigins::canonical).findFirst().orElse("");
     return Stream.of(settings, zone)
         .flatMap(section -> peers(section, "also-notify", 0, key))
         .collect(Collectors.toCollection(TreeSet::new));
@@ -143,7 +143,7 @@ public final class PdnsConfigReader {
   }
 
   private static Stream<Requesters> tsigRequesters(LegacyConfigSection zone, String word) {
-    return words(zone, word).map(key -> Requesters.withKey(ZoneNames.kept(key)));
+    return words(zone, word).map(key -> Requesters.withKey(ZoneOrigins.canonical(key)));
   }
 
   /// Those of the server and those of the zone.

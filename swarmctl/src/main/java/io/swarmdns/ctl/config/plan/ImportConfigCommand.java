@@ -7,7 +7,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.config.RemoteServer;
 import io.swarmdns.ctl.config.ConfigLocation;
 import io.swarmdns.ctl.outcome.ExitCode;
-import io.swarmdns.ctl.typed.ZoneNames;
+import io.swarmdns.ctl.typed.ZoneOrigins;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -83,7 +83,7 @@ public final class ImportConfigCommand extends SwarmCommand {
                 server,
                 ExistingClusterState.fetch(session),
                 address(),
-                key.isEmpty() ? "" : ZoneNames.kept(key))
+                key.isEmpty() ? "" : ZoneOrigins.canonical(key))
             .plan();
     var report = new MigrationReport(session, file, plan);
     report.show();

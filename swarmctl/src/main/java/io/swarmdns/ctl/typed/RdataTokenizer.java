@@ -6,8 +6,8 @@ import java.util.List;
 
 /// The words of a record as a zone file would read them (RFC 1035 §5.1): without the parentheses
 /// that let it span lines, and without comments. Quoted ones have their quotes.
-final class Words {
-  private Words() {}
+final class RdataTokenizer {
+  private RdataTokenizer() {}
 
   /// @throws Failure when the text is more than one record, or a quote is missing
   static List<String> of(String text) {

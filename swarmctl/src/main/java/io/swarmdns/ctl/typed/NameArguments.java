@@ -8,10 +8,10 @@ import java.util.Locale;
 /// Names as people type them for a zone, as a zone file would have them: nobody types final dots.
 ///
 /// @param zone absolute, in ASCII
-/// @param doubts decides where a name can be meant in two ways
-public record TypedNames(String zone, Doubts doubts) {
+/// @param resolver decides where a name can be meant in two ways
+public record NameArguments(String zone, AmbiguityResolver resolver) {
   /// Who knows what was meant, or tells what was taken.
-  public interface Doubts {
+  public interface AmbiguityResolver {
     /// Whether a name is absolute that has a dot inside and none at its end.
     ///
     /// @param inZone the name that it would be otherwise
@@ -59,7 +59,7 @@ public record TypedNames(String zone, Doubts doubts) {
     if (name.endsWith(".") || name.indexOf('.') < 0) {
       return name;
     }
-    return isOfReverseZone(name) || doubts.isAbsolute(name + ".", name + "." + zone)
+    return isOfReverseZone(name) || resolver.isAbsolute(name + ".", name + "." + zone)
         ? name + "."
         : name;
   }
@@ -71,7 +71,7 @@ public record TypedNames(String zone, Doubts doubts) {
   }
 
   /// A name server of the zone, which has no address here: only a whole name can be meant.
-  public String serverElsewhere(String typed) {
+  public String externalNameServer(String typed) {
     String name = owner(typed);
     return name.endsWith(".") || name.indexOf('.') < 0 ? target(typed) : target(typed + ".");
   }
@@ -112,6 +112,6 @@ public record TypedNames(String zone, Doubts doubts) {
   public static String within(String name, List<String> zones) {
     return zones.size() == 1
         ? absolute(owner(name, zones.getFirst()), zones.getFirst())
-        : ZoneNames.absolute(name);
+        : ZoneOrigins.absolute(name);
   }
 }

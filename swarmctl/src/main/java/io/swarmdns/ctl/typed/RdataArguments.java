@@ -17,12 +17,12 @@ import java.util.Set;
 /// @param names of the zone
 /// @param owner that the records are for, as a zone file has it
 /// @param type in any case
-public record TypedRecords(TypedNames names, String owner, String type) {
+public record RdataArguments(NameArguments names, String owner, String type) {
   /// Of these each argument is a record, and text without quotes one string.
-  private static final Set<String> TEXT = Set.of("TXT", "SPF", "AVC", "WALLET", "RESINFO", "CLA");
+  private static final Set<String> TEXT_TYPES = Set.of("TXT", "SPF", "AVC", "WALLET", "RESINFO", "CLA");
 
   /// Records of one field: several arguments are several records.
-  private static final Set<String> SINGLE =
+  private static final Set<String> SINGLE_FIELD_TYPES =
       Set.of(
           "A",
           "AAAA",
@@ -37,7 +37,7 @@ public record TypedRecords(TypedNames names, String owner, String type) {
           "X25");
 
   /// Where the names are among the fields.
-  private static final Map<String, List<Integer>> NAMES =
+  private static final Map<String, List<Integer>> NAME_FIELDS =
       Map.ofEntries(
           Map.entry("NS", List.of(0)),
           Map.entry("CNAME", List.of(0)),
@@ -55,12 +55,12 @@ public record TypedRecords(TypedNames names, String owner, String type) {
           Map.entry("RP", List.of(1)));
 
   /// Of these the first field is an address of mail, or the second.
-  private static final Map<String, Integer> MAILBOXES = Map.of("SOA", 1, "RP", 0);
+  private static final Map<String, Integer> MAILBOX_FIELDS = Map.of("SOA", 1, "RP", 0);
 
   /// Where the last field is text: all that follows belongs to it.
   private static final Map<String, Integer> LAST_IS_TEXT = Map.of("CAA", 2, "URI", 2);
 
-  public TypedRecords {
+  public RdataArguments {
     type = type.toUpperCase(Locale.ROOT);
   }
 
@@ -69,7 +69,7 @@ public record TypedRecords(TypedNames names, String owner, String type) {
   /// @param arguments after the type
   /// @throws Failure when they cannot be data
   public List<String> data(List<String> arguments) {
-    if (arguments.size() > 1 && !TEXT.contains(type) && !SINGLE.contains(type)) {
+    if (arguments.size() > 1 && !TEXT_TYPES.contains(type) && !SINGLE_FIELD_TYPES.contains(type)) {
       String first = arguments.getFirst();
       if (!first.isEmpty() && first.chars().noneMatch(c -> c <= ' ')) {
         return List.of(joined(arguments));
@@ -84,9 +84,9 @@ public record TypedRecords(TypedNames names, String owner, String type) {
     for (String field : type.equals("CAA") ? withScheme(fields) : fields) {
       boolean isPlain =
           !field.isEmpty() && field.chars().noneMatch(c -> c <= ' ' || ";()".indexOf(c) >= 0);
-      words.add(isPlain || Words.isQuoted(field) ? field : CharacterStrings.of(field));
+      words.add(isPlain || RdataTokenizer.isQuoted(field) ? field : CharacterStrings.of(field));
     }
-    return withNames(words);
+    return qualifyNames(words);
   }
 
   /// Violations are reported to a URL (RFC 8659 §4.4), where people write an address of mail.
@@ -100,9 +100,9 @@ public record TypedRecords(TypedNames names, String owner, String type) {
   }
 
   private String record(String argument) {
-    String data = withoutHead(argument.strip());
+    String data = stripRecordHeader(argument.strip());
     boolean hasQuotes = data.replace("\\\"", "").indexOf('"') >= 0;
-    if (TEXT.contains(type)) {
+    if (TEXT_TYPES.contains(type)) {
       return hasQuotes ? strings(data) : text(data);
     }
     Integer text = LAST_IS_TEXT.get(type);
@@ -110,7 +110,7 @@ public record TypedRecords(TypedNames names, String owner, String type) {
       var fields = data.split("[ \t]+", text + 1);
       return fields.length <= text ? data : joined(List.of(fields));
     }
-    return withNames(Words.of(data));
+    return qualifyNames(RdataTokenizer.of(data));
   }
 
   private String text(String data) {
@@ -123,27 +123,27 @@ public record TypedRecords(TypedNames names, String owner, String type) {
             AsciiNames.isInvisible(c) || "\u201c\u201d\u201e\u201f\u00ab\u00bb".indexOf(c) >= 0)
         .findFirst()
         .ifPresent(c ->
-            names.doubts().warn("the text holds " + AsciiNames.named(c) + ", as it was typed"));
+            names.resolver().warn("the text holds " + AsciiNames.named(c) + ", as it was typed"));
     return CharacterStrings.of(data);
   }
 
   private static String strings(String data) {
     var strings = new ArrayList<String>();
-    for (String word : Words.of(data)) {
-      boolean isQuoted = Words.isQuoted(word);
+    for (String word : RdataTokenizer.of(data)) {
+      boolean isQuoted = RdataTokenizer.isQuoted(word);
       strings.add(CharacterStrings.of(isQuoted ? word.substring(1, word.length() - 1) : word));
     }
     return String.join(" ", strings);
   }
 
-  private String withNames(List<String> words) {
+  private String qualifyNames(List<String> words) {
     var fields = new ArrayList<>(words);
-    for (int index : NAMES.getOrDefault(type, List.of())) {
+    for (int index : NAME_FIELDS.getOrDefault(type, List.of())) {
       if (index < fields.size()) {
         fields.set(index, names.target(fields.get(index)));
       }
     }
-    Integer mailbox = MAILBOXES.get(type);
+    Integer mailbox = MAILBOX_FIELDS.get(type);
     if (mailbox != null && mailbox < fields.size()) {
       fields.set(mailbox, names.mailbox(fields.get(mailbox)));
     }
@@ -151,7 +151,7 @@ public record TypedRecords(TypedNames names, String owner, String type) {
   }
 
   /// Without the name, TTL, class and type of a whole record that was pasted.
-  private String withoutHead(String data) {
+  private String stripRecordHeader(String data) {
     var head = new ArrayList<String>();
     int at = 0;
     while (at < data.length() && head.size() < 4) {
@@ -163,7 +163,7 @@ public record TypedRecords(TypedNames names, String owner, String type) {
       while (end < data.length() && data.charAt(end) <= ' ') {
         end++;
       }
-      if (word.equalsIgnoreCase(type) && isHead(head, data.substring(end))) {
+      if (word.equalsIgnoreCase(type) && isRecordHeader(head, data.substring(end))) {
         checkOwner(head.getFirst());
         return data.substring(end);
       }
@@ -174,16 +174,16 @@ public record TypedRecords(TypedNames names, String owner, String type) {
   }
 
   /// Whether a type's name is that, and not a word of a text.
-  private static boolean isHead(List<String> before, String after) {
+  private static boolean isRecordHeader(List<String> before, String after) {
     return !before.isEmpty()
         && !after.isEmpty()
-        && before.stream().skip(1).allMatch(word -> word.equalsIgnoreCase("IN") || Ttl.is(word))
+        && before.stream().skip(1).allMatch(word -> word.equalsIgnoreCase("IN") || TtlConverter.isTtl(word))
         && (before.size() > 1 || after.startsWith("\"") || after.startsWith("("));
   }
 
   private void checkOwner(String pasted) {
-    String pastedName = TypedNames.absolute(names.owner(pasted), names.zone());
-    if (!pastedName.equalsIgnoreCase(TypedNames.absolute(owner, names.zone()))) {
+    String pastedName = NameArguments.absolute(names.owner(pasted), names.zone());
+    if (!pastedName.equalsIgnoreCase(NameArguments.absolute(owner, names.zone()))) {
       throw CommandFailure.usage(
           "the record that was pasted is of %s, not of %s".formatted(pasted, owner));
     }

@@ -10,16 +10,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// What people type, as the shell hands it over, against what they mean.
-class TypedRecordsTest {
+class RdataArgumentsTest {
   private static final String ZONE = "example.org.";
 
   private final List<String> warnings = new ArrayList<>();
   private boolean meansAbsolute;
 
-  private final TypedNames names =
-      new TypedNames(
+  private final NameArguments names =
+      new NameArguments(
           ZONE,
-          new TypedNames.Doubts() {
+          new NameArguments.AmbiguityResolver() {
             @Override
             public boolean isAbsolute(String name, String inZone) {
               warnings.add(name + " or " + inZone);
@@ -33,7 +33,7 @@ class TypedRecordsTest {
           });
 
   private List<String> data(String owner, String type, String... arguments) {
-    return new TypedRecords(names, names.owner(owner), type).data(List.of(arguments));
+    return new RdataArguments(names, names.owner(owner), type).data(List.of(arguments));
   }
 
   @Test
@@ -49,7 +49,7 @@ class TypedRecordsTest {
   }
 
   @Test
-  void longTextIsCutByItself() {
+  void longTextIsSplitIntoCharacterStrings() {
     String key = "v=DKIM1; k=rsa; p=" + "A".repeat(392);
     String cut = "\"" + key.substring(0, 255) + "\" \"" + key.substring(255) + "\"";
     assertEquals(List.of(cut), data("k._domainkey", "TXT", key));
@@ -63,7 +63,7 @@ class TypedRecordsTest {
   }
 
   @Test
-  void aRecordIsPastedAsAToolWritesIt() {
+  void aPastedRecordMayIncludeOwnerTtlAndType() {
     String pasted =
         """
         k1._domainkey\tIN\tTXT\t( "v=DKIM1; k=rsa; "
@@ -79,7 +79,7 @@ class TypedRecordsTest {
   }
 
   @Test
-  void fieldsMayBeAnArgumentEach() {
+  void eachFieldMayBeASeparateArgument() {
     assertEquals(List.of("10 mail"), data("@", "MX", "10", "mail"));
     assertEquals(List.of("10 a", "20 b"), data("@", "MX", "10 a", "20 b"));
     assertEquals(List.of("192.0.2.2", "192.0.2.3"), data("www", "A", "192.0.2.2", "192.0.2.3"));
@@ -104,7 +104,7 @@ class TypedRecordsTest {
   }
 
   @Test
-  void namesThatLackNothingButTheirDotGetIt() {
+  void namesEndingInTheOriginBecomeAbsolute() {
     assertEquals("www.example.org.", names.owner("www.example.org"));
     assertEquals("example.org.", names.owner("example.org"));
     assertEquals("notexample.org", names.owner("notexample.org"));
@@ -115,7 +115,7 @@ class TypedRecordsTest {
   }
 
   @Test
-  void otherNamesWithADotAreAskedAbout() {
+  void otherDottedNamesAreAmbiguous() {
     assertEquals(List.of("cdn.example.net"), data("shop", "CNAME", "cdn.example.net"));
     assertEquals(List.of("cdn.example.net. or cdn.example.net.example.org."), warnings);
     meansAbsolute = true;
@@ -125,7 +125,7 @@ class TypedRecordsTest {
   }
 
   @Test
-  void mailboxesAreTypedAsAddresses() {
+  void emailAddressesAreConvertedToMailboxNames() {
     assertEquals("hostmaster.example.net.", names.mailbox("hostmaster@example.net"));
     assertEquals("jo\\.doe.example.org.", names.mailbox("jo.doe@example.org"));
     assertEquals("hostmaster", names.mailbox("hostmaster"));
@@ -135,7 +135,7 @@ class TypedRecordsTest {
   }
 
   @Test
-  void namesBeyondAsciiAreOneName() {
+  void internationalizedNamesAreConvertedToPunycode() {
     assertEquals("xn--bcher-kva", names.owner("bücher"));
     assertEquals("xn--bcher-kva", names.owner("BÜCHER"));
     assertEquals(List.of("10 xn--mil-qla.example.org."), data("@", "MX", "10 mäil.example.org"));
@@ -146,24 +146,24 @@ class TypedRecordsTest {
   }
 
   @Test
-  void whatWasPastedWithoutBeingSeenIsNamed() {
+  void typographicQuotesAndLineBreaksAreReported() {
     data("@", "TXT", "\u201cv=spf1 -all\u201d");
     assertTrue(warnings.getFirst().contains("U+201C"), warnings.toString());
     assertThrows(CommandFailure.class, () -> data("@", "TXT", "v=spf1\n-all"));
   }
 
   @Test
-  void timesToLiveHaveUnits() {
-    assertEquals(300, new Ttl().convert("5m"));
-    assertEquals(5400, new Ttl().convert("1h30M"));
-    assertEquals(60, new Ttl().convert("60"));
+  void ttlsAcceptUnits() {
+    assertEquals(300, new TtlConverter().convert("5m"));
+    assertEquals(5400, new TtlConverter().convert("1h30M"));
+    assertEquals(60, new TtlConverter().convert("60"));
     for (String odd : List.of("", "m", "5x", "1h30", "99999999999", "4294967295", "-1")) {
-      assertThrows(RuntimeException.class, () -> new Ttl().convert(odd), odd);
+      assertThrows(RuntimeException.class, () -> new TtlConverter().convert(odd), odd);
     }
   }
 
   @Test
-  void violationsAreReportedByMail() {
+  void aCaaIodefEmailAddressGetsTheMailtoScheme() {
     var wanted = List.of("0 iodef mailto:security@example.org");
     assertEquals(wanted, data("@", "CAA", "0", "iodef", "security@example.org"));
     assertEquals(wanted, data("@", "CAA", "0 iodef security@example.org"));
@@ -173,18 +173,18 @@ class TypedRecordsTest {
   }
 
   @Test
-  void namesInReverseZonesLeadOut() {
-    var reverse = new TypedNames("2.0.192.in-addr.arpa.", names.doubts());
+  void hostNamesInReverseZonesAreAbsolute() {
+    var reverse = new NameArguments("2.0.192.in-addr.arpa.", names.resolver());
     assertEquals("www.example.org.", reverse.target("www.example.org"));
     assertTrue(warnings.isEmpty(), warnings.toString());
     assertEquals("10.0-127", reverse.target("10.0-127"), "RFC 2317");
   }
 
   @Test
-  void aNameServerWithoutAddressIsElsewhere() {
-    assertEquals("ns1.example.net.", names.serverElsewhere("ns1.example.net"));
-    assertEquals("ns1.example.org.", names.serverElsewhere("ns1.example.org"));
-    assertEquals("ns1", names.serverElsewhere("ns1"));
+  void aDottedNameServerWithoutGlueIsAbsolute() {
+    assertEquals("ns1.example.net.", names.externalNameServer("ns1.example.net"));
+    assertEquals("ns1.example.org.", names.externalNameServer("ns1.example.org"));
+    assertEquals("ns1", names.externalNameServer("ns1"));
     assertTrue(warnings.isEmpty(), warnings.toString());
   }
 }

@@ -5,7 +5,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /// Times to live as zone files have them: seconds, or numbers with units, such as `1h30m`.
-public final class Ttl implements ITypeConverter<Integer> {
+public final class TtlConverter implements ITypeConverter<Integer> {
   @Override
   public Integer convert(@Nullable String text) {
     long seconds = seconds(String.valueOf(text));
@@ -16,7 +16,7 @@ public final class Ttl implements ITypeConverter<Integer> {
     return (int) seconds;
   }
 
-  static boolean is(String text) {
+  static boolean isTtl(String text) {
     return seconds(text) >= 0;
   }
 
