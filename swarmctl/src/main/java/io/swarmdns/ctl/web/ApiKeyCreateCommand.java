@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
 final class ApiKeyCreateCommand extends SwarmCommand {
 
   /// What a key may do.
-  enum Rights {
+  enum AccessLevel {
     reader,
     editor,
     owner
@@ -62,7 +62,7 @@ final class ApiKeyCreateCommand extends SwarmCommand {
       names = "--level",
       paramLabel = "LEVEL",
       description = "reader; editor (default); owner: also signing, primaries, keys, secrets.")
-  private Rights rights = Rights.editor;
+  private AccessLevel accessLevel = AccessLevel.editor;
 
   @Option(
       names = "--zone",
@@ -97,14 +97,14 @@ final class ApiKeyCreateCommand extends SwarmCommand {
       paramLabel = "NAME",
       split = ",",
       description = "Only the TXT that gets a certificate for this name, and its wildcard.")
-  private List<String> certified = new ArrayList<>();
+  private List<String> acmeNames = new ArrayList<>();
 
   @Option(
       names = "--dyndns",
       paramLabel = "NAME",
       split = ",",
       description = "Only the addresses of this name.")
-  private List<String> hosts = new ArrayList<>();
+  private List<String> dynDnsNames = new ArrayList<>();
 
   @Option(
       names = "--valid",
@@ -115,8 +115,8 @@ final class ApiKeyCreateCommand extends SwarmCommand {
 
   @Override
   protected void checkArguments() {
-    int limits = names.size() + trees.size() + types.size() + certified.size() + hosts.size();
-    if (Stream.of(certified, hosts).anyMatch(some -> !some.isEmpty() && some.size() < limits)) {
+    int limits = names.size() + trees.size() + types.size() + acmeNames.size() + dynDnsNames.size();
+    if (Stream.of(acmeNames, dynDnsNames).anyMatch(some -> !some.isEmpty() && some.size() < limits)) {
       throw CommandFailure.usage("--acme and --dyndns each say both names and types: make a key for each");
     }
   }
@@ -127,21 +127,21 @@ final class ApiKeyCreateCommand extends SwarmCommand {
     var key =
         ApiKey.newBuilder()
             .setName(name)
-            .setLevel(AdminPolicy.Level.valueOf(rights.name().toUpperCase(Locale.ROOT)))
+            .setLevel(AdminPolicy.Level.valueOf(accessLevel.name().toUpperCase(Locale.ROOT)))
             .addAllZones(origins)
             .addAllTypes(types)
             .setExpiresMillis(valid == null ? 0 : Instant.now().plus(valid).toEpochMilli());
     names.forEach(each -> key.addNames(NameArguments.within(each, origins)));
     trees.forEach(each -> key.addTrees(NameArguments.within(each, origins)));
-    hosts.forEach(
+    dynDnsNames.forEach(
         each -> key.addNames(NameArguments.within(each, origins)).addTypes("A").addTypes("AAAA"));
-    for (var each : certified) {
+    for (var each : acmeNames) {
       var host = NameArguments.within(each, origins).replaceFirst("(?i)^(\\*|_acme-challenge)\\.", "");
       key.addNames(CHALLENGE + host).addTypes("TXT");
     }
     var made = session.cluster().callOnce(admin -> admin.createApiKey(key.build()));
     session.show(COLUMNS, made);
-    if (made.getUrl().isEmpty() && hosts.isEmpty()) {
+    if (made.getUrl().isEmpty() && dynDnsNames.isEmpty()) {
       session.warn("the key counts at nodes with api.enabled: true; the asked one is none of them");
     }
     return ExitCode.DONE;
