@@ -15,7 +15,7 @@ import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.ctl.zone.DeletedZones;
+import io.swarmdns.ctl.zone.DeletedZoneLookup;
 import io.swarmdns.proto.OpenedKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +94,7 @@ final class BackupRestoreCommand extends SwarmCommand {
   private ExitCode restore(CommandSession session, ZoneFileUpload text) throws InterruptedException {
     var header = edit.header(restoredName(), text.name());
     // Where its history is: another group would begin a new one.
-    DeletedZones.find(session, restoredName()).ifPresent(left -> header.setGroup(left.getGroup()));
+    DeletedZoneLookup.find(session, restoredName()).ifPresent(left -> header.setGroup(left.getGroup()));
     placement.applyTo(header);
     if (header.getComment().isEmpty()) {
       header.setComment(

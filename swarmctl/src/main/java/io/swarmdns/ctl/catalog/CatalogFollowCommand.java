@@ -6,7 +6,7 @@ import io.swarmdns.ctl.command.SwarmctlVersion;
 import io.swarmdns.ctl.command.ZoneArgument;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.zone.PrimaryOptions;
-import io.swarmdns.ctl.zone.PrimaryWait;
+import io.swarmdns.ctl.zone.ZoneRefreshWaiter;
 import io.swarmdns.proto.FollowCatalogRequest;
 import io.swarmdns.proto.ZoneRequest;
 import picocli.CommandLine.Command;
@@ -46,7 +46,7 @@ final class CatalogFollowCommand extends SwarmCommand {
     session.cluster().call(admin -> admin.followCatalog(request));
     var catalog = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     var code =
-        new PrimaryWait(session).await(session.cluster().call(admin -> admin.getPrimaries(catalog)));
+        new ZoneRefreshWaiter(session).await(session.cluster().call(admin -> admin.getPrimaries(catalog)));
     session.print("the zones that it lists come now: swarmctl catalog show " + zone.origin());
     return code;
   }

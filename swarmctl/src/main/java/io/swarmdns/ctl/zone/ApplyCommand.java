@@ -21,7 +21,7 @@ import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.output.JsonOutput;
 import io.swarmdns.ctl.output.Printable;
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
+import io.swarmdns.ctl.zone.ZoneFileArguments.ZoneFile;
 import io.swarmdns.proto.BatchItem;
 import io.swarmdns.proto.WholeImport;
 import java.io.IOException;
@@ -84,10 +84,10 @@ public final class ApplyCommand extends SwarmCommand {
     if (!paths.equals(List.of(Path.of(StandardInput.ARGUMENT)))) {
       return apply(
           session,
-          zone == null ? ZoneFiles.of(paths) : List.of(ZoneFile.of(paths.getFirst(), zone)));
+          zone == null ? ZoneFileArguments.of(paths) : List.of(ZoneFile.of(paths.getFirst(), zone)));
     }
     try (var input = StandardInput.read()) {
-      return apply(session, List.of(ZoneFiles.of(input, zone)));
+      return apply(session, List.of(ZoneFileArguments.of(input, zone)));
     }
   }
 
@@ -101,18 +101,18 @@ public final class ApplyCommand extends SwarmCommand {
     List<ZoneFilePlan> wanted =
         plans.stream().filter(each -> !each.plan().changesNothing()).toList();
     if (!broken.isEmpty()) {
-      return stopped(session, plans, broken.size());
+      return abort(session, plans, broken.size());
     }
-    sumUp(session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
+    printSummary(session, plans, "%,d of %,d zones would change".formatted(wanted.size(), plans.size()));
     if (edit.dryRun() || wanted.isEmpty() || !session.confirmed(question(wanted.size()), yes)) {
-      write(session, plans, List.of());
+      writeJson(session, plans, List.of());
       return edit.dryRun() || wanted.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
     return commit(session, plans, wanted);
   }
 
   /// Else a few zones among thousands are overlooked. Not in the output, which scripts read.
-  private static void sumUp(CommandSession session, List<ZoneFilePlan> plans, String sum) {
+  private static void printSummary(CommandSession session, List<ZoneFilePlan> plans, String sum) {
     if (plans.size() > 1 && !session.isJson()) {
       session.terminal().out().flush();
       session.terminal().err().println("swarmctl: " + sum);
@@ -155,8 +155,8 @@ public final class ApplyCommand extends SwarmCommand {
     return item.build();
   }
 
-  private static ExitCode stopped(CommandSession session, List<ZoneFilePlan> plans, int broken) {
-    write(session, plans, List.of());
+  private static ExitCode abort(CommandSession session, List<ZoneFilePlan> plans, int broken) {
+    writeJson(session, plans, List.of());
     String of = plans.size() == 1 ? "" : " (%d of %d files)".formatted(broken, plans.size());
     throw new CommandFailure(ExitCode.REFUSED, "nothing was changed" + of);
   }
@@ -192,16 +192,16 @@ public final class ApplyCommand extends SwarmCommand {
           }
           return code != ExitCode.UNREACHABLE && !outcome.isOutOfCapacity();
         });
-    write(session, plans, results);
+    writeJson(session, plans, results);
     long made = results.stream().filter(result -> result.code().isCommitted()).count();
-    sumUp(session, plans, BulkReport.summary("committed", made, wanted.size() - made));
+    printSummary(session, plans, BulkReport.summary("committed", made, wanted.size() - made));
     return results.stream().map(Result::code).reduce(ExitCode.DONE, ExitCode::worst);
   }
 
   private record Result(RequestId request, SubmissionResult outcome, ExitCode code) {}
 
   /// @param results of the plans that change something, in their order, as far as they were tried
-  private static void write(CommandSession session, List<ZoneFilePlan> plans, List<Result> results) {
+  private static void writeJson(CommandSession session, List<ZoneFilePlan> plans, List<Result> results) {
     if (!session.isJson()) {
       return;
     }

@@ -86,7 +86,7 @@ final class ZoneCreateCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (primaries.areGiven()) {
       var request = placement.applyTo(primaries.request(zone.origin()).setMustBeNew(true)).build();
-      return new PrimaryWait(session)
+      return new ZoneRefreshWaiter(session)
           .await(session.cluster().callOnce(admin -> admin.followPrimaries(request)));
     }
     if (file != null) {
@@ -110,7 +110,7 @@ final class ZoneCreateCommand extends SwarmCommand {
         contact != null
             ? contact
             : defaults.getContact().isEmpty() ? "hostmaster" : defaults.getContact();
-    var text = ZoneText.newBuilder().setText(new NewZone(names).text(mailbox, servers));
+    var text = ZoneText.newBuilder().setText(new ZoneSkeleton(names).text(mailbox, servers));
     var changeset =
         edit.changeset(zone.origin())
             .addZones(placement.applyTo(ZoneEdit.newBuilder().setOrigin(zone.origin()).setCreate(text)))

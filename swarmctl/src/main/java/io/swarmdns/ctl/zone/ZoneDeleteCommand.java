@@ -41,14 +41,14 @@ final class ZoneDeleteCommand extends SwarmCommand {
   private static final int KEPT_MAX = 1_000;
 
   @Mixin private ZoneArgument zone = new ZoneArgument();
-  @Mixin private ZonesOption many = new ZonesOption();
+  @Mixin private ZonesOption zonesOption = new ZonesOption();
   @Mixin private EditOptions edit = new EditOptions();
   @Mixin private YesOption yes = new YesOption();
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
-    if (many.isGiven()) {
-      var deletions = many.zones(session).stream().map(this::deletion).toList();
+    if (zonesOption.isGiven()) {
+      var deletions = zonesOption.zones(session).stream().map(this::deletion).toList();
       if (deletions.size() > KEPT_MAX) {
         session.warn(
             "only the last %,d deleted zones can be undeleted; the others need a backup"
@@ -63,7 +63,7 @@ final class ZoneDeleteCommand extends SwarmCommand {
     var report = new EditRunner(session, edit, "");
     var code = report.run(new ChangesetCall(deletion(zone.origin()), edit.level()));
     if (code == ExitCode.DONE && report.changedNothing()) {
-      session.warn(whyNot(session));
+      session.warn(notFoundReason(session));
     }
     return code;
   }
@@ -75,7 +75,7 @@ final class ZoneDeleteCommand extends SwarmCommand {
   }
 
   /// The node knows names like the one that was typed.
-  private String whyNot(CommandSession session) throws InterruptedException {
+  private String notFoundReason(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
     try {
       session.cluster().call(admin -> admin.getZone(request));

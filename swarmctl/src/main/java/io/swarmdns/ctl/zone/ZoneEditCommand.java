@@ -63,7 +63,7 @@ final class ZoneEditCommand extends SwarmCommand {
   @Mixin private YesOption yes = new YesOption();
 
   /// What people want after they have seen their changes.
-  private enum Answer {
+  private enum Action {
     COMMIT,
     EDIT,
     QUIT
@@ -82,10 +82,10 @@ final class ZoneEditCommand extends SwarmCommand {
     Path directory = Files.createTempDirectory("swarmctl");
     Path file = directory.resolve(fileName());
     var export = ExportRequest.newBuilder().setOrigin(zone.origin()).setSerial(serial).build();
-    ZoneExport.toFile(session.cluster(), export, file);
+    ZoneExporter.toFile(session.cluster(), export, file);
     Path original = directory.resolve(".original");
     Files.copy(file, original);
-    var result = rounds(session, serial, file, original);
+    var result = editLoop(session, serial, file, original);
     Files.deleteIfExists(original);
     if (result.keepsText()) {
       session.terminal().err().println("swarmctl: your text is kept in " + file);
@@ -129,9 +129,9 @@ final class ZoneEditCommand extends SwarmCommand {
     return (name.isEmpty() ? "root" : name.replaceFirst("^\\.", "_")) + ".zone";
   }
 
-  private Result rounds(CommandSession session, int serial, Path file, Path original)
+  private Result editLoop(CommandSession session, int serial, Path file, Path original)
       throws IOException, InterruptedException {
-    var editor = new TextEditor(session.context().environment());
+    var editor = new ExternalEditor(session.context().environment());
     while (true) {
       session.terminal().flush();
       editor.edit(file);
@@ -151,7 +151,7 @@ final class ZoneEditCommand extends SwarmCommand {
         writeOutcome(session, plan);
         return new Result(plan.plan().refused() == null ? ExitCode.DONE : ExitCode.REFUSED, true);
       }
-      switch (answer(session, plan.plan())) {
+      switch (promptAction(session, plan.plan())) {
         case COMMIT -> {
           return commit(session, plan);
         }
@@ -165,20 +165,20 @@ final class ZoneEditCommand extends SwarmCommand {
     }
   }
 
-  private Answer answer(CommandSession session, ZoneChangePlan plan) {
+  private Action promptAction(CommandSession session, ZoneChangePlan plan) {
     boolean refused = plan.refused() != null;
-    if (refused && changedMeanwhile(plan.refused())) {
-      tellOfChange(session);
-      return Answer.QUIT;
+    if (refused && isConflict(plan.refused())) {
+      reportConflict(session);
+      return Action.QUIT;
     }
     if (yes.given()) {
-      return refused ? Answer.QUIT : Answer.COMMIT;
+      return refused ? Action.QUIT : Action.COMMIT;
     }
     if (!session.terminal().isInteractive()) {
       if (!refused) {
         session.terminal().err().println("swarmctl: no terminal to ask on: say --yes to commit");
       }
-      return Answer.QUIT;
+      return Action.QUIT;
     }
     while (true) {
       String question =
@@ -187,14 +187,14 @@ final class ZoneEditCommand extends SwarmCommand {
       switch (typed) {
         case "y", "yes" -> {
           if (!refused) {
-            return Answer.COMMIT;
+            return Action.COMMIT;
           }
         }
         case "e" -> {
-          return Answer.EDIT;
+          return Action.EDIT;
         }
         case "", "q", "n", "no" -> {
-          return Answer.QUIT;
+          return Action.QUIT;
         }
         default -> {
           // asked again
@@ -213,17 +213,17 @@ final class ZoneEditCommand extends SwarmCommand {
       json.endObject().end();
     }
     ExitCode code = report.report(outcome, call.requestId());
-    if (outcome instanceof SubmissionResult.Rejected(Refused refused) && changedMeanwhile(refused)) {
-      tellOfChange(session);
+    if (outcome instanceof SubmissionResult.Rejected(Refused refused) && isConflict(refused)) {
+      reportConflict(session);
     }
     return new Result(code, code != ExitCode.DONE && code != ExitCode.NOT_LIVE);
   }
 
-  private static boolean changedMeanwhile(@Nullable Refused refused) {
+  private static boolean isConflict(@Nullable Refused refused) {
     return refused != null && refused.getKind() == Refused.Kind.SERIAL;
   }
 
-  private void tellOfChange(CommandSession session) {
+  private void reportConflict(CommandSession session) {
     session
         .terminal()
         .err()

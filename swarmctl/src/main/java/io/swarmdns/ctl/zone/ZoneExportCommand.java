@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
     })
 final class ZoneExportCommand extends SwarmCommand {
   @Mixin private ZoneArgument zone = new ZoneArgument();
-  @Mixin private ZonesOption many = new ZonesOption();
+  @Mixin private ZonesOption zonesOption = new ZonesOption();
 
   @Option(
       names = "--serial",
@@ -61,7 +61,7 @@ final class ZoneExportCommand extends SwarmCommand {
 
   @Override
   protected void checkArguments() {
-    if (directory == null && many.isGiven()) {
+    if (directory == null && zonesOption.isGiven()) {
       throw CommandFailure.usage("say where the zones are to go: --all DIR");
     }
     if (directory != null && (file != null || serial != null)) {
@@ -72,19 +72,19 @@ final class ZoneExportCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     if (directory != null) {
-      return ZoneExport.toDirectory(session, many.zones(session), directory);
+      return ZoneExporter.toDirectory(session, zonesOption.zones(session), directory);
     }
     var request = ExportRequest.newBuilder().setOrigin(zone.origin());
     if (serial != null) {
       request.setSerial(serial);
     }
     if (file != null) {
-      ZoneExport.toFile(session.cluster(), request.build(), file);
+      ZoneExporter.toFile(session.cluster(), request.build(), file);
       session.done(zone.origin() + " written to " + file);
     } else if (session.isJson()) {
       asJson(session, request.build());
     } else {
-      ZoneExport.write(session.cluster(), request.build(), session.terminal().out());
+      ZoneExporter.write(session.cluster(), request.build(), session.terminal().out());
     }
     return ExitCode.DONE;
   }

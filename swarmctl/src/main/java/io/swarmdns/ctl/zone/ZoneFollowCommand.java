@@ -51,7 +51,7 @@ final class ZoneFollowCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (primaries.areGiven()) {
       var given = primaries.request(zone.origin()).build();
-      return new PrimaryWait(session)
+      return new ZoneRefreshWaiter(session)
           .awaitAnySerial(session.cluster().call(admin -> admin.followPrimaries(given)));
     }
     var request = FollowRequest.newBuilder().setOrigin(zone.origin()).setNode(node).build();

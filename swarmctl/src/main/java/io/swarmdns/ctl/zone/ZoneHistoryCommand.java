@@ -45,7 +45,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var listing = session.listing(HistoryTexts.COLUMNS, "history", "no history");
+    var listing = session.listing(HistoryColumns.COLUMNS, "history", "no history");
     int left = Math.max(1, limit);
     int before = 0;
     boolean more = true;
@@ -92,7 +92,7 @@ final class ZoneHistoryCommand extends SwarmCommand {
   /// would be looked in.
   private Optional<Integer> groupOfDeleted(CommandSession session) throws InterruptedException {
     try {
-      return DeletedZones.find(session, filter.origin()).map(DeletedZone::getGroup);
+      return DeletedZoneLookup.find(session, filter.origin()).map(DeletedZone::getGroup);
     } catch (CommandFailure _) {
       return Optional.empty(); // an older node, which keeps none
     }

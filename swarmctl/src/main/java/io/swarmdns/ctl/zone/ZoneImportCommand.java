@@ -11,7 +11,7 @@ import io.swarmdns.ctl.edit.PlacementOption;
 import io.swarmdns.ctl.outcome.ExitCode;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
+import io.swarmdns.ctl.zone.ZoneFileArguments.ZoneFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,14 +68,14 @@ final class ZoneImportCommand extends SwarmCommand {
     String zone = arguments.size() == 2 ? ZoneOrigins.absolute(arguments.getFirst()) : null;
     if (!file.equals(StandardInput.ARGUMENT)) {
       Path path = Path.of(file);
-      return imported(session, zone == null ? ZoneFiles.of(path) : ZoneFile.of(path, zone));
+      return importZone(session, zone == null ? ZoneFileArguments.of(path) : ZoneFile.of(path, zone));
     }
     try (var input = StandardInput.read()) {
-      return imported(session, ZoneFiles.of(input, zone));
+      return importZone(session, ZoneFileArguments.of(input, zone));
     }
   }
 
-  private ExitCode imported(CommandSession session, ZoneFile file) throws InterruptedException {
+  private ExitCode importZone(CommandSession session, ZoneFile file) throws InterruptedException {
     var text = file.text();
     var header = edit.header(file.origin(), text.name()).setMustBeNew(mustBeNew);
     return new EditRunner(session, edit, text.name())

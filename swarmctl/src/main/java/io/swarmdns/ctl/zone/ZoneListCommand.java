@@ -52,12 +52,12 @@ final class ZoneListCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (deleted) {
-      var listing = session.listing(DeletedZones.COLUMNS, "deleted_zones", "no deleted zones");
-      DeletedZones.all(session, contains).forEach(listing::add);
+      var listing = session.listing(DeletedZoneLookup.COLUMNS, "deleted_zones", "no deleted zones");
+      DeletedZoneLookup.all(session, contains).forEach(listing::add);
       listing.end();
       return ExitCode.DONE;
     }
-    var listing = session.listing(ZoneTexts.COLUMNS, "zones", "no zones");
+    var listing = session.listing(ZoneColumns.COLUMNS, "zones", "no zones");
     ZoneListPager.read(
         session.cluster(),
         ListZonesRequest.newBuilder().setPageSize(pageSize).setContains(contains),

@@ -39,10 +39,10 @@ import picocli.CommandLine.Parameters;
     })
 final class ZoneMoveCommand extends SwarmCommand {
   /// Longer than the largest zones take.
-  private static final long PATIENCE_MINUTES = 10;
+  private static final long TIMEOUT_MINUTES = 10;
 
   @Mixin private ZoneArgument zone = new ZoneArgument();
-  @Mixin private ZonesOption many = new ZonesOption();
+  @Mixin private ZonesOption zonesOption = new ZonesOption();
 
   @Parameters(
       index = "1",
@@ -53,12 +53,12 @@ final class ZoneMoveCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException, IOException {
     var there = "in placement group " + Integer.toUnsignedString(group);
-    if (!many.isGiven()) {
+    if (!zonesOption.isGiven()) {
       move(session, zone.origin());
       session.done(zone.origin() + " is " + there);
       return ExitCode.DONE;
     }
-    var zones = many.zones(session);
+    var zones = zonesOption.zones(session);
     requireGroup(session);
     var tally = new BulkReport(session);
     BatchRunner.run(
@@ -97,6 +97,6 @@ final class ZoneMoveCommand extends SwarmCommand {
     session
         .cluster()
         .call(admin ->
-            admin.withDeadlineAfter(PATIENCE_MINUTES, TimeUnit.MINUTES).moveZone(request(origin)));
+            admin.withDeadlineAfter(TIMEOUT_MINUTES, TimeUnit.MINUTES).moveZone(request(origin)));
   }
 }

@@ -54,7 +54,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var changeset = edit.changeset(zone.origin());
-    int to = serial == null ? beforeLast(session, changeset) : serial;
+    int to = serial == null ? previousSerial(session, changeset) : serial;
     changeset.addZones(ZoneEdit.newBuilder().setOrigin(zone.origin()).setRollBackTo(to));
     if (!yes.given() && !edit.dryRun()) {
       if (serial != null) {
@@ -94,7 +94,7 @@ final class ZoneRollbackCommand extends SwarmCommand {
     changeset.addPreconditions(Precondition.newBuilder().setOrigin(zone.origin()).setSerialIs(now));
   }
 
-  private int beforeLast(CommandSession session, Changeset.Builder changeset) throws InterruptedException {
+  private int previousSerial(CommandSession session, Changeset.Builder changeset) throws InterruptedException {
     var request = HistoryRequest.newBuilder().setOrigin(zone.origin()).setPageSize(1).build();
     var last = session.cluster().call(admin -> admin.getHistory(request)).getEntriesList();
     if (last.isEmpty() || last.getFirst().getSerialBefore() == 0) {

@@ -61,16 +61,16 @@ final class ZoneShowCommand extends SwarmCommand {
   protected ExitCode run(CommandSession session) throws InterruptedException {
     if (peer != null) {
       new PeerConfigPrinter(
-              session, peer, zone.origin(), isForSecondary || !key.isEmpty(), wanted())
+              session, peer, zone.origin(), isForSecondary || !key.isEmpty(), requestedKey())
           .show();
       return ExitCode.DONE;
     }
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).build();
-    session.show(ZoneTexts.SHEET, session.cluster().call(admin -> admin.getZone(request)));
+    session.show(ZoneColumns.DETAILS, session.cluster().call(admin -> admin.getZone(request)));
     return ExitCode.DONE;
   }
 
-  private Optional<String> wanted() {
+  private Optional<String> requestedKey() {
     return key.isEmpty() ? Optional.empty() : Optional.of(ZoneOrigins.absolute(key));
   }
 }

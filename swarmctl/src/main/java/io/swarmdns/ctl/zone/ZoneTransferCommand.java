@@ -25,7 +25,7 @@ final class ZoneTransferCommand extends SwarmCommand {
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
     var request = ZoneRequest.newBuilder().setOrigin(zone.origin()).setWhole(true).build();
-    return new PrimaryWait(session)
+    return new ZoneRefreshWaiter(session)
         .awaitAnySerial(session.cluster().call(admin -> admin.refreshZone(request)));
   }
 }

@@ -38,7 +38,7 @@ final class ZoneUndeleteCommand extends SwarmCommand {
 
   @Override
   protected ExitCode run(CommandSession session) throws InterruptedException {
-    var deleted = DeletedZones.find(session, zone.origin());
+    var deleted = DeletedZoneLookup.find(session, zone.origin());
     deleted.ifPresent(this::check);
     if (edit.dryRun() && deleted.isPresent()) {
       session.print(

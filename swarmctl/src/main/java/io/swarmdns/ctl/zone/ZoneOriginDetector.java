@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Which zone a text is of, where its file's name does not say so: the name that has the SOA.
-final class TextOrigin {
+final class ZoneOriginDetector {
   /// The SOA is the first record; before it are comments and directives.
   private static final int LINES_MAX = 1000;
 
-  private TextOrigin() {}
+  private ZoneOriginDetector() {}
 
   /// Empty when the text's names are all relative to what its file is called.
   static Optional<String> of(Path file) throws IOException {

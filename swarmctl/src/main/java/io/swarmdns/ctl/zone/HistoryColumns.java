@@ -6,7 +6,7 @@ import io.swarmdns.ctl.output.Cells;
 import io.swarmdns.proto.HistoryEntry;
 
 /// What is shown of a zone's history.
-final class HistoryTexts {
+final class HistoryColumns {
   static final Columns<HistoryEntry> COLUMNS =
       Columns.<HistoryEntry>none()
           .with("SERIAL", "serial", entry -> SerialConverter.unsigned(entry.getSerial()))
@@ -17,13 +17,13 @@ final class HistoryTexts {
           .with("TIME", "time", entry -> Cells.time(entry.getTimeMillis()))
           .with("AUTHOR", "author", HistoryEntry::getAuthor)
           .with("RRSETS", "rrsets_changed", HistoryEntry::getRrsetsChanged)
-          .with("WHAT", "what", HistoryTexts::what)
+          .with("WHAT", "what", HistoryColumns::action)
           .with("COMMENT", "comment", entry -> Cells.orNull(entry.getComment()))
           .withDetail("REQUEST", "request_id", entry -> Cells.hex(entry.getRequestId()));
 
-  private HistoryTexts() {}
+  private HistoryColumns() {}
 
-  private static String what(HistoryEntry entry) {
+  private static String action(HistoryEntry entry) {
     if (entry.getDeleted()) {
       return "deleted";
     }

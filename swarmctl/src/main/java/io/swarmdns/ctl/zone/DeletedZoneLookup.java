@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// What is left of deleted zones, and what is shown of it.
-public final class DeletedZones {
+public final class DeletedZoneLookup {
   static final Columns<DeletedZone> COLUMNS =
       Columns.<DeletedZone>none()
           .with("ZONE", "origin", DeletedZone::getOrigin)
@@ -21,7 +21,7 @@ public final class DeletedZones {
           .with("BY", "deleted_by", DeletedZone::getDeletedBy)
           .with("COMMENT", "comment", zone -> Cells.orNull(zone.getComment()));
 
-  private DeletedZones() {}
+  private DeletedZoneLookup() {}
 
   /// Those whose names contain this text, the last deleted first.
   static List<DeletedZone> all(CommandSession session, String contains) throws InterruptedException {

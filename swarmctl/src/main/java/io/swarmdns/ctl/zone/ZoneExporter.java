@@ -19,8 +19,8 @@ import java.util.List;
 
 /// Zones as text, written as it arrives. A file is written beside the wanted one, whose place it
 /// takes when it is complete.
-final class ZoneExport {
-  private ZoneExport() {}
+final class ZoneExporter {
+  private ZoneExporter() {}
 
   static void write(ClusterClient swarm, ExportRequest request, Writer out)
       throws InterruptedException, IOException {
@@ -77,7 +77,7 @@ final class ZoneExport {
                         }
                       }
                     }
-                    rename(partial, directory.resolve(ZoneFiles.nameFor(request.getOrigin())));
+                    rename(partial, directory.resolve(ZoneFileArguments.nameFor(request.getOrigin())));
                     return BulkReport.ZoneResult.DONE;
                   }));
     } finally {

@@ -7,10 +7,10 @@ import java.util.Map;
 
 /// The program with which people edit text: `$VISUAL`, else `$EDITOR`, else vi. The value may hold
 /// arguments and is read by the shell, as with other programs that start one.
-final class TextEditor {
+final class ExternalEditor {
   private final String command;
 
-  TextEditor(Map<String, String> environment) {
+  ExternalEditor(Map<String, String> environment) {
     String visual = environment.getOrDefault("VISUAL", "");
     String editor = visual.isEmpty() ? environment.getOrDefault("EDITOR", "") : visual;
     this.command = editor.isEmpty() ? "vi" : editor;

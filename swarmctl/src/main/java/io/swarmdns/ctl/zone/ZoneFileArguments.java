@@ -4,7 +4,7 @@ import io.swarmdns.ctl.command.StandardInput;
 import io.swarmdns.ctl.edit.ZoneFileUpload;
 import io.swarmdns.ctl.outcome.CommandFailure;
 import io.swarmdns.ctl.typed.ZoneOrigins;
-import io.swarmdns.ctl.zone.ZoneFiles.ZoneFile;
+import io.swarmdns.ctl.zone.ZoneFileArguments.ZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Which files are which zones: `NAME.zone` is the zone `NAME.`, as for a node's zone directory. A
 /// file that is named alone may be called otherwise, if its text says which zone it is: Files and
 /// directories whose names begin with a dot are left out.
-final class ZoneFiles {
+final class ZoneFileArguments {
   /// @param name for messages
   /// @param origin absolute
   record ZoneFile(Path path, String name, String origin) {
@@ -35,7 +35,7 @@ final class ZoneFiles {
   private static final int DEPTH_MAX = 16;
   private static final int FILES_MAX = 1_000_000;
 
-  private ZoneFiles() {}
+  private ZoneFileArguments() {}
 
   /// The files that are named, and those in directories that are named and below.
   ///
@@ -44,23 +44,23 @@ final class ZoneFiles {
     var files = new ArrayList<ZoneFile>();
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
-        files.addAll(below(path));
+        files.addAll(findInDirectory(path));
       } else {
         files.add(of(path));
       }
     }
-    refuseTwice(files);
+    rejectDuplicates(files);
     return files;
   }
 
-  private static List<ZoneFile> below(Path directory) throws IOException {
+  private static List<ZoneFile> findInDirectory(Path directory) throws IOException {
     try (Stream<Path> walk = Files.walk(directory, DEPTH_MAX)) {
       List<ZoneFile> found =
           walk.filter(path -> isZone(directory.relativize(path)))
               .filter(Files::isRegularFile)
               .sorted()
               .limit(FILES_MAX)
-              .map(ZoneFiles::named)
+              .map(ZoneFileArguments::fromFileName)
               .toList();
       if (found.isEmpty()) {
         throw CommandFailure.failed(directory + ": holds no file NAME.zone");
@@ -75,7 +75,7 @@ final class ZoneFiles {
         return false;
       }
     }
-    return isNamed(relative);
+    return hasZoneSuffix(relative);
   }
 
   /// The zone of a file that is named alone.
@@ -85,11 +85,11 @@ final class ZoneFiles {
     if (!Files.exists(path)) {
       throw CommandFailure.failed(path + ": no such file or directory");
     }
-    if (!isNamed(path) || !Files.isRegularFile(path)) {
+    if (!hasZoneSuffix(path) || !Files.isRegularFile(path)) {
       return ZoneFile.of(path, originOf(path, path.toString()));
     }
-    var ofText = TextOrigin.of(path);
-    return ofText.isPresent() ? ZoneFile.of(path, ofText.get()) : named(path);
+    var ofText = ZoneOriginDetector.of(path);
+    return ofText.isPresent() ? ZoneFile.of(path, ofText.get()) : fromFileName(path);
   }
 
   /// What came by standard input.
@@ -104,7 +104,7 @@ final class ZoneFiles {
 
   /// The zone that a text says it is.
   private static String originOf(Path text, String name) throws IOException {
-    return TextOrigin.of(text)
+    return ZoneOriginDetector.of(text)
         .orElseThrow(() ->
             CommandFailure.usage(
                 name
@@ -119,18 +119,18 @@ final class ZoneFiles {
         : origin.substring(0, origin.length() - 1).replace("/", "\\047") + SUFFIX;
   }
 
-  private static boolean isNamed(Path path) {
+  private static boolean hasZoneSuffix(Path path) {
     String name = String.valueOf(path.getFileName());
     return name.endsWith(SUFFIX) && name.length() > SUFFIX.length();
   }
 
-  private static ZoneFile named(Path path) {
+  private static ZoneFile fromFileName(Path path) {
     String name = String.valueOf(path.getFileName());
     String origin = name.substring(0, name.length() - SUFFIX.length());
     return ZoneFile.of(path, name.equals(ROOT) ? "." : ZoneOrigins.absolute(origin));
   }
 
-  private static void refuseTwice(List<ZoneFile> files) {
+  private static void rejectDuplicates(List<ZoneFile> files) {
     var seen = new HashMap<String, Path>();
     for (ZoneFile file : files) {
       Path before = seen.put(file.origin(), file.path());

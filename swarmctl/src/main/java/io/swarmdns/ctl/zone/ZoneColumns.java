@@ -7,27 +7,27 @@ import io.swarmdns.proto.ZoneInfo;
 import org.jspecify.annotations.Nullable;
 
 /// What is shown of zones.
-final class ZoneTexts {
+final class ZoneColumns {
   static final Columns<ZoneInfo> COLUMNS =
       Columns.<ZoneInfo>none()
           .with("ZONE", "origin", ZoneInfo::getOrigin)
-          .with("SERIAL", "serial", zone -> reached(zone, SerialConverter.unsigned(zone.getSerial())))
-          .with("RECORDS", "records", zone -> reached(zone, zone.getRecords()))
-          .with("SIGNED", "signed", zone -> reached(zone, zone.getIsSigned()))
+          .with("SERIAL", "serial", zone -> ifAvailable(zone, SerialConverter.unsigned(zone.getSerial())))
+          .with("RECORDS", "records", zone -> ifAvailable(zone, zone.getRecords()))
+          .with("SIGNED", "signed", zone -> ifAvailable(zone, zone.getIsSigned()))
           .with("GROUP", "group", zone -> Integer.toUnsignedLong(zone.getGroup()))
           .with("CHANGED", "changed", zone -> Cells.time(zone.getChangedMillis()))
           .with("BY", "changed_by", zone -> Cells.orNull(zone.getChangedBy()))
           .with("FOLLOWS FILE AT", "follows_node", zone -> Cells.orNull(zone.getFollowsNode()))
-          .withTableOnly("PRIMARY", ZoneTexts::primary)
+          .withTableOnly("PRIMARY", ZoneColumns::primary)
           .withDetail("PRIMARY", "primaries", zone -> Cells.orNull(primaries(zone)))
           .withDetail("CONFIRMED", "confirmed", zone -> Cells.time(zone.getConfirmedMillis()))
           .withDetail("FAILURE", "failure", zone -> Cells.orNull(zone.getFailure()));
 
   /// With the digest, which costs the node some work and so is not in lists.
-  static final Columns<ZoneInfo> SHEET =
+  static final Columns<ZoneInfo> DETAILS =
       COLUMNS.withDetail("DIGEST", "digest", zone -> digest(zone));
 
-  private ZoneTexts() {}
+  private ZoneColumns() {}
 
   private static String primaries(ZoneInfo zone) {
     return String.join(",", zone.getPrimariesList());
@@ -45,7 +45,7 @@ final class ZoneTexts {
   }
 
   /// Null where no node could be asked that holds the zone, or it has not come yet.
-  private static @Nullable Object reached(ZoneInfo zone, Object value) {
+  private static @Nullable Object ifAvailable(ZoneInfo zone, Object value) {
     return zone.getUnreachable() || zone.getAwaited() ? null : value;
   }
 }

@@ -11,35 +11,35 @@ import java.util.List;
 
 /// Waits until a zone's primaries have been asked, as long as `--timeout` says, and tells what came
 /// of it.
-public record PrimaryWait(CommandSession session) {
-  private static final long LOOK_MILLIS = 200;
+public record ZoneRefreshWaiter(CommandSession session) {
+  private static final long POLL_MILLIS = 200;
 
-  /// @param asked what the swarm has answered when it was told to ask them
-  public ExitCode await(PrimaryStatus asked) throws InterruptedException {
-    var patience = session.cluster().timeout();
-    long deadline = System.nanoTime() + patience.toNanos();
-    var origin = asked.getOrigin();
+  /// @param requested what the swarm has answered when it was told to ask them
+  public ExitCode await(PrimaryStatus requested) throws InterruptedException {
+    var timeout = session.cluster().timeout();
+    long deadline = System.nanoTime() + timeout.toNanos();
+    var origin = requested.getOrigin();
     var request = ZoneRequest.newBuilder().setOrigin(origin).build();
     // Also where they have answered by now: what was asked does not know the serial.
     var now = session.cluster().call(admin -> admin.getPrimaries(request));
-    while (now.getContact().getAnswered() < asked.getSource().getAsked()) {
+    while (now.getContact().getAnswered() < requested.getSource().getAsked()) {
       if (System.nanoTime() > deadline) {
         throw new CommandFailure(
             ExitCode.NOT_LIVE,
             List.of(
-                origin + " is not here yet after " + patience.toSeconds() + " s: the swarm goes on",
+                origin + " is not here yet after " + timeout.toSeconds() + " s: the swarm goes on",
                 "how it stands: swarmctl zone show " + origin));
       }
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
       now = session.cluster().call(admin -> admin.getPrimaries(request));
     }
-    return tell(now);
+    return report(now);
   }
 
   /// The same where the serial may go back: secondaries that have a higher one do not follow.
-  ExitCode awaitAnySerial(PrimaryStatus asked) throws InterruptedException {
-    var code = await(asked);
-    var request = ZoneRequest.newBuilder().setOrigin(asked.getOrigin()).build();
+  ExitCode awaitAnySerial(PrimaryStatus requested) throws InterruptedException {
+    var code = await(requested);
+    var request = ZoneRequest.newBuilder().setOrigin(requested.getOrigin()).build();
     var zone = session.cluster().call(admin -> admin.getZoneAtSecondaries(request));
     for (var secondary : zone.getSecondariesList()) {
       if (secondary.hasSerial() && secondary.getSerial() - zone.getSerial() > 0) {
@@ -54,7 +54,7 @@ public record PrimaryWait(CommandSession session) {
     return code;
   }
 
-  private ExitCode tell(PrimaryStatus now) {
+  private ExitCode report(PrimaryStatus now) {
     var contact = now.getContact();
     if (!contact.getFailure().isEmpty()) {
       throw new CommandFailure(

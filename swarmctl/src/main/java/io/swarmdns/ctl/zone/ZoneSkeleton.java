@@ -7,7 +7,7 @@ import java.util.List;
 /// The text of a zone that holds what every zone must.
 ///
 /// @param names reads them as they were typed
-record NewZone(NameArguments names) {
+record ZoneSkeleton(NameArguments names) {
   private static final int TTL_SECONDS = 3600;
 
   /// @param nameServers each `NAME` or `NAME=ADDRESS,ADDRESS`, the primary first
