@@ -53,7 +53,7 @@ import io.swarmdns.admin.zone.EditReplies;
 import io.swarmdns.admin.zone.SearchHandler;
 import io.swarmdns.admin.zone.UndeleteHandler;
 import io.swarmdns.admin.zone.ZoneListHandler;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -336,7 +336,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void getStatus(StatusRequest request, StreamObserver<SwarmStatus> observer) {
     calls.respond(
-        new Outlet<>(observer),
+        new ResponseStream<>(observer),
         () -> {
           access.requireStatus();
           return status.get();
@@ -345,7 +345,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void watchStatus(StatusRequest request, StreamObserver<SwarmStatus> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     runInline(
         responses,
         () -> {
@@ -355,7 +355,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   }
 
   /// Does what does not block: it needs no place among the [CallExecutor].
-  private static void runInline(Outlet<?> responses, Runnable work) {
+  private static void runInline(ResponseStream<?> responses, Runnable work) {
     try {
       work.run();
     } catch (RuntimeException e) {
@@ -387,7 +387,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void exportZone(ExportRequest request, StreamObserver<TextPiece> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     var _ =
         streamingCalls.run(
             responses,
@@ -399,7 +399,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void edit(EditRequest request, StreamObserver<EditProgress> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     try {
       var actor = access.require(Level.EDITOR);
       var handlers = groupHandlers.current();
@@ -415,7 +415,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void batch(BatchRequest request, StreamObserver<BatchResult> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     try {
       access.require(Level.READER);
       batches.handle(request, responses);
@@ -426,7 +426,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void planEdit(EditRequest request, StreamObserver<PlanPiece> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     var _ =
         streamingCalls.run(
             responses,
@@ -438,13 +438,13 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public StreamObserver<ImportRequest> import_(StreamObserver<EditProgress> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     return openRequestStream(() -> imports.importZone(responses), status -> EditReplies.fail(responses, status));
   }
 
   @Override
   public StreamObserver<ImportRequest> planImport(StreamObserver<PlanPiece> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     return openRequestStream(() -> imports.plan(responses), responses::fail);
   }
 
@@ -465,7 +465,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void getDiff(DiffRequest request, StreamObserver<PlanPiece> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     var _ =
         streamingCalls.run(
             responses,
@@ -637,7 +637,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   /// Sends answers that do not end before the client has read them all.
   private <T> void respondStreaming(StreamObserver<T> observer, Level least, StreamingAction<T> sending) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     var _ =
         streamingCalls.run(
             responses,
@@ -649,7 +649,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @FunctionalInterface
   private interface StreamingAction<T> {
-    void run(Outlet<T> responses) throws Exception;
+    void run(ResponseStream<T> responses) throws Exception;
   }
 
   @Override
@@ -905,7 +905,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         observer,
         Level.READER,
         responses ->
-            responses.end(new SearchHandler(request).run(groupHandlers, remoteGroups, context.state().settings())));
+            responses.complete(new SearchHandler(request).run(groupHandlers, remoteGroups, context.state().settings())));
   }
 
   @Override
@@ -948,6 +948,6 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   /// Answers callers who have this level at least.
   private <T> void respond(StreamObserver<T> observer, Level least, UnaryAction<T> answer) {
     var levels = new FeatureLevelWait(context.state()::settings, new NodeTable(context.gossip()));
-    calls.respond(new Outlet<>(observer), levels, () -> answer.run(access.require(least)));
+    calls.respond(new ResponseStream<>(observer), levels, () -> answer.run(access.require(least)));
   }
 }

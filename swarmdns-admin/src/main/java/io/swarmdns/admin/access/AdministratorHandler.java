@@ -11,7 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
@@ -100,7 +100,7 @@ public record AdministratorHandler(AdminContext context, SettingsWriter settings
     if (nodes.isStandalone(context.node())) {
       return NodeTable.standaloneFailure();
     }
-    return CallFailure.of(
+    return GrpcError.of(
         Status.FAILED_PRECONDITION,
         "this node, "
             + context.node()
@@ -111,12 +111,12 @@ public record AdministratorHandler(AdminContext context, SettingsWriter settings
   private static SettingsChange.Builder createChange(Settings now, Setting setting) {
     var name = setting.getKey().getName();
     if (now.admin(name).isPresent()) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.ALREADY_EXISTS,
           "an administrator " + name + " exists: revoke that one first, or choose another name");
     }
     if (now.all(Kind.ADMIN).size() >= COUNT_MAX) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.RESOURCE_EXHAUSTED, COUNT_MAX + " administrators are there: revoke some");
     }
     var policy = setting.getAdmin().toBuilder().setPredecessors(now.revocationCount(name));
@@ -146,13 +146,13 @@ public record AdministratorHandler(AdminContext context, SettingsWriter settings
           var seen =
               now.get(Kind.ADMIN, name)
                   .orElseThrow(() ->
-                      CallFailure.of(
+                      GrpcError.of(
                           Status.NOT_FOUND,
                           "no administrator "
                               + Arguments.printable(name)
                               + "; see swarmctl admin list"));
           if (!request.getForce() && isLastOwner(now, seen)) {
-            throw CallFailure.of(
+            throw GrpcError.of(
                 Status.FAILED_PRECONDITION,
                 name
                     + " is the last owner: nobody else could administer the swarm but by the socket"

@@ -9,7 +9,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Grant;
 import io.swarmdns.proto.Grant.Verb;
@@ -64,7 +64,7 @@ public record GrantHandler(
   private static Optional<SettingsChange.Builder> addChange(Settings now, Grant grant) {
     var there = now.all(Kind.GRANT);
     if (there.size() >= GRANTS_MAX) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.RESOURCE_EXHAUSTED, "there are " + GRANTS_MAX + " grants: revoke some");
     }
     int number = 1 + there.stream().mapToInt(GrantHandler::number).max().orElse(0);
@@ -136,7 +136,7 @@ public record GrantHandler(
             var there =
                 now.get(Kind.GRANT, text)
                     .orElseThrow(() ->
-                        CallFailure.of(
+                        GrpcError.of(
                             Status.NOT_FOUND, "no grant " + text + "; see swarmctl grants"));
             change.addExpected(there).addRemove(there.getKey());
           }

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.JoinToken;
 import io.swarmdns.gossip.identity.SwarmId;
@@ -53,7 +53,7 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
     }
     var addresses = addresses();
     if (addresses.isEmpty()) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.FAILED_PRECONDITION,
           "no primary is known to be alive that the new node could join at: see swarmctl"
               + " status");
@@ -89,7 +89,7 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
   private SettingsChange.Builder createChange(Settings now, Setting token) {
     var node = token.getToken().getNode();
     if (now.nodes().containsKey(node)) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.ALREADY_EXISTS,
           "a node " + node + " is in the swarm: remove it first, or name another");
     }
@@ -101,7 +101,7 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
             .limit(PURGED_MAX)
             .toList();
     if (all.size() - old.size() >= COUNT_MAX) {
-      throw CallFailure.of(Status.RESOURCE_EXHAUSTED, COUNT_MAX + " tokens are there: revoke some");
+      throw GrpcError.of(Status.RESOURCE_EXHAUSTED, COUNT_MAX + " tokens are there: revoke some");
     }
     var change = SettingsChange.newBuilder().addSet(token).addAbsent(token.getKey());
     old.forEach(other -> change.addRemove(other.getKey()).addExpected(other));
@@ -167,7 +167,7 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
           var token =
               now.get(Kind.TOKEN, id)
                   .orElseThrow(() ->
-                      CallFailure.of(
+                      GrpcError.of(
                           Status.NOT_FOUND,
                           "no token " + Arguments.printable(id) + "; see swarmctl token list"));
           return Optional.of(

@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.KeyRequest;
 import io.swarmdns.proto.ListKeysReply;
@@ -106,7 +106,7 @@ public record TsigKeyHandler(
           var key = Arguments.tsigKey(now, request.getName());
           var uses = TsigKeyReferences.of(now).of(key.getKey().getName());
           if (!uses.isEmpty() && !request.getForce()) {
-            throw CallFailure.of(
+            throw GrpcError.of(
                 Status.FAILED_PRECONDITION,
                 key.getKey().getName()
                     + " is used by "

@@ -8,7 +8,7 @@ import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.keys.Recipient;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.BackupRecipient;
 import io.swarmdns.proto.BackupsReply;
@@ -104,11 +104,11 @@ public record BackupHandler(AdminContext context, SettingsWriter settings) {
         actor.author(),
         now -> {
           if (now.get(Kind.BACKUP_RECIPIENT, name).isPresent()) {
-            throw CallFailure.of(
+            throw GrpcError.of(
                 Status.ALREADY_EXISTS, name + " is a recipient already: remove it first");
           }
           if (now.all(Kind.BACKUP_RECIPIENT).size() >= RECIPIENTS_MAX) {
-            throw CallFailure.of(
+            throw GrpcError.of(
                 Status.RESOURCE_EXHAUSTED,
                 "there are " + RECIPIENTS_MAX + " recipients: remove one");
           }
@@ -124,7 +124,7 @@ public record BackupHandler(AdminContext context, SettingsWriter settings) {
           var recipient =
               now.get(Kind.BACKUP_RECIPIENT, name)
                   .orElseThrow(() ->
-                      CallFailure.of(Status.NOT_FOUND, "no recipient " + Arguments.printable(name)));
+                      GrpcError.of(Status.NOT_FOUND, "no recipient " + Arguments.printable(name)));
           return Optional.of(
               SettingsChange.newBuilder().addExpected(recipient).addRemove(recipient.getKey()));
         });
@@ -137,7 +137,7 @@ public record BackupHandler(AdminContext context, SettingsWriter settings) {
         actor.author(),
         now -> {
           if (now.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
-            throw CallFailure.of(
+            throw GrpcError.of(
                 Status.FAILED_PRECONDITION,
                 "nobody could open the backup: swarmctl backup keygen, then swarmctl backup"
                     + " recipients add");

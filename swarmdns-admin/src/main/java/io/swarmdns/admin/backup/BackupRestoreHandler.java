@@ -5,7 +5,7 @@ import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.zone.ExportHandler;
 import io.swarmdns.admin.zone.ZoneContent;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
@@ -13,7 +13,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.BackupDrill;
 import io.swarmdns.proto.DrillRequest;
 import io.swarmdns.proto.ObjectNames;
@@ -59,19 +59,19 @@ public final class BackupRestoreHandler {
     this.settings = settings;
   }
 
-  public void listObjects(String start, Outlet<ObjectNames> responses) throws IOException, InterruptedException {
+  public void listObjects(String start, ResponseStream<ObjectNames> responses) throws IOException, InterruptedException {
     if (!start.matches("[a-z]*|[a-z]+/[0-9a-f/-]*")) {
       throw Arguments.invalid("no objects have such names");
     }
     var names = context.vaults().get().list(start).stream().map(ObjectName::text).toList();
     for (int at = 0; at < names.size(); at += NAMES_MAX) {
       var some = names.subList(at, Math.min(names.size(), at + NAMES_MAX));
-      responses.sendPatiently(ObjectNames.newBuilder().addAllNames(some).build());
+      responses.sendBlocking(ObjectNames.newBuilder().addAllNames(some).build());
     }
-    responses.end();
+    responses.complete();
   }
 
-  public void getObject(String name, Outlet<ObjectPiece> responses) throws IOException, InterruptedException {
+  public void getObject(String name, ResponseStream<ObjectPiece> responses) throws IOException, InterruptedException {
     var object =
         ObjectName.parse(name)
             .orElseThrow(() -> Arguments.invalid("not the name of an object of a backup"));
@@ -79,15 +79,15 @@ public final class BackupRestoreHandler {
     try {
       bytes = context.vaults().get().read(object, OBJECT_BYTES_MAX);
     } catch (NoSuchFileException e) {
-      throw CallFailure.of(Status.NOT_FOUND, "there is no " + object);
+      throw GrpcError.of(Status.NOT_FOUND, "there is no " + object);
     }
     for (int at = 0; at < bytes.length; at += CHUNK_BYTES) {
       int length = Math.min(CHUNK_BYTES, bytes.length - at);
       var piece = ObjectPiece.newBuilder().setName(at == 0 ? name : "");
-      responses.sendPatiently(
+      responses.sendBlocking(
           piece.setBytes(UnsafeByteOperations.unsafeWrap(bytes, at, length)).build());
     }
-    responses.end();
+    responses.complete();
   }
 
   private ZoneBackupReader zones() {
@@ -100,14 +100,14 @@ public final class BackupRestoreHandler {
         .backupSigner()
         .get()
         .or(context.state().settings()::backupSigner)
-        .orElseThrow(() -> CallFailure.of(Status.FAILED_PRECONDITION, "there are no backups yet"));
+        .orElseThrow(() -> GrpcError.of(Status.FAILED_PRECONDITION, "there are no backups yet"));
   }
 
   /// Only one at a time: it reads everything.
   public BackupDrill drill(Actor actor, DrillRequest request) throws InterruptedException {
     var signer = signer();
     if (!drilling.compareAndSet(false, true)) {
-      throw CallFailure.of(Status.RESOURCE_EXHAUSTED, "this node does that already");
+      throw GrpcError.of(Status.RESOURCE_EXHAUSTED, "this node does that already");
     }
     try {
       var vault = context.vaults().get();
@@ -152,7 +152,7 @@ public final class BackupRestoreHandler {
 
   /// What stands against reading a backup is for whoever asked, too.
   private static StatusRuntimeException unreadable(IOException failure) {
-    return CallFailure.of(
+    return GrpcError.of(
         Status.FAILED_PRECONDITION, "the backup cannot be read: " + failure.getMessage());
   }
 
@@ -166,7 +166,7 @@ public final class BackupRestoreHandler {
     }
   }
 
-  public void export(SavedZoneRequest request, Outlet<TextPiece> responses) throws InterruptedException {
+  public void export(SavedZoneRequest request, ResponseStream<TextPiece> responses) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     var as = request.getAs().isEmpty() ? origin : Arguments.origin(request.getAs());
     var keys = new HashMap<ByteString, ByteString>();
@@ -190,7 +190,7 @@ public final class BackupRestoreHandler {
   }
 
   private static StatusRuntimeException noSuchZone(DomainName origin) {
-    return CallFailure.of(Status.NOT_FOUND, "there was no zone " + origin + " then");
+    return GrpcError.of(Status.NOT_FOUND, "there was no zone " + origin + " then");
   }
 
   /// The zone under its name or another, and the serial after the highest that it has had, be it

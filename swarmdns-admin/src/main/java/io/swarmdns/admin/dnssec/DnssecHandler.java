@@ -16,7 +16,7 @@ import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.dnssec.ImportedKeys;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EndSigningRequest;
 import io.swarmdns.proto.HistoryRecord;
@@ -273,7 +273,7 @@ public record DnssecHandler(
     if (places.groupOf(origin).isEmpty()) {
       return ZoneNotFound.failure(places, origin);
     }
-    return CallFailure.of(
+    return GrpcError.of(
         Status.NOT_FOUND,
         "the swarm does not sign " + origin + "; to change that: swarmctl zone sign " + origin);
   }

@@ -13,7 +13,7 @@ import io.grpc.inprocess.AnonymousInProcessSocketAddress;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.MetadataUtils;
-import io.swarmdns.gossip.channel.CallThreads;
+import io.swarmdns.gossip.channel.CallExecutors;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.ApiKey;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class AdminChannel implements AutoCloseable {
     var builder =
         InProcessServerBuilder.forAddress(address)
             .directExecutor()
-            .callExecutor(new CallThreads(workers))
+            .callExecutor(new CallExecutors(workers))
             .intercept(new ApiKeyInterceptor());
     services.forEach(builder::addService);
     server = builder.build().start();

@@ -10,7 +10,7 @@ import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.RecoverGroupReply;
 import io.swarmdns.proto.RecoverGroupRequest;
@@ -43,7 +43,7 @@ public record GroupRecoveryHandler(Supplier<Settings> state, SettingsWriter sett
           "group 0 holds the cluster's settings; recover it with swarmdnsd recover on a stopped node");
     }
     if (!state.get().group(group).getFounded()) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.NOT_FOUND,
           "there is no placement group "
               + Integer.toUnsignedString(group)

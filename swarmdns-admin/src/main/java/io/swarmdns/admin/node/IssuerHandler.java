@@ -9,7 +9,7 @@ import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.proto.Issuer;
@@ -109,7 +109,7 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
     } catch (GeneralSecurityException e) {
       throw Arguments.invalid("the root key of this swarm has not signed that: " + e.getMessage());
     } catch (IOException e) {
-      throw CallFailure.of(Status.INTERNAL, "the key cannot be kept here: " + e.getMessage());
+      throw GrpcError.of(Status.INTERNAL, "the key cannot be kept here: " + e.getMessage());
     }
     context
         .settings()

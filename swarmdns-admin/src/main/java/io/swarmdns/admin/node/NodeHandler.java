@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.NodeRequest;
@@ -119,7 +119,7 @@ public record NodeHandler(
   private static Setting node(Settings now, String name) {
     return now.get(Kind.NODE, name)
         .orElseThrow(() ->
-            CallFailure.of(
+            GrpcError.of(
                 Status.NOT_FOUND, "no node " + Arguments.printable(name) + "; see swarmctl node list"));
   }
 

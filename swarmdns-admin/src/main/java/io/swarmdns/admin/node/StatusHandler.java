@@ -1,7 +1,7 @@
 package io.swarmdns.admin.node;
 
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Status;
 import io.swarmdns.proto.SwarmStatus;
 import java.util.concurrent.Executor;
@@ -55,7 +55,7 @@ public final class StatusHandler {
   }
 
   /// Sends the status until the client goes.
-  public void watch(Outlet<SwarmStatus> responses) {
+  public void watch(ResponseStream<SwarmStatus> responses) {
     if (!permits.tryAcquire()) {
       responses.fail(
           Status.RESOURCE_EXHAUSTED.withDescription(
@@ -65,7 +65,7 @@ public final class StatusHandler {
     var watch = new Subscription(responses);
     ScheduledFuture<?> ticking =
         timer.scheduleWithFixedDelay(watch::pollAsync, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    responses.whenGone(() -> {
+    responses.onCancel(() -> {
       ticking.cancel(false);
       permits.release();
     });
@@ -73,11 +73,11 @@ public final class StatusHandler {
 
   /// One client that watches.
   private final class Subscription {
-    private final Outlet<SwarmStatus> responses;
+    private final ResponseStream<SwarmStatus> responses;
     private SwarmStatus lastSent = SwarmStatus.getDefaultInstance();
     private int unchangedTicks;
 
-    Subscription(Outlet<SwarmStatus> responses) {
+    Subscription(ResponseStream<SwarmStatus> responses) {
       this.responses = responses;
     }
 

@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.leader.NodePermissions;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.AdminPolicy;
@@ -49,7 +49,7 @@ public record AccessControl(Supplier<Settings> settings) {
           };
       case Caller.KeyHolder(var name) -> apiKeyActor(name);
       case Caller.Anonymous _ ->
-          throw CallFailure.of(Status.UNAUTHENTICATED, "an administrator's certificate is needed");
+          throw GrpcError.of(Status.UNAUTHENTICATED, "an administrator's certificate is needed");
     };
   }
 
@@ -109,6 +109,6 @@ public record AccessControl(Supplier<Settings> settings) {
   }
 
   private static StatusRuntimeException denied(String reason) {
-    return CallFailure.of(Status.PERMISSION_DENIED, reason);
+    return GrpcError.of(Status.PERMISSION_DENIED, reason);
   }
 }

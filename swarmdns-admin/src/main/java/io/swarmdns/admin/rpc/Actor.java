@@ -2,7 +2,7 @@ package io.swarmdns.admin.rpc;
 
 import io.grpc.Status;
 import io.swarmdns.authority.edit.ZoneScope;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.SubmitRequest;
@@ -20,7 +20,7 @@ public record Actor(String author, Level level, ZoneScope scope, String forwarde
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED when the level is below
   public Actor require(Level least) {
     if (level.getNumber() < least.getNumber()) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.PERMISSION_DENIED,
           author
               + " is "
@@ -39,7 +39,7 @@ public record Actor(String author, Level level, ZoneScope scope, String forwarde
   /// @throws io.grpc.StatusRuntimeException PERMISSION_DENIED when the zone is not the actor's
   public void requireZone(DomainName origin) {
     if (!scope.allows(origin)) {
-      throw CallFailure.of(Status.PERMISSION_DENIED, author + " may not edit " + origin);
+      throw GrpcError.of(Status.PERMISSION_DENIED, author + " may not edit " + origin);
     }
   }
 

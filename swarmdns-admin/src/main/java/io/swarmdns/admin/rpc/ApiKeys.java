@@ -8,7 +8,7 @@ import io.swarmdns.authority.acl.ApiKeyScope;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.SettingsView;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -153,7 +153,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
         now -> {
           SettingsWriter.requireLevel(now, FeatureLevel.HTTP);
           if (now.get(Kind.API_KEY, key.getName()).isPresent()) {
-            throw CallFailure.of(
+            throw GrpcError.of(
                 Status.ALREADY_EXISTS,
                 "there is a key " + key.getName() + ": revoke it, or take another name");
           }
@@ -202,7 +202,7 @@ public record ApiKeys(SettingsWriter settings, SecureRandom random, InstantSourc
           var key =
               now.get(Kind.API_KEY, name)
                   .orElseThrow(() ->
-                      CallFailure.of(
+                      GrpcError.of(
                           Status.NOT_FOUND,
                           "no key " + Arguments.printable(name) + "; see swarmctl api-key list"));
           return Optional.of(SettingsChange.newBuilder().addRemove(key.getKey()));

@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.edit.ChangesetParser;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.proto.ImportHeader;
 import io.swarmdns.proto.Setting;
@@ -23,11 +23,11 @@ public final class Arguments {
 
   /// What ends a call that is sound, and cannot be done as things are.
   public static StatusRuntimeException failedPrecondition(String reason) {
-    return CallFailure.of(Status.FAILED_PRECONDITION, reason);
+    return GrpcError.of(Status.FAILED_PRECONDITION, reason);
   }
 
   public static StatusRuntimeException invalid(String reason) {
-    return CallFailure.of(Status.INVALID_ARGUMENT, reason);
+    return GrpcError.of(Status.INVALID_ARGUMENT, reason);
   }
 
   /// A zone's name; a final dot is not needed.
@@ -98,6 +98,6 @@ public final class Arguments {
     var name = owner(text, DomainName.ROOT);
     return now.get(SettingKey.Kind.TSIG_KEY, name.toString())
         .orElseThrow(
-            () -> CallFailure.of(Status.NOT_FOUND, "no key " + name + "; see swarmctl key list"));
+            () -> GrpcError.of(Status.NOT_FOUND, "no key " + name + "; see swarmctl key list"));
   }
 }

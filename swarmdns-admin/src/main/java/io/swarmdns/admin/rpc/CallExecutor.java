@@ -1,6 +1,6 @@
 package io.swarmdns.admin.rpc;
 
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -41,13 +41,13 @@ public final class CallExecutor {
   }
 
   /// Answers with what the work returns.
-  public <T> void respond(Outlet<T> responses, Callable<T> work) {
-    var _ = run(responses, () -> responses.end(work.call()));
+  public <T> void respond(ResponseStream<T> responses, Callable<T> work) {
+    var _ = run(responses, () -> responses.complete(work.call()));
   }
 
   /// Like [#respond(Outlet, Callable)], but repeats work that needs a higher feature level once the
   /// cluster has that level.
-  public <T> void respond(Outlet<T> responses, FeatureLevelWait levels, Callable<T> work) {
+  public <T> void respond(ResponseStream<T> responses, FeatureLevelWait levels, Callable<T> work) {
     respond(
         responses,
         () -> {
@@ -76,7 +76,7 @@ public final class CallExecutor {
   /// Does work in the context of the current call; failures end the outlet.
   ///
   /// @return false when there is too much to do already: the outlet is ended then
-  public boolean run(Outlet<?> responses, Work work) {
+  public boolean run(ResponseStream<?> responses, Work work) {
     if (!admissionPermits.tryAcquire()) {
       responses.fail(tooBusy());
       return false;

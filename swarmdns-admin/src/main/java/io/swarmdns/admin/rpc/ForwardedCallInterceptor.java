@@ -8,7 +8,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.CertifiedSubject.Kind;
@@ -136,6 +136,6 @@ public final class ForwardedCallInterceptor implements ServerInterceptor {
   }
 
   private static StatusRuntimeException denied(String reason) {
-    return CallFailure.of(Status.PERMISSION_DENIED, reason);
+    return GrpcError.of(Status.PERMISSION_DENIED, reason);
   }
 }

@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.GossipGroups;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.proto.Role;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public record NodeTable(GossipView gossipView) {
 
   /// What a node says that is alone, and asked to let somebody in.
   public static StatusRuntimeException standaloneFailure() {
-    return CallFailure.of(
+    return GrpcError.of(
         Status.FAILED_PRECONDITION,
         "this node is alone, and listens for no others: stop it, run swarmdnsd init, and start it"
             + " again");

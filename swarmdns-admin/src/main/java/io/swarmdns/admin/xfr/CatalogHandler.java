@@ -8,7 +8,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.CatalogInfo;
 import io.swarmdns.proto.CatalogTemplateSetting;
 import io.swarmdns.proto.Done;
@@ -105,7 +105,7 @@ public record CatalogHandler(ZoneLocator places, SettingsWriter settings, Primar
   }
 
   private static StatusRuntimeException notFound(DomainName origin) {
-    return CallFailure.of(
+    return GrpcError.of(
         Status.NOT_FOUND, "no catalog " + origin + " here; see swarmctl catalog list");
   }
 
@@ -148,7 +148,7 @@ public record CatalogHandler(ZoneLocator places, SettingsWriter settings, Primar
             return Optional.of(change);
           }
           if (now.get(Kind.CATALOG_TEMPLATE, name).isEmpty()) {
-            throw CallFailure.of(Status.NOT_FOUND, "no template " + Arguments.printable(name));
+            throw GrpcError.of(Status.NOT_FOUND, "no template " + Arguments.printable(name));
           }
           return Optional.of(SettingsChange.newBuilder().addRemove(key));
         });

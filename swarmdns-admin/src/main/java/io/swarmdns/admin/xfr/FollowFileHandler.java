@@ -12,7 +12,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.PrimaryServerText;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.FollowedZone;
 import io.swarmdns.proto.Setting;
@@ -45,9 +45,9 @@ public record FollowFileHandler(
       case EditOutcome.Committed _ -> {}
       case EditOutcome.Rejected(var refused) -> throw SettingsWriter.failure(refused);
       case EditOutcome.NotLeader _ ->
-          throw CallFailure.of(Status.UNAVAILABLE, "nobody leads now: try again");
+          throw GrpcError.of(Status.UNAVAILABLE, "nobody leads now: try again");
       case EditOutcome.Unknown(String reason) ->
-          throw CallFailure.of(
+          throw GrpcError.of(
               Status.UNAVAILABLE, "it is not known whether this was done (" + reason + "): look");
     }
   }
@@ -60,7 +60,7 @@ public record FollowFileHandler(
     actor.requireZone(origin);
     int placed = places.groupOf(origin).orElseThrow(() -> ZoneNotFound.failure(places, origin));
     if (placed != 0) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.FAILED_PRECONDITION,
           origin
               + " is in placement group "
@@ -81,7 +81,7 @@ public record FollowFileHandler(
             .map(metadata -> !metadata.hasFollowsFiles() || metadata.getFollowsFiles())
             .orElse(true); // not known: it may
     if (!follows) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.FAILED_PRECONDITION,
           node
               + " follows no files: the zone would take no edits at all. Set swarm.follow: true in"
@@ -91,7 +91,7 @@ public record FollowFileHandler(
 
   private Optional<SettingsChange.Builder> followChange(Settings now, DomainName origin, String node) {
     if (!now.nodes().containsKey(node)) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.NOT_FOUND, "no node " + Arguments.printable(node) + "; see swarmctl node list");
     }
     if (now.zoneFileNode(origin.toString()).equals(Optional.of(node))) {
@@ -100,7 +100,7 @@ public record FollowFileHandler(
     checkFollowsFiles(node);
     now.primarySource(origin)
         .ifPresent(source -> {
-          throw CallFailure.of(Status.FAILED_PRECONDITION, PrimaryServerText.readOnlyReason(origin, source));
+          throw GrpcError.of(Status.FAILED_PRECONDITION, PrimaryServerText.readOnlyReason(origin, source));
         });
     var key = Settings.key(Kind.FOLLOWED_ZONE, origin.toString());
     var change = SettingsChange.newBuilder();

@@ -11,7 +11,7 @@ import io.swarmdns.authority.tsig.TsigSharedKey;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.AutoPrimaryChange;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.FollowPrimariesRequest;
@@ -109,7 +109,7 @@ public record PrimaryServerHandler(ZoneLocator places, SettingsWriter settings) 
     }
     var name = Arguments.origin(text);
     if (TsigSharedKey.of(settings.state().settings(), name).isEmpty()) {
-      throw CallFailure.of(Status.NOT_FOUND, "no key " + name + " here; see swarmctl key list");
+      throw GrpcError.of(Status.NOT_FOUND, "no key " + name + " here; see swarmctl key list");
     }
     return name.toString();
   }

@@ -10,7 +10,7 @@ import io.swarmdns.authority.notify.NotifySet;
 import io.swarmdns.authority.client.ServerAddress;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.Secondary;
 import io.swarmdns.proto.SecondarySetting;
@@ -47,11 +47,11 @@ public record SecondaryServerHandler(AdminContext context, SettingsWriter settin
     SettingsWriter.requireLevel(now, FeatureLevel.TRANSFERS);
     var key = added.getSecondary().getKey();
     if (!key.isEmpty() && TsigSharedKey.of(now, DomainName.parse(key)).isEmpty()) {
-      throw CallFailure.of(Status.NOT_FOUND, "there is no key " + key + "; see swarmctl key list");
+      throw GrpcError.of(Status.NOT_FOUND, "there is no key " + key + "; see swarmctl key list");
     }
     var before = now.get(Kind.SECONDARY, added.getKey().getName());
     if (before.isEmpty() && now.all(Kind.SECONDARY).size() >= SECONDARIES_MAX) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.RESOURCE_EXHAUSTED, "there are " + SECONDARIES_MAX + " secondaries: remove one");
     }
     if (before.filter(added::equals).isPresent()) {
@@ -86,7 +86,7 @@ public record SecondaryServerHandler(AdminContext context, SettingsWriter settin
           var secondary =
               now.get(Kind.SECONDARY, name)
                   .orElseThrow(() ->
-                      CallFailure.of(
+                      GrpcError.of(
                           Status.NOT_FOUND,
                           "no secondary " + name + "; see swarmctl secondary list"));
           return Optional.of(

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Context;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.proto.BatchItem;
@@ -71,7 +71,7 @@ public final class BatchHandler {
     calls = new CallExecutor(workers, WAITING_MAX, 0);
   }
 
-  public void handle(BatchRequest request, Outlet<BatchResult> responses) {
+  public void handle(BatchRequest request, ResponseStream<BatchResult> responses) {
     if (request.getItemsCount() > ITEMS_MAX) {
       throw Arguments.invalid(
           "a batch of " + request.getItemsCount() + " calls; it has " + ITEMS_MAX + " at most");
@@ -82,13 +82,13 @@ public final class BatchHandler {
             () -> {
               // The turn is over by then: a client that does not read holds nobody up.
               for (var result : runWithPermit(request, responses)) {
-                responses.sendPatiently(result);
+                responses.sendBlocking(result);
               }
-              responses.end();
+              responses.complete();
             });
   }
 
-  private List<BatchResult> runWithPermit(BatchRequest request, Outlet<?> responses) throws Exception {
+  private List<BatchResult> runWithPermit(BatchRequest request, ResponseStream<?> responses) throws Exception {
     if (!bytes.tryAcquire(request.getSerializedSize())) {
       throw CallExecutor.tooBusy().asException();
     }
@@ -96,7 +96,7 @@ public final class BatchHandler {
     turns.acquireUninterruptibly();
     try {
       // What is begun is seen through, also when the client goes.
-      return responses.isOver()
+      return responses.isClosed()
           ? List.of()
           : Context.current().fork().call(() -> runAll(request.getItemsList()));
     } finally {

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import com.google.protobuf.MessageLite;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// The answers of a call that is a part of a batch, kept instead of sent. Behind an [Outlet], which
+/// The answers of a call that is a part of a batch, kept instead of sent. Behind an [ResponseStream], which
 /// lets one thread at a time come here.
 final class BufferedResponses<T extends MessageLite> extends ServerCallStreamObserver<T> {
   private static final int BYTES_MAX = 128 << 10;
@@ -20,13 +20,13 @@ final class BufferedResponses<T extends MessageLite> extends ServerCallStreamObs
   /// What answers a call.
   @FunctionalInterface
   interface Call<T> {
-    void run(Outlet<T> responses) throws Exception;
+    void run(ResponseStream<T> responses) throws Exception;
   }
 
   /// Makes a call and waits for its end.
   static <T extends MessageLite> List<T> collect(Call<T> call) throws Exception {
     var kept = new BufferedResponses<T>();
-    call.run(new Outlet<>(kept));
+    call.run(new ResponseStream<>(kept));
     var status = kept.end.get();
     if (!status.isOk()) {
       throw status.asException();

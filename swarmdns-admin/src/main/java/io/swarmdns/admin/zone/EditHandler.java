@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Context;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneNameRegistry;
@@ -29,10 +29,10 @@ public record EditHandler(
   private static final long LIVE_DEFAULT_MILLIS = 10_000;
   private static final long LIVE_MAX_MILLIS = 60_000;
 
-  public void edit(Actor actor, EditRequest request, Outlet<EditProgress> responses) {
+  public void edit(Actor actor, EditRequest request, ResponseStream<EditProgress> responses) {
     var obstacle = places.rejection(request.getChangeset(), group.number());
     if (obstacle.isPresent()) {
-      responses.end(EditReplies.of(obstacle.get()));
+      responses.complete(EditReplies.of(obstacle.get()));
       return;
     }
     var submission = actor.submission(request.getChangeset(), request.getWait()).build();
@@ -56,7 +56,7 @@ public record EditHandler(
   }
 
   /// The same for an edit that is one of many. Blocks.
-  void editInBulk(Actor actor, EditRequest request, Outlet<EditProgress> responses)
+  void editInBulk(Actor actor, EditRequest request, ResponseStream<EditProgress> responses)
       throws InterruptedException {
     var obstacle = places.rejection(request.getChangeset(), group.number());
     var submission = actor.submission(request.getChangeset(), request.getWait()).setBulk(true);
@@ -76,7 +76,7 @@ public record EditHandler(
   }
 
   /// In the editor's thread, which must not look for the name that somebody may have meant.
-  private void onOutcome(EditOutcome outcome, EditRequest request, Outlet<EditProgress> responses) {
+  private void onOutcome(EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
     if (outcome instanceof EditOutcome.Rejected) {
       var _ = calls.run(responses, () -> sendOutcome(outcome, request, responses));
     } else {
@@ -84,14 +84,14 @@ public record EditHandler(
     }
   }
 
-  private void sendOutcome(EditOutcome outcome, EditRequest request, Outlet<EditProgress> responses) {
+  private void sendOutcome(EditOutcome outcome, EditRequest request, ResponseStream<EditProgress> responses) {
     sendOutcome(outcome, request.getWait(), request.getWaitMillis(), responses);
   }
 
   /// Tells the outcome, waits for the nodes to answer with it if that was asked for, and ends.
   ///
   /// @param waitMillis as it came, unsigned; 0: the usual; more than the most: the most
-  void sendOutcome(EditOutcome outcome, Wait wait, int waitMillis, Outlet<EditProgress> responses) {
+  void sendOutcome(EditOutcome outcome, Wait wait, int waitMillis, ResponseStream<EditProgress> responses) {
     responses.send(
         outcome instanceof EditOutcome.Rejected(var refused)
             ? EditReplies.of(ZoneNotFound.withSuggestion(places, refused))
@@ -99,7 +99,7 @@ public record EditHandler(
     if (outcome instanceof EditOutcome.Committed committed && wait == Wait.LIVE) {
       awaitLive(committed.index(), liveTimeoutMillis(waitMillis), responses);
     } else {
-      responses.end();
+      responses.complete();
     }
   }
 
@@ -109,7 +109,7 @@ public record EditHandler(
         : Math.min(Integer.toUnsignedLong(asked), LIVE_MAX_MILLIS);
   }
 
-  private void awaitLive(long index, long millis, Outlet<EditProgress> responses) {
+  private void awaitLive(long index, long millis, ResponseStream<EditProgress> responses) {
     var waits = group.waits();
     var expired = new AtomicBoolean();
     var live =
@@ -123,13 +123,13 @@ public record EditHandler(
             },
             millis,
             TimeUnit.MILLISECONDS);
-    responses.whenGone(() -> waits.expire(live, "nobody waits any more"));
+    responses.onCancel(() -> waits.expire(live, "nobody waits any more"));
     var _ =
         live.thenAccept(nodes -> {
           deadline.cancel(false);
           // Whoever is not waited for has its reason among the nodes.
           var outcome = LiveOutcome.newBuilder().setAllLive(!expired.get()).addAllNodes(nodes);
-          responses.end(EditProgress.newBuilder().setLive(outcome).build());
+          responses.complete(EditProgress.newBuilder().setLive(outcome).build());
         });
   }
 }

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.proto.Changeset;
@@ -22,7 +22,7 @@ public record EditPlanHandler(GroupContext group) {
   /// Of one zone.
   private record ZonePlan(PlanSummary.Builder summary, PlanBuilder lines) {}
 
-  public void run(Actor actor, Changeset changeset, Outlet<PlanPiece> responses) throws InterruptedException {
+  public void run(Actor actor, Changeset changeset, ResponseStream<PlanPiece> responses) throws InterruptedException {
     var plans = new ArrayList<ZonePlan>();
     var refused =
         group
@@ -34,7 +34,7 @@ public record EditPlanHandler(GroupContext group) {
                 proposal ->
                     proposal.results().forEach(result -> plans.add(plan(result, proposal))));
     if (refused.isPresent()) {
-      responses.end(PlanPiece.newBuilder().setRefused(refused.get()).build());
+      responses.complete(PlanPiece.newBuilder().setRefused(refused.get()).build());
       return;
     }
     for (var zone : changeset.getZonesList()) {
@@ -46,7 +46,7 @@ public record EditPlanHandler(GroupContext group) {
     for (var plan : plans) {
       plan.lines.send(plan.summary, responses);
     }
-    responses.end();
+    responses.complete();
   }
 
   private ZonePlan emptyPlan(DomainName origin) {

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Status;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.ZoneMessages;
@@ -44,9 +44,9 @@ public final class EditReplies {
 
   /// Ends an edit that was not even tried. What passes by itself is a refusal: else its client
   /// would have to think that it may have been made.
-  public static void fail(Outlet<EditProgress> responses, Status status) {
+  public static void fail(ResponseStream<EditProgress> responses, Status status) {
     if (status.getCode() == Status.Code.UNAVAILABLE) {
-      responses.end(
+      responses.complete(
           of(
               ZoneMessages.refused(
                   Refused.Kind.NO_LEADER,

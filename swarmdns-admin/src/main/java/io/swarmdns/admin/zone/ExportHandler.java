@@ -1,13 +1,13 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Status;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ZoneMessages;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.ExportRequest;
 import io.swarmdns.proto.HistoryRecord;
 import io.swarmdns.proto.TextPiece;
@@ -36,7 +36,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator place
 
   private static final long PAUSE_MILLIS = 5;
 
-  public void export(ExportRequest request, Outlet<TextPiece> responses)
+  public void export(ExportRequest request, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     var origin = Arguments.origin(request.getOrigin());
     var wanted = RecordFilter.of(request, origin, state.isSignedHere(origin));
@@ -55,7 +55,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator place
       }
       Thread.sleep(PAUSE_MILLIS);
     }
-    throw CallFailure.of(Status.UNAVAILABLE, origin + " is edited too fast for this: ask again");
+    throw GrpcError.of(Status.UNAVAILABLE, origin + " is edited too fast for this: ask again");
   }
 
   /// Which records are asked for.
@@ -101,7 +101,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator place
     return Optional.of(
         ZoneMessages.changes(
             changes.orElseThrow(() ->
-                CallFailure.of(
+                GrpcError.of(
                     Status.NOT_FOUND,
                     origin
                         + " has no serial "
@@ -111,12 +111,12 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator place
   }
 
   /// Sends a zone as text, and ends the call.
-  public static void write(ZoneContent content, Outlet<TextPiece> responses)
+  public static void write(ZoneContent content, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     write(content.origin(), content::forEach, RecordFilter.ALL, responses);
   }
 
-  private void write(ZoneContent content, RecordFilter wanted, Outlet<TextPiece> responses)
+  private void write(ZoneContent content, RecordFilter wanted, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     var lookup = new OwnerLookup(store.hasher());
     OwnerSource names =
@@ -132,7 +132,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator place
     void forEach(ZoneContent.Visitor visitor) throws IOException;
   }
 
-  private static void write(DomainName origin, OwnerSource names, RecordFilter wanted, Outlet<TextPiece> responses)
+  private static void write(DomainName origin, OwnerSource names, RecordFilter wanted, ResponseStream<TextPiece> responses)
       throws InterruptedException, IOException {
     var writer = new ZoneTextWriter(new TextChunkSink(responses));
     writer.origin(origin);
@@ -142,7 +142,7 @@ public record ExportHandler(ZoneStore store, GroupState state, ZoneLocator place
     } catch (TextChunkSink.Interrupted e) {
       throw new InterruptedException("while a zone was sent");
     }
-    responses.end();
+    responses.complete();
   }
 
   private static void write(

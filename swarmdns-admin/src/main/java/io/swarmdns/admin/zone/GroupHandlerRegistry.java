@@ -6,7 +6,7 @@ import io.swarmdns.admin.rpc.NodeTable;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.admin.rpc.ForwardedCallInterceptor;
 import io.swarmdns.admin.rpc.RemoteGroupClient;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class GroupHandlerRegistry {
     var cluster = context.state().settings();
     var group = cluster.group(number);
     if (group.getNodesCount() == 0 && (number < 1 || number > cluster.placedGroups())) {
-      return CallFailure.of(
+      return GrpcError.of(
           Status.NOT_FOUND,
           "there is no placement group "
               + Integer.toUnsignedString(number)

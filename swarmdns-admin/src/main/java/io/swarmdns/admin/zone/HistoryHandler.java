@@ -1,7 +1,7 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.authority.submit.ZoneLocator;
@@ -99,12 +99,12 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator plac
   }
 
   /// Sends what differs between two serials, forwards or backwards in time.
-  public void diff(DiffRequest request, Outlet<PlanPiece> responses) throws InterruptedException {
+  public void diff(DiffRequest request, ResponseStream<PlanPiece> responses) throws InterruptedException {
     var origin = Arguments.origin(request.getOrigin());
     switch (HistoryPath.find(
         origin, records(origin), request.getFromSerial(), request.getToSerial())) {
       case HistoryPath.None(var refused) ->
-          responses.end(PlanPiece.newBuilder().setRefused(refused).build());
+          responses.complete(PlanPiece.newBuilder().setRefused(refused).build());
       case HistoryPath.Found(int from, int to, var steps) -> {
         var changes = state.withoutDnssec(origin, HistoryPath.netChanges(ZoneMessages.changes(steps)));
         var plan = PlanBuilder.of(changes, signed -> currentRRsets(origin, signed));
@@ -115,7 +115,7 @@ public record HistoryHandler(ZoneStore store, GroupState state, ZoneLocator plac
                 .setToSerial(to)
                 .addAllWarnings(warnings(origin, to, changes)),
             responses);
-        responses.end();
+        responses.complete();
       }
     }
   }

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.AccessControl;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.Refusals;
@@ -62,7 +62,7 @@ public final class ImportHandler {
 
   /// @throws io.grpc.StatusRuntimeException when the caller may not, or the zone's placement group
   ///   is not here
-  public StreamObserver<ImportRequest> importZone(Outlet<EditProgress> responses) {
+  public StreamObserver<ImportRequest> importZone(ResponseStream<EditProgress> responses) {
     var actor = access.require(Level.EDITOR);
     var handlers = groupHandlers.current();
     var age = new ImportAge(handlers.group().state());
@@ -98,7 +98,7 @@ public final class ImportHandler {
 
           @Override
           public void reject(Refused refused) {
-            responses.end(EditReplies.of(refused));
+            responses.complete(EditReplies.of(refused));
           }
 
           @Override
@@ -111,7 +111,7 @@ public final class ImportHandler {
 
   /// @throws io.grpc.StatusRuntimeException when the caller may not, or the zone's placement group
   ///   is not here
-  public StreamObserver<ImportRequest> plan(Outlet<PlanPiece> responses) {
+  public StreamObserver<ImportRequest> plan(ResponseStream<PlanPiece> responses) {
     var actor = access.require(Level.EDITOR);
     var handlers = groupHandlers.current();
     return requestStream(
@@ -131,7 +131,7 @@ public final class ImportHandler {
 
           @Override
           public void reject(Refused refused) {
-            responses.end(PlanPiece.newBuilder().setRefused(refused).build());
+            responses.complete(PlanPiece.newBuilder().setRefused(refused).build());
           }
 
           @Override
@@ -145,7 +145,7 @@ public final class ImportHandler {
     return (origin, progress, serial) -> loader.load(text.source(), origin, progress, serial);
   }
 
-  private StreamObserver<ImportRequest> requestStream(Outlet<?> responses, ImportRequestStream.Callbacks callbacks) {
+  private StreamObserver<ImportRequest> requestStream(ResponseStream<?> responses, ImportRequestStream.Callbacks callbacks) {
     if (!permits.tryAcquire()) {
       callbacks.reject(
           Refusals.of(

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.authority.submit.ImportBase;
 import io.swarmdns.authority.submit.ImportTracker;
 import io.swarmdns.authority.submit.LoadedZoneText;
@@ -29,17 +29,17 @@ record ImportPlanHandler(ZoneStore store, GroupState state) {
       DomainName origin,
       ZoneSource source,
       ImportTracker stage,
-      Outlet<PlanPiece> responses)
+      ResponseStream<PlanPiece> responses)
       throws IOException, InterruptedException {
     try (var base = ImportBase.of(origin, store, state)) {
       var obstacle = base.rejection(header);
       if (obstacle.isPresent()) {
-        responses.end(PlanPiece.newBuilder().setRefused(obstacle.get()).build());
+        responses.complete(PlanPiece.newBuilder().setRefused(obstacle.get()).build());
         return;
       }
       try (var loaded = LoadedZoneText.load(source, origin, base, stage)) {
         if (loaded.refused().isPresent()) {
-          responses.end(PlanPiece.newBuilder().setRefused(loaded.refused().get()).build());
+          responses.complete(PlanPiece.newBuilder().setRefused(loaded.refused().get()).build());
           return;
         }
         var summary =
@@ -50,29 +50,29 @@ record ImportPlanHandler(ZoneStore store, GroupState state) {
   }
 
   private static void sendPlan(
-      ImportBase base, LoadedZoneText loaded, PlanSummary.Builder summary, Outlet<PlanPiece> responses)
+      ImportBase base, LoadedZoneText loaded, PlanSummary.Builder summary, ResponseStream<PlanPiece> responses)
       throws InterruptedException {
     summary.setOrigin(loaded.version().origin().toString());
     if (base.isNew()) {
       PlanBuilder.ofNewZone(loaded.version())
           .send(summary.setZoneIsNew(true).setToSerial(loaded.serial()), responses);
-      responses.end();
+      responses.complete();
       return;
     }
     if (isUnchanged(base, loaded)) {
       new PlanBuilder(_ -> Map.of(), _ -> Map.of())
           .send(summary.setFromSerial(base.serial()).setToSerial(base.serial()), responses);
-      responses.end();
+      responses.complete();
       return;
     }
     var broken = loaded.brokenSignature(base);
     if (broken.isPresent()) {
-      responses.end(PlanPiece.newBuilder().setRefused(broken.get()).build());
+      responses.complete(PlanPiece.newBuilder().setRefused(broken.get()).build());
       return;
     }
     compare(base, loaded.version())
         .send(summary.setFromSerial(base.serial()).setToSerial(loaded.serial()), responses);
-    responses.end();
+    responses.complete();
   }
 
   private static boolean isUnchanged(ImportBase base, LoadedZoneText loaded) {

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
 import io.swarmdns.admin.rpc.CallExecutor;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Status;
@@ -35,7 +35,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
   private static final int KEEPALIVE_TICKS = 4;
 
   private final CallExecutor calls;
-  private final Outlet<?> responses;
+  private final ResponseStream<?> responses;
   private final ImportFile.Spool spool;
   private final Semaphore permits;
   private final LongFunction<ImportLimiter> limiters;
@@ -71,7 +71,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
   /// @param limiters where a text of so many bytes waits once it is complete
   ImportRequestStream(
       CallExecutor calls,
-      Outlet<?> responses,
+      ResponseStream<?> responses,
       ImportFile.Spool spool,
       Semaphore permits,
       LongFunction<ImportLimiter> limiters,
@@ -85,7 +85,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
     this.callbacks = callbacks;
     ticker =
         timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    responses.whenGone(this::onCancel);
+    responses.onCancel(this::onCancel);
   }
 
   private void onCancel() {
@@ -115,7 +115,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
   @Override
   public synchronized void onNext(ImportRequest request) {
     lastMessageNanos = System.nanoTime();
-    if (released || responses.isOver()) {
+    if (released || responses.isClosed()) {
       return;
     }
     try {
@@ -172,7 +172,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
 
   @Override
   public synchronized void onCompleted() {
-    if (released || responses.isOver()) {
+    if (released || responses.isClosed()) {
       release();
       return;
     }
@@ -192,7 +192,7 @@ final class ImportRequestStream implements StreamObserver<ImportRequest> {
   private void run(ImportHeader first, ImportFile whole, ImportLimiter limiter) {
     // Who has gone while it waited asks again, if it matters.
     boolean takenOn =
-        !responses.isOver()
+        !responses.isClosed()
             && calls.run(
                 responses,
                 () -> {

@@ -1,6 +1,6 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.authority.submit.RrsigLookup;
 import io.swarmdns.proto.PlanPiece;
 import io.swarmdns.proto.PlanSummary;
@@ -185,8 +185,8 @@ final class PlanBuilder {
   }
 
   /// Sends the summary, completed by the counts, and then the lines.
-  void send(PlanSummary.Builder summary, Outlet<PlanPiece> responses) throws InterruptedException {
-    responses.sendPatiently(
+  void send(PlanSummary.Builder summary, ResponseStream<PlanPiece> responses) throws InterruptedException {
+    responses.sendBlocking(
         PlanPiece.newBuilder()
             .setSummary(
                 summary
@@ -199,7 +199,7 @@ final class PlanBuilder {
     while (from < text.length()) {
       int end = Math.min(text.length(), from + CHUNK_CHARS);
       end = text.indexOf('\n', end - 1) + 1;
-      responses.sendPatiently(PlanPiece.newBuilder().setLines(text.substring(from, end)).build());
+      responses.sendBlocking(PlanPiece.newBuilder().setLines(text.substring(from, end)).build());
       from = end;
     }
   }

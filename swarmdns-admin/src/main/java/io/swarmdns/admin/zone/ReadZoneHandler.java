@@ -1,13 +1,13 @@
 package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.NotedRRset;
 import io.swarmdns.proto.RRsetComment;
 import io.swarmdns.proto.ReadZoneRequest;
@@ -26,14 +26,14 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
   private static final int CHUNK_BYTES = 64 << 10;
 
   private final ReadZoneRequest request;
-  private final Outlet<ZonePiece> responses;
+  private final ResponseStream<ZonePiece> responses;
   private final String type;
   private final String filterText;
   private final ZonePiece.Builder piece = ZonePiece.newBuilder();
   private int bytes;
   private long remaining;
 
-  public ReadZoneHandler(ReadZoneRequest request, Outlet<ZonePiece> responses) {
+  public ReadZoneHandler(ReadZoneRequest request, ResponseStream<ZonePiece> responses) {
     this.request = request;
     this.responses = responses;
     type = request.getType().isEmpty() ? "" : RecordTypes.name(Arguments.type(request.getType()));
@@ -56,15 +56,15 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
         send(zone.get(), group);
       }
     }
-    responses.end(piece.build());
+    responses.complete(piece.build());
   }
 
   /// Programs make anew what they do not find, or forget it: a zone that has moved is not missing.
   private static StatusRuntimeException notFoundOrMoved(
       ZoneLocator places, DomainName origin, GroupContext asked) {
     return places.groupOf(origin).orElse(asked.number()) == asked.number()
-        ? CallFailure.of(Status.NOT_FOUND, "there is no zone " + origin)
-        : CallFailure.of(Status.UNAVAILABLE, origin + " has just moved: ask again");
+        ? GrpcError.of(Status.NOT_FOUND, "there is no zone " + origin)
+        : GrpcError.of(Status.UNAVAILABLE, origin + " has just moved: ask again");
   }
 
   private void send(ZoneVersion zone, GroupContext group) throws InterruptedException {
@@ -87,7 +87,7 @@ public final class ReadZoneHandler implements AnnotatedRRsets.Visitor {
       bytes += rrset.getSerializedSize();
     }
     if (bytes >= CHUNK_BYTES) {
-      responses.sendPatiently(piece.build());
+      responses.sendBlocking(piece.build());
       piece.clear();
       bytes = 0;
     }

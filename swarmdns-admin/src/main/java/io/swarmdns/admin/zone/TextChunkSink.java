@@ -1,11 +1,11 @@
 package io.swarmdns.admin.zone;
 
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.proto.TextPiece;
 import java.io.IOException;
 
 /// Where text goes that is sent in pieces: each piece waits until the client has room for it.
-record TextChunkSink(Outlet<TextPiece> responses) implements Appendable {
+record TextChunkSink(ResponseStream<TextPiece> responses) implements Appendable {
 
   /// The thread was interrupted while the client had no room.
   static final class Interrupted extends IOException {
@@ -15,7 +15,7 @@ record TextChunkSink(Outlet<TextPiece> responses) implements Appendable {
   @Override
   public Appendable append(CharSequence lines) throws IOException {
     try {
-      responses.sendPatiently(TextPiece.newBuilder().setText(lines.toString()).build());
+      responses.sendBlocking(TextPiece.newBuilder().setText(lines.toString()).build());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Interrupted();

@@ -2,7 +2,7 @@ package io.swarmdns.admin.zone;
 
 import io.swarmdns.admin.rpc.Actor;
 import io.swarmdns.admin.rpc.Arguments;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.authority.submit.DeletedZoneSource;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.submit.ImportTracker;
@@ -34,7 +34,7 @@ public record UndeleteHandler(
   }
 
   /// Blocks.
-  public void run(Actor actor, EditRequest request, Outlet<EditProgress> responses)
+  public void run(Actor actor, EditRequest request, ResponseStream<EditProgress> responses)
       throws IOException, InterruptedException {
     var changeset = request.getChangeset();
     if (changeset.getZonesCount() != 1 || changeset.getPreconditionsCount() > 0) {

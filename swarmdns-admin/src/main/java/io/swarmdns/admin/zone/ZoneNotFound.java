@@ -4,7 +4,7 @@ import io.swarmdns.admin.rpc.Arguments;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.submit.ZoneLocator;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.zone.name.DomainName;
@@ -29,7 +29,7 @@ public final class ZoneNotFound {
   private ZoneNotFound() {}
 
   public static StatusRuntimeException failure(ZoneLocator places, DomainName origin) {
-    return CallFailure.of(
+    return GrpcError.of(
         Status.NOT_FOUND, "no zone " + origin + " here; " + suggestion(places, origin).orElse(LIST_ADVICE));
   }
 

@@ -12,7 +12,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.NewestRequest;
 import io.swarmdns.proto.PeerGrpc;
@@ -82,7 +82,7 @@ public final class PeerGroupDispatcher extends PeerGrpc.PeerImplBase {
     return groups
         .apply(group)
         .orElseThrow(() ->
-            CallFailure.of(
+            GrpcError.of(
                 Status.FAILED_PRECONDITION, "this node does not hold placement group " + group));
   }
 

@@ -13,7 +13,7 @@ import io.swarmdns.authority.edit.Editor;
 import io.swarmdns.authority.edit.ZoneScope;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.state.ZoneMessages;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.CertifiedSubject;
@@ -284,7 +284,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   public StreamObserver<AppliedReport> progress(StreamObserver<SwarmProgress> observer) {
     var node = Caller.currentNode();
     if (node.isEmpty()) {
-      throw CallFailure.of(Status.PERMISSION_DENIED, "only nodes");
+      throw GrpcError.of(Status.PERMISSION_DENIED, "only nodes");
     }
     return progress.serve(node.get().name(), (ServerCallStreamObserver<SwarmProgress>) observer);
   }
@@ -296,7 +296,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       observer.onNext(renewCertificate(subject, request));
       observer.onCompleted();
     } catch (GeneralSecurityException | IOException e) {
-      observer.onError(CallFailure.of(Status.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
+      observer.onError(GrpcError.of(Status.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
     }
   }
 

@@ -7,7 +7,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.state.SpoolFile;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.SubmitReply;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.UploadRequest;
@@ -174,6 +174,6 @@ final class UploadRequestStream implements StreamObserver<UploadRequest> {
 
   private void fail(String reason) {
     end();
-    observer.onError(CallFailure.of(Status.INVALID_ARGUMENT, reason));
+    observer.onError(GrpcError.of(Status.INVALID_ARGUMENT, reason));
   }
 }

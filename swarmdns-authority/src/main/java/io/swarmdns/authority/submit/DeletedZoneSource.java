@@ -1,7 +1,7 @@
 package io.swarmdns.authority.submit;
 
 import io.grpc.Status;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.zone.canonical.CanonicalZoneReader;
 import io.swarmdns.zone.canonical.CanonicalZoneWriter;
 import io.swarmdns.zone.canonical.SerialChange;
@@ -44,7 +44,7 @@ public record DeletedZoneSource(GroupContext group) implements ZoneSource {
         group.state().deletedZone(origin).isPresent()
             ? "the content of " + origin + " was too large to be kept when it was deleted"
             : "nothing is kept of a deleted zone " + origin + "; see swarmctl zone list --deleted";
-    return CallFailure.of(
+    return GrpcError.of(
         Status.NOT_FOUND,
         reason + ". The backups may have it: swarmctl backup restore --zone " + origin);
   }

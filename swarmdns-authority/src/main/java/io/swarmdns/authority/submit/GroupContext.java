@@ -7,7 +7,7 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.live.ProgressTracker;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.zone.store.ZoneStore;
 import java.time.Duration;
@@ -51,13 +51,13 @@ public record GroupContext(
                 TimeUnit.MILLISECONDS)
             .join();
     if (!(newest instanceof EditOutcome.Committed committed)) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.UNAVAILABLE,
           "this node reaches no leader, and may lack changes: try again, or ask another");
     }
     while (log.status().appliedIndex() < committed.index()) {
       if (System.nanoTime() - end > 0) {
-        throw CallFailure.of(Status.UNAVAILABLE, "this node is behind: try again, or ask another");
+        throw GrpcError.of(Status.UNAVAILABLE, "this node is behind: try again, or ask another");
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }

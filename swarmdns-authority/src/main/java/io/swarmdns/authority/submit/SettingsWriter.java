@@ -7,7 +7,7 @@ import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SettingsChange;
@@ -59,7 +59,7 @@ public record SettingsWriter(
       Consumer<SettingsChange> conflicted)
       throws InterruptedException {
     if (tryChange(author, decide, conflicted) instanceof Outcome.Failed(var kind, var reason)) {
-      throw CallFailure.of(status(kind), reason);
+      throw GrpcError.of(status(kind), reason);
     }
   }
 
@@ -75,7 +75,7 @@ public record SettingsWriter(
 
   /// A refusal as what ends a call.
   public static StatusRuntimeException failure(Refused refused) {
-    return CallFailure.of(status(refused.getKind()), Refusals.text(refused));
+    return GrpcError.of(status(refused.getKind()), Refusals.text(refused));
   }
 
   private static Status status(Refused.Kind kind) {

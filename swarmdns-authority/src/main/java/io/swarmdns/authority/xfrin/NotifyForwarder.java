@@ -4,7 +4,7 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.ChangedZones;
 import io.swarmdns.proto.PrimaryNewsGrpc;
@@ -34,7 +34,7 @@ public final class NotifyForwarder extends PrimaryNewsGrpc.PrimaryNewsImplBase {
   @Override
   public void tell(ChangedZones zones, StreamObserver<TakenNews> observer) {
     if (Caller.currentNode().isEmpty()) {
-      observer.onError(CallFailure.of(Status.PERMISSION_DENIED, "this is for nodes"));
+      observer.onError(GrpcError.of(Status.PERMISSION_DENIED, "this is for nodes"));
       return;
     }
     try {
@@ -42,7 +42,7 @@ public final class NotifyForwarder extends PrimaryNewsGrpc.PrimaryNewsImplBase {
       observer.onNext(TakenNews.getDefaultInstance());
       observer.onCompleted();
     } catch (IllegalArgumentException e) {
-      observer.onError(CallFailure.of(Status.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
+      observer.onError(GrpcError.of(Status.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
     }
   }
 

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.backup.archive.FilePoints;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.SwarmAuthority;
 import io.swarmdns.proto.BackupPoint;
@@ -27,15 +27,15 @@ public final class FileBackupSigningService extends BackupSigningGrpc.BackupSign
     var caller = Caller.currentNode();
     var signer = BackupSigners.of(authority.get());
     if (caller.isEmpty()) {
-      observer.onError(CallFailure.of(Status.PERMISSION_DENIED, "this is for nodes"));
+      observer.onError(GrpcError.of(Status.PERMISSION_DENIED, "this is for nodes"));
     } else if (signer.isEmpty()) {
-      observer.onError(CallFailure.of(Status.FAILED_PRECONDITION, "this node signs nothing"));
+      observer.onError(GrpcError.of(Status.FAILED_PRECONDITION, "this node signs nothing"));
     } else {
       try {
         observer.onNext(FilePoints.sign(signer.get(), caller.get().name(), request));
         observer.onCompleted();
       } catch (IllegalArgumentException e) {
-        observer.onError(CallFailure.of(Status.PERMISSION_DENIED, String.valueOf(e.getMessage())));
+        observer.onError(GrpcError.of(Status.PERMISSION_DENIED, String.valueOf(e.getMessage())));
       }
     }
   }

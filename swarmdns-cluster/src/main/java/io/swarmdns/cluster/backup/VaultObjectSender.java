@@ -4,7 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.swarmdns.backup.vault.ObjectName;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.proto.ObjectPiece;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +52,7 @@ final class VaultObjectSender implements Runnable {
       }
     } catch (IOException e) {
       close();
-      observer.onError(CallFailure.of(Status.DATA_LOSS, name + " cannot be read"));
+      observer.onError(GrpcError.of(Status.DATA_LOSS, name + " cannot be read"));
     }
   }
 

@@ -8,7 +8,7 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.NotTheSameException;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.backup.vault.VaultFullException;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.Kept;
 import io.swarmdns.proto.ObjectNames;
@@ -70,7 +70,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
 
   private static void requireNode() {
     if (Caller.currentNode().isEmpty()) {
-      throw CallFailure.of(Status.PERMISSION_DENIED, "vaults are for nodes");
+      throw GrpcError.of(Status.PERMISSION_DENIED, "vaults are for nodes");
     }
   }
 
@@ -79,7 +79,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
     try {
       requireNode();
       if (request.getNamesCount() > NAMES_MAX) {
-        throw CallFailure.of(Status.INVALID_ARGUMENT, "at most " + NAMES_MAX + " names");
+        throw GrpcError.of(Status.INVALID_ARGUMENT, "at most " + NAMES_MAX + " names");
       }
       var lacking = ObjectNames.newBuilder();
       for (String name : request.getNamesList()) {
@@ -99,7 +99,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
     try {
       requireNode();
       if (!ObjectName.canStart(request.getName())) {
-        throw CallFailure.of(Status.INVALID_ARGUMENT, "no names begin so");
+        throw GrpcError.of(Status.INVALID_ARGUMENT, "no names begin so");
       }
       var names = vault.list(request.getName());
       for (int from = 0; from < names.size(); from += NAMES_MAX) {
@@ -112,7 +112,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
       observer.onCompleted();
     } catch (IOException e) {
       LOG.warn("the backups of this node cannot be listed: {}", e.toString());
-      observer.onError(CallFailure.of(Status.INTERNAL, "they cannot be listed"));
+      observer.onError(GrpcError.of(Status.INTERNAL, "they cannot be listed"));
     } catch (RuntimeException e) {
       observer.onError(e);
     }
@@ -125,13 +125,13 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
       var name =
           ObjectName.parse(request.getName())
               .orElseThrow(
-                  () -> CallFailure.of(Status.INVALID_ARGUMENT, "not the name of an object"));
+                  () -> GrpcError.of(Status.INVALID_ARGUMENT, "not the name of an object"));
       VaultObjectSender.send((ServerCallStreamObserver<ObjectPiece>) observer, name, vault.open(name));
     } catch (NoSuchFileException e) {
-      observer.onError(CallFailure.of(Status.NOT_FOUND, request.getName() + " is not here"));
+      observer.onError(GrpcError.of(Status.NOT_FOUND, request.getName() + " is not here"));
     } catch (IOException e) {
       LOG.warn("{} cannot be read: {}", request.getName(), e.toString());
-      observer.onError(CallFailure.of(Status.INTERNAL, request.getName() + " cannot be read"));
+      observer.onError(GrpcError.of(Status.INTERNAL, request.getName() + " cannot be read"));
     } catch (RuntimeException e) {
       observer.onError(e);
     }
@@ -143,7 +143,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
     if (name.hash().isEmpty()
         && !name.text().startsWith(ObjectName.files(node))
         && isRestricted.test(node)) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.PERMISSION_DENIED, node + " is no primary: " + name + " is not its own");
     }
   }
@@ -151,12 +151,12 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
   /// Whoever could bring an older point as the newest could undo what was saved since.
   private void requireNewest(ObjectName point) throws IOException {
     if (point.sequence() > clock.instant().plus(CLOCK_SKEW_MAX).getEpochSecond()) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.FAILED_PRECONDITION, point + " is from the future: see the clocks");
     }
     var newest = vault.list(point.siblings());
     if (!newest.isEmpty() && newest.getLast().compareTo(point) > 0) {
-      throw CallFailure.of(
+      throw GrpcError.of(
           Status.FAILED_PRECONDITION, newest.getLast() + " is here, which is newer");
     }
   }
@@ -192,7 +192,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
     private void write(ObjectPiece piece) throws IOException {
       var to = draft == null ? begin(piece) : draft;
       if (to.size() + piece.getBytes().size() > OBJECT_BYTES_MAX) {
-        throw CallFailure.of(Status.INVALID_ARGUMENT, "no object is as large");
+        throw GrpcError.of(Status.INVALID_ARGUMENT, "no object is as large");
       }
       piece.getBytes().writeTo(to);
     }
@@ -202,13 +202,13 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
       name =
           ObjectName.parse(piece.getName())
               .orElseThrow(
-                  () -> CallFailure.of(Status.INVALID_ARGUMENT, "not the name of an object"));
+                  () -> GrpcError.of(Status.INVALID_ARGUMENT, "not the name of an object"));
       requireOwnObject(name);
       if (name.isPoint()) {
         requireNewest(name);
       }
       if (!incoming.tryAcquire()) {
-        throw CallFailure.of(Status.RESOURCE_EXHAUSTED, "other backups are coming in: try again");
+        throw GrpcError.of(Status.RESOURCE_EXHAUSTED, "other backups are coming in: try again");
       }
       try {
         var begun = vault.draft();
@@ -228,7 +228,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
       }
       try {
         if (draft == null || name == null) {
-          throw CallFailure.of(Status.INVALID_ARGUMENT, "nothing came");
+          throw GrpcError.of(Status.INVALID_ARGUMENT, "nothing came");
         }
         requireSigned(draft, name);
         boolean first = draft.keepAs(name); // on disk now, whoever brought it
@@ -248,10 +248,10 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
         try {
           StoredContents.check(as, written.content(), keys.get());
         } catch (IOException e) {
-          throw CallFailure.of(Status.INVALID_ARGUMENT, as + " is not kept: " + e.getMessage());
+          throw GrpcError.of(Status.INVALID_ARGUMENT, as + " is not kept: " + e.getMessage());
         }
       } else if (as.isPoint() && written.size() > SIGNED_BYTES_MAX) {
-        throw CallFailure.of(Status.INVALID_ARGUMENT, "no point is as large");
+        throw GrpcError.of(Status.INVALID_ARGUMENT, "no point is as large");
       }
     }
 
@@ -265,7 +265,7 @@ public final class VaultService extends VaultGrpc.VaultImplBase {
               case NotTheSameException _ -> Status.ALREADY_EXISTS;
               default -> Status.INTERNAL;
             };
-        observer.onError(CallFailure.of(status, String.valueOf(failure.getMessage())));
+        observer.onError(GrpcError.of(status, String.valueOf(failure.getMessage())));
       } else {
         observer.onError(failure);
       }

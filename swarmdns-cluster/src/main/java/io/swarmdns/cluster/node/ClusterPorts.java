@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.grpc.ServerServiceDefinition;
 import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.channel.SwarmServer;
+import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.CertificateRenewal;
 import io.swarmdns.gossip.identity.SwarmTrust;
 import io.swarmdns.gossip.membership.DropReason;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class ClusterPorts implements AutoCloseable {
   private final ClusterOptions options;
   private final SwarmTrust trust;
-  private final SwarmServer peers;
+  private final ClusterServer peers;
   private final SwimMembership membership;
-  private volatile @Nullable SwarmServer control;
+  private volatile @Nullable ClusterServer control;
   private volatile @Nullable CertificateRenewal renewal;
 
   /// Listens for peers, and finds those that are there.
@@ -45,7 +45,7 @@ final class ClusterPorts implements AutoCloseable {
     var receiver = new GossipInlet();
     var services = new ArrayList<>(peerServices);
     services.add(receiver.definition());
-    peers = SwarmServer.peer(options.peerAddress(), trust, services);
+    peers = ClusterServer.peer(options.peerAddress(), trust, services);
     membership = SwimMembership.start(settings, trust, receiver, channels, clock);
   }
 
@@ -59,7 +59,7 @@ final class ClusterPorts implements AutoCloseable {
   /// @throws IOException when the port cannot be had
   void openControl(List<ServerServiceDefinition> services, CertificateRenewal newRenewal)
       throws IOException {
-    control = SwarmServer.control(options.controlAddress(), trust, services);
+    control = ClusterServer.control(options.controlAddress(), trust, services);
     renewal = newRenewal;
     newRenewal.start();
   }
@@ -71,9 +71,9 @@ final class ClusterPorts implements AutoCloseable {
 
   /// Ends connections of those that were revoked. Cheap when nobody was.
   void disconnectRevoked() {
-    peers.endRevoked();
+    peers.closeRevokedCalls();
     if (control != null) {
-      control.endRevoked();
+      control.closeRevokedCalls();
     }
     membership.removeRevoked();
   }
@@ -94,7 +94,7 @@ final class ClusterPorts implements AutoCloseable {
     return Map.of(
         "anonymous", atPeers.anonymousCalls().sum() + atControl.anonymousCalls().sum(),
         "revoked", atPeers.revokedCalls().sum() + atControl.revokedCalls().sum(),
-        "surplus", atPeers.surplusConnections().sum() + atControl.surplusConnections().sum());
+        "surplus", atPeers.excessConnections().sum() + atControl.excessConnections().sum());
   }
 
   /// Takes no more calls of people, and lets no machine join.

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.Identity;
@@ -41,10 +41,10 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
     var issuing = trust.identity().issuing();
     if (caller.isEmpty() || caller.get().getRole() != Role.PRIMARY) {
       observer.onError(
-          CallFailure.of(Status.PERMISSION_DENIED, "only primaries issue certificates"));
+          GrpcError.of(Status.PERMISSION_DENIED, "only primaries issue certificates"));
     } else if (issuing.isEmpty() || !isCurrent(now, issuing.get())) {
       observer.onError(
-          CallFailure.of(Status.FAILED_PRECONDITION, "this node does not have the key"));
+          GrpcError.of(Status.FAILED_PRECONDITION, "this node does not have the key"));
     } else {
       observer.onNext(
           IssuingKeyReply.newBuilder()

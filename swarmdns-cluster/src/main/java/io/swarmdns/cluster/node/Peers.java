@@ -81,7 +81,7 @@ public final class Peers {
           @Override
           public void updated(Member before, Member now) {
             if (!before.address().equals(now.address())) {
-              channels.forget(Optional.of(before.name()), before.address());
+              channels.disconnect(Optional.of(before.name()), before.address());
             }
             recordStatus(now, true);
           }

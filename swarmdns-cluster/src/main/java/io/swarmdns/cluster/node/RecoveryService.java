@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.authority.submit.GroupContext;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.channel.CallFailure;
+import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.ReplicatedLog;
@@ -46,10 +46,10 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
           var status = log.status();
           // Only such a leader is certain to have every entry that the caller has seen committed.
           if (!status.leads() || status.term() < request.getTerm()) {
-            throw CallFailure.of(Status.FAILED_PRECONDITION, "this node is not the current leader");
+            throw GrpcError.of(Status.FAILED_PRECONDITION, "this node is not the current leader");
           }
           if (request.getEntriesCount() > DiskRollbackDetector.ENTRIES_PER_CALL_MAX) {
-            throw CallFailure.of(Status.INVALID_ARGUMENT, "too many entries");
+            throw GrpcError.of(Status.INVALID_ARGUMENT, "too many entries");
           }
           var reply = FindMissingReply.newBuilder();
           for (var id : request.getEntriesList()) {
@@ -68,7 +68,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
         caller -> {
           var status = log(request).status();
           if (!CatchUpTracker.hasLeaderContact(status)) {
-            throw CallFailure.of(Status.UNAVAILABLE, "this node has no leader");
+            throw GrpcError.of(Status.UNAVAILABLE, "this node has no leader");
           }
           var newest =
               status.members().stream()
@@ -86,7 +86,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
         .flatMap(LocalGroup::groupContext)
         .map(GroupContext::log)
         .orElseThrow(
-            () -> CallFailure.of(Status.FAILED_PRECONDITION, "this node does not hold that log"));
+            () -> GrpcError.of(Status.FAILED_PRECONDITION, "this node does not hold that log"));
   }
 
   @FunctionalInterface
@@ -98,7 +98,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
   private <T> void answer(StreamObserver<T> observer, Handler<T> handler) {
     var caller =
         Caller.currentNode()
-            .orElseThrow(() -> CallFailure.of(Status.PERMISSION_DENIED, "this call is for nodes"))
+            .orElseThrow(() -> GrpcError.of(Status.PERMISSION_DENIED, "this call is for nodes"))
             .name();
     workers.execute(() -> {
       try {
@@ -107,7 +107,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
       } catch (StatusRuntimeException e) {
         observer.onError(e);
       } catch (IOException | RuntimeException e) {
-        observer.onError(CallFailure.of(Status.INTERNAL, e.toString()));
+        observer.onError(GrpcError.of(Status.INTERNAL, e.toString()));
       }
     });
   }

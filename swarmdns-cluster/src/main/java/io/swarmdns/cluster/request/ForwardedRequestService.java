@@ -10,7 +10,7 @@ import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import io.swarmdns.transport.core.Client;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.answer.Batch.Transport;
@@ -28,7 +28,7 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
 
   @Override
   public void answer(RelayedQuery query, StreamObserver<RequestAnswer> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     var node = Caller.currentNode().map(CertifiedSubject::name).orElse("");
     if (node.isEmpty()) {
       responses.fail(Status.PERMISSION_DENIED.withDescription("only nodes bring requests"));
@@ -49,7 +49,7 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
         query.getClientPort());
   }
 
-  private void answer(RelayedQuery query, Client client, Outlet<RequestAnswer> responses) {
+  private void answer(RelayedQuery query, Client client, ResponseStream<RequestAnswer> responses) {
     try {
       var end =
           handler.get()
@@ -57,7 +57,7 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
                   query.getMessage().toByteArray(),
                   client,
                   message -> {
-                    responses.sendPatiently(
+                    responses.sendBlocking(
                         RequestAnswer.newBuilder()
                             .setMessage(UnsafeByteOperations.unsafeWrap(message))
                             .build());
@@ -66,7 +66,7 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
       if (end == Outcome.FAILED) {
         responses.fail(Status.UNAVAILABLE);
       } else {
-        responses.end();
+        responses.complete();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -10,7 +10,7 @@ import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.proto.DetourBytes;
 import io.swarmdns.proto.DetourQuestion;
 import io.swarmdns.proto.PrimaryDetourGrpc;
-import io.swarmdns.gossip.channel.Outlet;
+import io.swarmdns.gossip.channel.ResponseStream;
 import java.io.IOException;
 import java.util.function.Supplier;
 
@@ -28,7 +28,7 @@ public final class TransferProxyService extends PrimaryDetourGrpc.PrimaryDetourI
 
   @Override
   public void ask(DetourQuestion question, StreamObserver<DetourBytes> observer) {
-    var responses = new Outlet<>(observer);
+    var responses = new ResponseStream<>(observer);
     // Primaries may trust this node's address, which is not lent to witnesses and backup nodes.
     if (Caller.currentNode()
         .filter(node -> !NodePermissions.isRestricted(settings.get(), node.name()))
@@ -39,17 +39,17 @@ public final class TransferProxyService extends PrimaryDetourGrpc.PrimaryDetourI
     Thread.ofVirtual().name("detour").start(() -> proxy(question, responses));
   }
 
-  private void proxy(DetourQuestion question, Outlet<DetourBytes> responses) {
+  private void proxy(DetourQuestion question, ResponseStream<DetourBytes> responses) {
     try (var answer = client.send(question)) {
-      responses.whenGone(answer::close);
+      responses.onCancel(answer::close);
       int waitMillis = Math.toIntExact(client.limits().responseTimeout().toMillis());
       byte[] piece = new byte[CHUNK_BYTES];
       int count;
       while ((count = answer.read(piece, 0, piece.length, waitMillis)) >= 0) {
-        responses.sendPatiently(
+        responses.sendBlocking(
             DetourBytes.newBuilder().setBytes(ByteString.copyFrom(piece, 0, count)).build());
       }
-      responses.end();
+      responses.complete();
     } catch (IOException | RuntimeException e) {
       responses.fail(Status.UNAVAILABLE.withDescription(e.getMessage()));
     } catch (InterruptedException e) {

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.LongAdder;
 ///
 /// @param anonymousCalls without a certificate where one is needed
 /// @param revokedCalls by a revoked enrolment: new ones, and streams that were ended
-/// @param surplusConnections beyond what one subject may have
+/// @param excessConnections beyond what one subject may have
 public record ChannelCounters(
-    LongAdder anonymousCalls, LongAdder revokedCalls, LongAdder surplusConnections) {
+    LongAdder anonymousCalls, LongAdder revokedCalls, LongAdder excessConnections) {
   public ChannelCounters() {
     this(new LongAdder(), new LongAdder(), new LongAdder());
   }

@@ -42,7 +42,7 @@ public final class ChannelLoop implements AutoCloseable {
   }
 
   /// Runs a task on the thread later.
-  public void runIn(long nanos, Runnable task) {
+  public void schedule(long nanos, Runnable task) {
     var _ = loop.schedule(task, nanos, TimeUnit.NANOSECONDS);
   }
 

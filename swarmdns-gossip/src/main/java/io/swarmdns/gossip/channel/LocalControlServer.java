@@ -41,7 +41,7 @@ public final class LocalControlServer implements AutoCloseable {
           OwnerSocket.open(
               socket,
               path ->
-                  GatedServer.start(
+                  AuthenticatedServer.start(
                           NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(path))
                               .channelType(NioServerDomainSocketChannel.class)
                               .bossEventLoopGroup(loops)

@@ -31,27 +31,27 @@ final class OwnerSocket implements Closeable {
   private static final long FREE_BYTES_MIN = 1 << 20;
 
   private final Path socket;
-  private final Listening listening;
+  private final Binder binder;
   private @Nullable Closeable listener;
   private boolean closed;
 
   /// Begins to listen.
   @FunctionalInterface
-  interface Listening {
-    Closeable at(Path path) throws IOException;
+  interface Binder {
+    Closeable bind(Path path) throws IOException;
   }
 
-  private OwnerSocket(Path socket, Listening listening) {
+  private OwnerSocket(Path socket, Binder binder) {
     this.socket = socket;
-    this.listening = listening;
+    this.binder = binder;
   }
 
   /// Listens on a socket; one that a dead process left is replaced. A full disk must not stop the
   /// node, so in that case the socket is created as soon as there is space.
   ///
   /// @throws IOException when a living process listens there, or another file is there
-  static OwnerSocket open(Path socket, Listening listening) throws IOException {
-    var opened = new OwnerSocket(socket, listening);
+  static OwnerSocket open(Path socket, Binder binder) throws IOException {
+    var opened = new OwnerSocket(socket, binder);
     if (!opened.tryListen()) {
       LOG.warn(
           "cannot create {}: the disk is full; swarmctl works again when space is freed", socket);
@@ -79,17 +79,17 @@ final class OwnerSocket implements Closeable {
     }
     // Made where nobody else can come, and moved once its rights are set: there is no moment in
     // which others could connect.
-    Path nursery = socket.resolveSibling("." + socket.getFileName() + ".d");
-    checkLength(nursery.resolve("s"));
+    Path stagingDirectory = socket.resolveSibling("." + socket.getFileName() + ".d");
+    checkLength(stagingDirectory.resolve("s"));
     removeStale(socket);
     try {
       if (isInPrivateDirectory()) {
         // On a full ext4 file system, a socket can be created but a directory cannot.
         listenVia(socket.resolveSibling("." + socket.getFileName() + ".s"));
       } else {
-        PrivateFiles.makeDirectory(nursery);
-        listenVia(nursery.resolve("s"));
-        Files.deleteIfExists(nursery);
+        PrivateFiles.makeDirectory(stagingDirectory);
+        listenVia(stagingDirectory.resolve("s"));
+        Files.deleteIfExists(stagingDirectory);
       }
       return true;
     } catch (IOException e) {
@@ -102,7 +102,7 @@ final class OwnerSocket implements Closeable {
 
   private void listenVia(Path temporary) throws IOException {
     Files.deleteIfExists(temporary);
-    var made = listening.at(temporary);
+    var made = binder.bind(temporary);
     try {
       Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
       Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);

@@ -26,11 +26,11 @@ public final class PeerChannels implements AutoCloseable {
   private static final long IDLE_MINUTES = 10;
 
   /// @param name empty: whichever node is there
-  private record Peer(Optional<String> name, HostPort address) {}
+  private record Target(Optional<String> name, HostPort address) {}
 
   private final SslContext tls;
   private final UnaryOperator<NettyChannelBuilder> threads;
-  private final Map<Peer, ManagedChannel> channels = new HashMap<>();
+  private final Map<Target, ManagedChannel> channels = new HashMap<>();
   private boolean closed;
 
   public PeerChannels(SwarmTrust trust) throws SSLException {
@@ -47,15 +47,15 @@ public final class PeerChannels implements AutoCloseable {
   ///
   /// @throws IllegalStateException when there are too many, or after closing
   public ManagedChannel toNode(String name, HostPort address) {
-    return channel(new Peer(Optional.of(name), address));
+    return channel(new Target(Optional.of(name), address));
   }
 
   /// The channel to whichever node of the swarm listens there.
   public ManagedChannel toAnyNode(HostPort address) {
-    return channel(new Peer(Optional.empty(), address));
+    return channel(new Target(Optional.empty(), address));
   }
 
-  private synchronized ManagedChannel channel(Peer peer) {
+  private synchronized ManagedChannel channel(Target peer) {
     if (closed) {
       throw new IllegalStateException("the connections to peers are closed");
     }
@@ -71,7 +71,7 @@ public final class PeerChannels implements AutoCloseable {
     return made;
   }
 
-  private ManagedChannel open(Peer peer) {
+  private ManagedChannel open(Target peer) {
     String tlsName = peer.name().map(CertifiedSubject::tlsNameOfNode).orElse(SwarmTrust.ANY_NODE);
     var builder = NettyChannelBuilder.forAddress(peer.address().host(), peer.address().port());
     return threads
@@ -84,22 +84,22 @@ public final class PeerChannels implements AutoCloseable {
         .maxInboundMetadataSize(ServerLimits.HEADERS_MAX_BYTES)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MAX_MILLIS)
         .keepAliveTime(ServerLimits.KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
-        .keepAliveTimeout(ServerLimits.KEEPALIVE_ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)
+        .keepAliveTimeout(ServerLimits.KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .idleTimeout(IDLE_MINUTES, TimeUnit.MINUTES)
         .build();
   }
 
   /// Closes the channels to a node, at all its addresses: it left, or was revoked.
-  public void forget(String name) {
-    forgetIf(peer -> peer.name().equals(Optional.of(name)));
+  public void disconnect(String name) {
+    disconnectIf(peer -> peer.name().equals(Optional.of(name)));
   }
 
   /// Closes the channel to one address of a node, or to an unnamed node there.
-  public void forget(Optional<String> name, HostPort address) {
-    forgetIf(peer -> peer.equals(new Peer(name, address)));
+  public void disconnect(Optional<String> name, HostPort address) {
+    disconnectIf(peer -> peer.equals(new Target(name, address)));
   }
 
-  private synchronized void forgetIf(Predicate<Peer> which) {
+  private synchronized void disconnectIf(Predicate<Target> which) {
     channels
         .entrySet()
         .removeIf(entry -> {

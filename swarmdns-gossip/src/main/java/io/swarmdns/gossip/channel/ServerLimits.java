@@ -14,17 +14,17 @@ final class ServerLimits {
   /// it reconnects.
   static final int CONNECTIONS_PER_SUBJECT_MAX = 8;
 
-  static final Duration HANDSHAKE_MAX = Duration.ofSeconds(10);
+  static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
   /// A connection without calls is closed after this time.
-  static final Duration IDLE_MAX = Duration.ofMinutes(5);
+  static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
 
   /// Who is silent for this time is asked whether they are there, and given up when they do not
   /// answer in time. Not on the Unix socket, which tells when a process has ended: a command that
   /// waits on a busy machine must not be cut off.
   static final Duration KEEPALIVE = Duration.ofSeconds(10);
 
-  static final Duration KEEPALIVE_ANSWER_MAX = Duration.ofSeconds(5);
+  static final Duration KEEPALIVE_TIMEOUT = Duration.ofSeconds(5);
 
   /// How long calls may go on when a server closes.
   static final Duration CLOSE_GRACE = Duration.ofSeconds(2);

@@ -213,7 +213,7 @@ final class SwarmTransport implements Transport {
           boolean unused = entry.getValue().unusedNanos(now) > UNUSED_NANOS;
           if (unused) {
             entry.getValue().close();
-            channels.forget(entry.getKey().name(), entry.getKey().at());
+            channels.disconnect(entry.getKey().name(), entry.getKey().at());
           }
           return unused;
         });
@@ -225,7 +225,7 @@ final class SwarmTransport implements Transport {
       PeerOutbox outbox = outboxes.remove(peer);
       if (outbox != null) {
         outbox.close();
-        channels.forget(peer.name(), peer.at());
+        channels.disconnect(peer.name(), peer.at());
       }
     }
   }

@@ -279,7 +279,7 @@ public final class SwimMembership implements Membership {
         table.removeIf(member -> trust.isRevoked(member.enrolment()), Departure.DEAD);
     for (Member member : revoked) {
       transport.forget(new MemberAddress(Optional.of(member.name()), member.address()));
-      channels.forget(member.name());
+      channels.disconnect(member.name());
       LOG.info("member {} at {} was revoked", member.name(), member.address());
     }
     listeners.changed();

@@ -62,7 +62,7 @@ final class GrpcLink implements Link, ClientResponseObserver<RelayedQueries, Rel
   @Override
   public void end() {
     ended = true;
-    loop.channels().forget(Optional.of(peer.name()), peer.address());
+    loop.channels().disconnect(Optional.of(peer.name()), peer.address());
   }
 
   @Override

@@ -109,7 +109,7 @@ public final class QueryRelay implements AutoCloseable {
   /// Plans the next look, in place of the one that was planned before.
   private void lookIn(long nanos) {
     int number = ++looksPlanned;
-    loop.runIn(
+    loop.schedule(
         nanos,
         () -> {
           if (number == looksPlanned) {

@@ -57,8 +57,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// From a token to an identity, over real connections.
 class EnrolmentTest {
   private static final HostPort PEER = new HostPort("127.0.0.1", 7001);
-  private final TestSwarm swarm = new TestSwarm();
-  private final Desk desk = new Desk();
+  private final TestSwarm cluster = new TestSwarm();
+  private final FakeHandler handler = new FakeHandler();
   private final List<AutoCloseable> open = new ArrayList<>();
 
   @TempDir Path temporary;
@@ -66,7 +66,7 @@ class EnrolmentTest {
   private static final String REVOKED = "0123456789abcdef0123456789abcdef";
 
   /// What the replicated settings do in a node.
-  private static final class Desk implements EnrolmentDesk {
+  private static final class FakeHandler implements EnrolmentDesk {
     private final Map<String, Verdict> tokens = new ConcurrentHashMap<>();
     private final Map<String, String> usedBy = new ConcurrentHashMap<>();
 
@@ -75,7 +75,7 @@ class EnrolmentTest {
     }
 
     @Override
-    public Verdict spend(byte[] secretHash, String node, String enrolment) {
+    public Verdict redeemToken(byte[] secretHash, String node, String enrolment) {
       String key = HexFormat.of().formatHex(secretHash);
       Verdict verdict = tokens.get(key);
       if (verdict == null) {
@@ -87,9 +87,9 @@ class EnrolmentTest {
   }
 
   @Test
-  void whoWasRemovedIsToldWithoutACertificate() throws Exception {
-    var at = serve(swarm, Optional.empty());
-    var root = swarm.authority().root();
+  void aRemovedNodeLearnsItsStatusWithoutACertificate() throws Exception {
+    var at = serve(cluster, Optional.empty());
+    var root = cluster.authority().root();
     var clock = InstantSource.system();
     assertEquals(
         Optional.of(new StandingQuery.Standing("server", true)),
@@ -103,9 +103,9 @@ class EnrolmentTest {
 
   /// Whoever has a wrong clock finds the others' certificates expired, or not valid yet.
   @Test
-  void theTimeIsToldWhateverTheClocksShow() throws Exception {
-    var at = serve(swarm, Optional.empty());
-    var root = swarm.authority().root();
+  void theTimeIsReportedDespiteClockSkew() throws Exception {
+    var at = serve(cluster, Optional.empty());
+    var root = cluster.authority().root();
     for (int days : new int[] {-1_000, 0, 27, 400}) {
       InstantSource wrong = () -> Instant.now().plus(Duration.ofDays(days));
       var clock = new StandingQuery(root, REVOKED, wrong).clock(at).orElseThrow();
@@ -138,12 +138,12 @@ class EnrolmentTest {
   }
 
   private HostPort serve(TestSwarm of, Optional<SwarmAuthority> authority) throws IOException {
-    SwarmServer server =
-        SwarmServer.control(
+    ClusterServer server =
+        ClusterServer.control(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             of.trust(of.node("server")),
             List.of(
-                new EnrolmentService(() -> authority, desk, REVOKED::equals, System::nanoTime)
+                new EnrolmentService(() -> authority, handler, REVOKED::equals, System::nanoTime)
                     .definition(),
                 new WhoAmI().bindService()));
     open.add(server);
@@ -151,14 +151,14 @@ class EnrolmentTest {
   }
 
   private HostPort issuer() throws IOException {
-    return serve(swarm, Optional.of(swarm.authority()));
+    return serve(cluster, Optional.of(cluster.authority()));
   }
 
   private JoinToken token(EnrolmentDesk.Verdict verdict, HostPort... at) {
     JoinToken token =
         JoinToken.make(
-            SwarmId.fingerprint(swarm.authority().root()), List.of(at), new SecureRandom());
-    desk.put(token, verdict);
+            SwarmId.fingerprint(cluster.authority().root()), List.of(at), new SecureRandom());
+    handler.put(token, verdict);
     return token;
   }
 
@@ -182,7 +182,7 @@ class EnrolmentTest {
     joined.write(directory);
     Identity read = directory.load();
     assertEquals("n1", read.subject().name());
-    assertEquals(swarm.authority().swarm(), read.subject().swarm());
+    assertEquals(cluster.authority().swarm(), read.subject().swarm());
     assertTrue(read.issuing().isEmpty(), "a backup does not issue");
     assertEquals(new Admission(Role.BACKUP, List.of(PEER), 2), Admission.read(directory.path()));
     assertThrows(IdentityException.class, () -> joined.write(directory), "it is a node already");
@@ -192,11 +192,11 @@ class EnrolmentTest {
   void aPrimaryGetsTheIssuersKey() throws Exception {
     Identity primary = join(token(granted(Role.PRIMARY), issuer()), "p1").identity();
     SwarmAuthority authority = primary.authority(InstantSource.system()).orElseThrow();
-    assertEquals(swarm.authority().swarm(), authority.swarm());
+    assertEquals(cluster.authority().swarm(), authority.swarm());
   }
 
   @Test
-  void everyRefusalSaysWhy() throws IOException {
+  void everyRefusalHasAReason() throws IOException {
     HostPort at = issuer();
     for (EnrolmentDesk.Refusal refusal : EnrolmentDesk.Refusal.values()) {
       String text = refusal(token(new EnrolmentDesk.Refused(refusal), at), "n1");
@@ -216,25 +216,25 @@ class EnrolmentTest {
   void aForgedTokenIsRefused() throws IOException {
     JoinToken forged =
         JoinToken.make(
-            SwarmId.fingerprint(swarm.authority().root()), List.of(issuer()), new SecureRandom());
+            SwarmId.fingerprint(cluster.authority().root()), List.of(issuer()), new SecureRandom());
     String text = refusal(forged, "n1");
     assertTrue(text.contains(EnrolmentDesk.Refusal.UNKNOWN_TOKEN.text()), text);
   }
 
   @Test
-  void theSecretGoesToTheTokensSwarmOnly() throws IOException {
+  void theSecretIsSentOnlyToTheTokensCluster() throws IOException {
     TestSwarm other = new TestSwarm();
     HostPort impostor = serve(other, Optional.of(other.authority()));
     JoinToken token = token(granted(Role.BACKUP), impostor);
     String text = refusal(token, "n1");
     assertTrue(text.contains("another swarm"), text);
-    assertTrue(desk.usedBy.isEmpty(), "the token was not spent");
+    assertTrue(handler.usedBy.isEmpty(), "the token was not spent");
   }
 
   @Test
   void theNextAddressIsTriedWhenOneDoesNotIssueOrAnswer() throws IOException {
     HostPort dead = new HostPort("127.0.0.1", 1);
-    HostPort mute = serve(swarm, Optional.empty());
+    HostPort mute = serve(cluster, Optional.empty());
     JoinToken token = token(granted(Role.BACKUP), dead, mute, issuer());
     assertEquals("n1", join(token, "n1").identity().subject().name());
   }
@@ -280,11 +280,11 @@ class EnrolmentTest {
           assertThrows(StatusRuntimeException.class, () -> stub.enrol(malformed));
       assertEquals(Status.Code.INVALID_ARGUMENT, refused.getStatus().getCode());
     }
-    assertTrue(desk.usedBy.isEmpty());
+    assertTrue(handler.usedBy.isEmpty());
   }
 
   @Test
-  void tooManyAttemptsAreHeldUp() throws IOException {
+  void attemptsAreRateLimited() throws IOException {
     var stub = EnrolmentGrpc.newBlockingStub(anonymous(issuer()));
     boolean heldUp = false;
     for (int i = 0; i < 30 && !heldUp; i++) {
@@ -309,27 +309,27 @@ class EnrolmentTest {
   }
 
   @Test
-  void whoeverRevokesTheirOwnCertificateIsToldThatItIsDone() throws IOException {
-    var alice = swarm.admin("alice");
-    var servers = new ArrayList<SwarmServer>();
+  void revokingOnesOwnCertificateReturnsSuccess() throws IOException {
+    var alice = cluster.admin("alice");
+    var servers = new ArrayList<ClusterServer>();
     var revoking =
         new AdminGrpc.AdminImplBase() {
           @Override
           public void revokeAdmin(RevokeAdminRequest request, StreamObserver<Done> observer) {
-            swarm.revoke(alice);
-            servers.forEach(SwarmServer::endRevoked);
+            cluster.revoke(alice);
+            servers.forEach(ClusterServer::closeRevokedCalls);
             observer.onNext(Done.getDefaultInstance());
             observer.onCompleted();
           }
         };
     var server =
-        SwarmServer.control(
+        ClusterServer.control(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            swarm.trust(swarm.node("server")),
+            cluster.trust(cluster.node("server")),
             List.of(revoking.bindService()));
     servers.add(server);
     open.add(server);
-    var channels = new PeerChannels(swarm.trust(alice));
+    var channels = new PeerChannels(cluster.trust(alice));
     open.add(channels);
     var stub =
         AdminGrpc.newBlockingStub(channels.toAnyNode(new HostPort("127.0.0.1", server.port())));
@@ -340,15 +340,15 @@ class EnrolmentTest {
   }
 
   @Test
-  void anAdministratorIsLetInUntilRevoked() throws IOException {
+  void anAdministratorIsAcceptedUntilRevoked() throws IOException {
     HostPort at = issuer();
-    Identity alice = swarm.admin("alice");
-    PeerChannels channels = new PeerChannels(swarm.trust(alice));
+    Identity alice = cluster.admin("alice");
+    PeerChannels channels = new PeerChannels(cluster.trust(alice));
     open.add(channels);
     var stub = AdminGrpc.newBlockingStub(channels.toAnyNode(at));
     SwarmStatus status = stub.getStatus(StatusRequest.getDefaultInstance());
     assertEquals("Certified", status.getAskedNode());
-    swarm.revoke(alice);
+    cluster.revoke(alice);
     StatusRuntimeException refused =
         assertThrows(
             StatusRuntimeException.class, () -> stub.getStatus(StatusRequest.getDefaultInstance()));

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalControlServerTest {
-  private final TestSwarm swarm = new TestSwarm();
-  private final SwarmTrust trust = swarm.trust(swarm.node("n1"));
+  private final TestSwarm cluster = new TestSwarm();
+  private final SwarmTrust trust = cluster.trust(cluster.node("n1"));
 
   @TempDir Path directory;
 
@@ -49,7 +49,7 @@ class LocalControlServerTest {
         }.bindService());
   }
 
-  private static String ask(Path socket) {
+  private static String call(Path socket) {
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
@@ -69,13 +69,13 @@ class LocalControlServerTest {
   }
 
   @Test
-  void whoeverOpensTheSocketIsTheOwnerAndNobodyElseCan() throws IOException {
+  void onlyTheOwnerCanOpenTheSocket() throws IOException {
     Path socket = directory.resolve("control.sock");
     try (LocalControlServer server = LocalControlServer.start(socket, trust, whoAmI())) {
       assertEquals(socket, server.socket());
       assertEquals(
           "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
-      assertEquals("LocalOwner", ask(socket));
+      assertEquals("LocalOwner", call(socket));
       try (var left = Files.list(directory)) {
         assertEquals(List.of(socket), left.toList());
       }
@@ -84,7 +84,7 @@ class LocalControlServerTest {
   }
 
   @Test
-  void theSocketOfADeadProcessIsReplacedAndThatOfALivingOneIsNot() throws IOException {
+  void aStaleSocketIsReplacedButAnActiveOneIsNot() throws IOException {
     Path socket = directory.resolve("control.sock");
     ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     other.bind(UnixDomainSocketAddress.of(socket));
@@ -93,7 +93,7 @@ class LocalControlServerTest {
     assertTrue(String.valueOf(refused.getMessage()).contains("another process listens"));
     other.close();
     try (LocalControlServer server = LocalControlServer.start(socket, trust, whoAmI())) {
-      assertEquals("LocalOwner", ask(server.socket()));
+      assertEquals("LocalOwner", call(server.socket()));
     }
   }
 

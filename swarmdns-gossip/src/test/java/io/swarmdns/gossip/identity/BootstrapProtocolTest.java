@@ -16,7 +16,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.swarmdns.gossip.channel.SwarmServer;
+import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.proto.EnrolmentGrpc;
 import io.swarmdns.proto.ProbeReply;
 import io.swarmdns.proto.ProbeRequest;
@@ -117,7 +117,7 @@ class BootstrapProtocolTest {
   }
 
   private HostPort serve(ServerServiceDefinition service) throws IOException {
-    var server = SwarmServer.control(ANY_PORT, swarm.trust(swarm.node("n1")), List.of(service));
+    var server = ClusterServer.control(ANY_PORT, swarm.trust(swarm.node("n1")), List.of(service));
     open.add(server);
     return new HostPort("127.0.0.1", server.port());
   }

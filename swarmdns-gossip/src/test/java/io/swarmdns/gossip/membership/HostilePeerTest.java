@@ -13,7 +13,7 @@ import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.channel.SwarmServer;
+import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
@@ -229,7 +229,7 @@ class HostilePeerTest {
         "the stream is open",
         () -> a.membership.counters().dropped(DropReason.NOT_ITS_OWN) > before);
     swarm.revoke(m);
-    a.server.endRevoked();
+    a.server.closeRevokedCalls();
     assertEquals(Status.Code.UNAUTHENTICATED, end.await().getCode());
     assertTrue(a.server.counters().revokedCalls().sum() > 0);
   }
@@ -249,7 +249,7 @@ class HostilePeerTest {
       channels.add(channel);
       Poll.until("connected", () -> channel.getState(true) == ConnectivityState.READY);
     }
-    Poll.until("counted", () -> a.server.counters().surplusConnections().sum() == 4);
+    Poll.until("counted", () -> a.server.counters().excessConnections().sum() == 4);
     StreamEnd end = new StreamEnd();
     var unused = GossipGrpc.newStub(channels.getLast()).exchange(end);
     assertEquals(Status.Code.RESOURCE_EXHAUSTED, end.await().getCode());
@@ -258,8 +258,8 @@ class HostilePeerTest {
 
   @Test
   void serialisedObjectsAreNotRead() throws Exception {
-    SwarmServer control =
-        SwarmServer.control(
+    ClusterServer control =
+        ClusterServer.control(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), a.trust, List.of());
     open.add(control);
     KeyManager key = keyOf(swarm.node("m"));

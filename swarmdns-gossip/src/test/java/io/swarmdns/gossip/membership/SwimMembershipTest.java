@@ -165,7 +165,7 @@ class SwimMembershipTest {
     TestNode b = three.get(1);
     swarm.revoke(b.identity);
     for (TestNode other : List.of(three.get(0), three.get(2))) {
-      other.server.endRevoked();
+      other.server.closeRevokedCalls();
       other.membership.removeRevoked();
       assertTrue(other.membership.members().stream().noneMatch(m -> m.name().equals("b")));
     }

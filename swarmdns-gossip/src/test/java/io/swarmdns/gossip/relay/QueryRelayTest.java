@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.channel.SwarmServer;
+import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.TestSwarm;
 import io.swarmdns.gossip.relay.Answering.Outcome;
@@ -58,7 +58,7 @@ class QueryRelayTest {
     final LongAdder messages = new LongAdder();
     final LongAdder queries = new LongAdder();
     final RelayService service;
-    final SwarmServer server;
+    final ClusterServer server;
 
     Host(String name, Function<ClientQuery, Outcome> answers) throws Exception {
       this.name = name;
@@ -87,14 +87,14 @@ class QueryRelayTest {
     }
   }
 
-  private SwarmServer serve(String name, RelayGrpc.RelayImplBase service) throws Exception {
-    return SwarmServer.peer(
+  private ClusterServer serve(String name, RelayGrpc.RelayImplBase service) throws Exception {
+    return ClusterServer.peer(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         swarm.trust(swarm.node(name)),
         List.of(service.bindService()));
   }
 
-  private static RelayPeer peerAt(String name, SwarmServer server) {
+  private static RelayPeer peerAt(String name, ClusterServer server) {
     return new RelayPeer(name, new HostPort("127.0.0.1", server.port()), 2, Set.of(GROUP));
   }
 
@@ -208,7 +208,7 @@ class QueryRelayTest {
   }
 
   /// A node that greets, answers the first scout, and then does as the test says.
-  private SwarmServer strange(String name, Strangeness strangeness) throws Exception {
+  private ClusterServer strange(String name, Strangeness strangeness) throws Exception {
     var server =
         serve(
             name,
@@ -316,7 +316,7 @@ class QueryRelayTest {
     var service = new RelayService(batch -> List.of(), new FakeCopies(), 1, timer);
     // The peer port asks for a node's certificate; on another port the service does.
     var control =
-        SwarmServer.control(
+        ClusterServer.control(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             swarm.trust(swarm.node("a")),
             List.of(service.bindService()));
@@ -339,7 +339,7 @@ class QueryRelayTest {
   }
 
   /// How a stream ends on which somebody sends a message.
-  private Status statusOf(SwarmServer server, String caller, RelayedQueries message)
+  private Status statusOf(ClusterServer server, String caller, RelayedQueries message)
       throws Exception {
     var identity = caller.equals("node") ? swarm.node(caller) : swarm.admin(caller);
     var channels = new PeerChannels(swarm.trust(identity));

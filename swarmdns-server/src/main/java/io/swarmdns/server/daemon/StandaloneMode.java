@@ -1,7 +1,7 @@
 package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.channel.WakingSocket;
+import io.swarmdns.gossip.channel.ActivationSocket;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.relay.RelayEndpoints;
@@ -40,7 +40,7 @@ final class StandaloneMode implements NodeMode {
   private final ZoneDirectory directory;
   private volatile @Nullable ClusterNode swarm;
   private volatile @Nullable SwarmTasks tasks;
-  private @Nullable WakingSocket firstCall;
+  private @Nullable ActivationSocket firstCall;
 
   /// @param cache of the zones that are read
   /// @throws IOException with a message for the operator
@@ -84,7 +84,7 @@ final class StandaloneMode implements NodeMode {
   private void awaitFirstCall(Path socket) {
     var services = socket.resolveSibling("." + socket.getFileName() + ".node");
     try {
-      firstCall = WakingSocket.listen(socket, () -> becomeSwarm(services));
+      firstCall = ActivationSocket.listen(socket, () -> becomeSwarm(services));
     } catch (IOException e) {
       LOG.warn("swarmctl cannot be answered here: {}", FailureText.of(e));
     }

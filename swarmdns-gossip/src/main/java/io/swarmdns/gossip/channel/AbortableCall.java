@@ -7,19 +7,19 @@ import io.grpc.Status;
 
 /// A call that may be ended from outside of it, at any time and by any thread: what the service
 /// does afterwards goes nowhere. (gRPC's calls are for one thread at a time.)
-final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+final class AbortableCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private boolean closed;
 
-  GuardedCall(ServerCall<Q, R> call) {
+  AbortableCall(ServerCall<Q, R> call) {
     super(call);
   }
 
   /// Ends the call with an error, if it has not ended.
-  synchronized void end(Status status) {
+  synchronized void abort(Status status) {
     close(status, new Metadata());
   }
 
-  synchronized boolean hasEnded() {
+  synchronized boolean isClosed() {
     return closed;
   }
 

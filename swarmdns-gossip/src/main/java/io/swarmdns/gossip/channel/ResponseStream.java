@@ -8,43 +8,43 @@ import java.util.List;
 
 /// The answers of one call on their way out, from any thread: one after the other, none behind the
 /// end, and no more in memory than the client reads. To be made in the method that takes the call.
-public final class Outlet<T> {
+public final class ResponseStream<T> {
   /// How long a client may read nothing while there is more for it.
-  static final long STALLED_MAX_MILLIS = 60_000;
+  static final long STALL_TIMEOUT_MILLIS = 60_000;
 
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
 
-  private final ServerCallStreamObserver<T> calls;
-  private final List<Runnable> onGone = new ArrayList<>();
-  private boolean ended;
-  private boolean gone;
+  private final ServerCallStreamObserver<T> call;
+  private final List<Runnable> cancelListeners = new ArrayList<>();
+  private boolean completed;
+  private boolean cancelled;
 
-  public Outlet(StreamObserver<T> observer) {
-    calls = (ServerCallStreamObserver<T>) observer;
-    calls.setOnReadyHandler(this::wake);
-    calls.setOnCancelHandler(this::cancelled);
+  public ResponseStream(StreamObserver<T> observer) {
+    call = (ServerCallStreamObserver<T>) observer;
+    call.setOnReadyHandler(this::wake);
+    call.setOnCancelHandler(this::handleCancel);
   }
 
   private synchronized void wake() {
     notifyAll();
   }
 
-  private void cancelled() {
+  private void handleCancel() {
     List<Runnable> told;
     synchronized (this) {
-      gone = true;
-      told = List.copyOf(onGone);
-      onGone.clear();
+      cancelled = true;
+      told = List.copyOf(cancelListeners);
+      cancelListeners.clear();
       notifyAll();
     }
     told.forEach(Runnable::run);
   }
 
   /// Does something once the client has gone, now if it has.
-  public void whenGone(Runnable task) {
+  public void onCancel(Runnable task) {
     synchronized (this) {
-      if (!gone) {
-        onGone.add(task);
+      if (!cancelled) {
+        cancelListeners.add(task);
         return;
       }
     }
@@ -52,62 +52,62 @@ public final class Outlet<T> {
   }
 
   /// Whether nobody waits for answers any more.
-  public synchronized boolean isOver() {
-    return ended || gone || calls.isCancelled();
+  public synchronized boolean isClosed() {
+    return completed || cancelled || call.isCancelled();
   }
 
   /// Whether the client has room for more.
   public synchronized boolean isReady() {
-    return !isOver() && calls.isReady();
+    return !isClosed() && call.isReady();
   }
 
   /// Sends a message whether the client has room or not: for answers of few messages.
   public synchronized void send(T message) {
-    if (!isOver()) {
-      calls.onNext(message);
+    if (!isClosed()) {
+      call.onNext(message);
     }
   }
 
   /// Sends a message once the client has room for it; blocks.
   ///
   /// @throws io.grpc.StatusRuntimeException when it has gone, or reads nothing for a minute
-  public void sendPatiently(T message) throws InterruptedException {
-    long deadline = System.nanoTime() + STALLED_MAX_MILLIS * 1_000_000;
+  public void sendBlocking(T message) throws InterruptedException {
+    long deadline = System.nanoTime() + STALL_TIMEOUT_MILLIS * 1_000_000;
     synchronized (this) {
       while (!isReady()) {
-        if (isOver()) {
-          throw CallFailure.of(Status.CANCELLED, "the client has gone");
+        if (isClosed()) {
+          throw GrpcError.of(Status.CANCELLED, "the client has gone");
         }
         if (System.nanoTime() - deadline > 0) {
-          throw CallFailure.of(
+          throw GrpcError.of(
               Status.DEADLINE_EXCEEDED,
-              "the client read nothing for " + STALLED_MAX_MILLIS + " ms");
+              "the client read nothing for " + STALL_TIMEOUT_MILLIS + " ms");
         }
-        wait(LOOK_MILLIS);
+        wait(POLL_MILLIS);
       }
       send(message);
     }
   }
 
   /// Ends the answers.
-  public synchronized void end() {
-    if (!isOver()) {
-      ended = true;
-      calls.onCompleted();
+  public synchronized void complete() {
+    if (!isClosed()) {
+      completed = true;
+      call.onCompleted();
     }
   }
 
   /// Sends the last message and ends.
-  public synchronized void end(T last) {
+  public synchronized void complete(T last) {
     send(last);
-    end();
+    complete();
   }
 
   /// Ends the call without success.
   public synchronized void fail(Status status) {
-    if (!isOver()) {
-      ended = true;
-      calls.onError(status.asRuntimeException());
+    if (!isClosed()) {
+      completed = true;
+      call.onError(status.asRuntimeException());
     }
   }
 }

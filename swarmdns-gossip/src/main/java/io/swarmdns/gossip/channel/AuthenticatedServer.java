@@ -11,40 +11,40 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/// A gRPC server behind a [CallGate], with the limits of [ServerLimits].
-record GatedServer(Server server, CallGate gate, ExecutorService threads) {
+/// A gRPC server behind a [AuthInterceptor], with the limits of [ServerLimits].
+record AuthenticatedServer(Server server, AuthInterceptor interceptor, ExecutorService threads) {
 
-  static GatedServer start(
+  static AuthenticatedServer start(
       NettyServerBuilder builder,
       SwarmTrust trust,
-      Caller withoutTls,
+      Caller plaintextCaller,
       Set<String> openServices,
       List<ServerServiceDefinition> services,
       ChannelCounters counters)
       throws IOException {
-    CallGate gate = new CallGate(trust, openServices, counters);
+    AuthInterceptor interceptor = new AuthInterceptor(trust, openServices, counters);
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     builder
         .directExecutor()
-        .callExecutor(new CallThreads(threads))
+        .callExecutor(new CallExecutors(threads))
         .maxInboundMessageSize(ServerLimits.MESSAGE_MAX_BYTES)
         .maxInboundMetadataSize(ServerLimits.HEADERS_MAX_BYTES)
         .maxConcurrentCallsPerConnection(ServerLimits.STREAMS_PER_CONNECTION_MAX)
-        .handshakeTimeout(ServerLimits.HANDSHAKE_MAX.toMillis(), TimeUnit.MILLISECONDS)
-        .maxConnectionIdle(ServerLimits.IDLE_MAX.toMillis(), TimeUnit.MILLISECONDS)
+        .handshakeTimeout(ServerLimits.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .maxConnectionIdle(ServerLimits.IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .permitKeepAliveTime(ServerLimits.KEEPALIVE.toMillis() / 2, TimeUnit.MILLISECONDS)
-        .addTransportFilter(new AdmittedConnections(withoutTls, counters))
-        .intercept(gate);
+        .addTransportFilter(new ConnectionFilter(plaintextCaller, counters))
+        .intercept(interceptor);
     services.forEach(builder::addService);
-    return new GatedServer(builder.build().start(), gate, threads);
+    return new AuthenticatedServer(builder.build().start(), interceptor, threads);
   }
 
   int port() {
     return server.getPort();
   }
 
-  void endRevoked() {
-    gate.endRevoked();
+  void closeRevokedCalls() {
+    interceptor.closeRevokedCalls();
   }
 
   /// Lets calls finish for two seconds, then ends them.

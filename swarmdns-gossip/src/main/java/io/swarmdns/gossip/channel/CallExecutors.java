@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// served by the connection's own thread, so that no other has to be woken for them, and must never
 /// block; all others by threads of their own. Waking threads is what an edit costs most of.
 ///
-/// @param others runs what may block
-public record CallThreads(Executor others) implements ServerCallExecutorSupplier {
-  private static final Set<String> PROMPT =
+/// @param blockingExecutor runs what may block
+public record CallExecutors(Executor blockingExecutor) implements ServerCallExecutorSupplier {
+  private static final Set<String> NON_BLOCKING =
       Stream.of(
               AdminGrpc.getEditMethod(),
               PeerGrpc.getSubmitMethod(),
@@ -34,6 +34,6 @@ public record CallThreads(Executor others) implements ServerCallExecutorSupplier
   @Override
   public <ReqT, RespT> @Nullable Executor getExecutor(
       ServerCall<ReqT, RespT> call, Metadata headers) {
-    return PROMPT.contains(call.getMethodDescriptor().getFullMethodName()) ? null : others;
+    return NON_BLOCKING.contains(call.getMethodDescriptor().getFullMethodName()) ? null : blockingExecutor;
   }
 }

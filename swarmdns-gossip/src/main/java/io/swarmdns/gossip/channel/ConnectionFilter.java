@@ -16,22 +16,22 @@ import javax.net.ssl.SSLSession;
 
 /// Finds out, once a connection, who is at its other end, and counts connections by subject. Those
 /// beyond the limit are marked: their calls are refused, and idle as they stay they are closed.
-final class AdmittedConnections extends ServerTransportFilter {
+final class ConnectionFilter extends ServerTransportFilter {
   static final Attributes.Key<Caller> CALLER = Attributes.Key.create("swarmdns-caller");
 
   /// There for callers that have one.
   static final Attributes.Key<CertifiedKey> CERTIFICATE =
       Attributes.Key.create("swarmdns-certificate");
 
-  static final Attributes.Key<Boolean> SURPLUS = Attributes.Key.create("swarmdns-surplus");
+  static final Attributes.Key<Boolean> OVER_LIMIT = Attributes.Key.create("swarmdns-surplus");
 
   private final ConcurrentMap<String, Integer> byEnrolment = new ConcurrentHashMap<>();
-  private final Caller withoutTls;
+  private final Caller plaintextCaller;
   private final ChannelCounters counters;
 
-  /// @param withoutTls who callers without TLS are: on a Unix socket
-  AdmittedConnections(Caller withoutTls, ChannelCounters counters) {
-    this.withoutTls = withoutTls;
+  /// @param plaintextCaller who callers without TLS are: on a Unix socket
+  ConnectionFilter(Caller plaintextCaller, ChannelCounters counters) {
+    this.plaintextCaller = plaintextCaller;
     this.counters = counters;
   }
 
@@ -39,7 +39,7 @@ final class AdmittedConnections extends ServerTransportFilter {
   public Attributes transportReady(Attributes attributes) {
     SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (session == null) {
-      return attributes.toBuilder().set(CALLER, withoutTls).build();
+      return attributes.toBuilder().set(CALLER, plaintextCaller).build();
     }
     Optional<CertifiedKey> certificate = certificateOf(session);
     if (certificate.isEmpty()) {
@@ -47,14 +47,14 @@ final class AdmittedConnections extends ServerTransportFilter {
     }
     CertifiedSubject subject = certificate.get().subject();
     int count = byEnrolment.merge(subject.enrolment(), 1, Integer::sum);
-    boolean surplus = count > ServerLimits.CONNECTIONS_PER_SUBJECT_MAX;
-    if (surplus) {
-      counters.surplusConnections().increment();
+    boolean overLimit = count > ServerLimits.CONNECTIONS_PER_SUBJECT_MAX;
+    if (overLimit) {
+      counters.excessConnections().increment();
     }
     return attributes.toBuilder()
         .set(CALLER, new Caller.Certified(subject))
         .set(CERTIFICATE, certificate.get())
-        .set(SURPLUS, surplus)
+        .set(OVER_LIMIT, overLimit)
         .build();
   }
 

@@ -20,16 +20,16 @@ import java.util.concurrent.ConcurrentHashMap;
 /// certificate sees the services that are open to everybody and no other. It knows the streams that
 /// are under way, so that those of the revoked can be ended. A call with one question and one
 /// answer ends by itself: whoever revokes their own certificate is told that it is done.
-final class CallGate implements ServerInterceptor {
+final class AuthInterceptor implements ServerInterceptor {
   private static final Status REVOKED =
       Status.UNAUTHENTICATED.withDescription("the enrolment of this caller was revoked");
 
   private final SwarmTrust trust;
   private final Set<String> openServices;
   private final ChannelCounters counters;
-  private final Set<LiveCall> live = ConcurrentHashMap.newKeySet();
+  private final Set<ActiveCall> activeCalls = ConcurrentHashMap.newKeySet();
 
-  private record LiveCall(CertifiedKey certificate, GuardedCall<?, ?> call) {
+  private record ActiveCall(CertifiedKey certificate, AbortableCall<?, ?> call) {
     // Two calls are never equal, whoever makes them.
     @Override
     public boolean equals(Object other) {
@@ -43,19 +43,19 @@ final class CallGate implements ServerInterceptor {
   }
 
   /// @param openServices names of services that callers without a certificate may use
-  CallGate(SwarmTrust trust, Set<String> openServices, ChannelCounters counters) {
+  AuthInterceptor(SwarmTrust trust, Set<String> openServices, ChannelCounters counters) {
     this.trust = trust;
     this.openServices = openServices;
     this.counters = counters;
   }
 
   /// Ends the calls of callers that have been revoked since.
-  void endRevoked() {
-    live.removeIf(call -> {
+  void closeRevokedCalls() {
+    activeCalls.removeIf(call -> {
       boolean revoked = trust.isRevoked(call.certificate());
       if (revoked) {
         counters.revokedCalls().increment();
-        call.call().end(REVOKED);
+        call.call().abort(REVOKED);
       }
       return revoked;
     });
@@ -65,8 +65,8 @@ final class CallGate implements ServerInterceptor {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     Attributes attributes = call.getAttributes();
-    Caller caller = attributes.get(AdmittedConnections.CALLER);
-    if (Boolean.TRUE.equals(attributes.get(AdmittedConnections.SURPLUS))) {
+    Caller caller = attributes.get(ConnectionFilter.CALLER);
+    if (Boolean.TRUE.equals(attributes.get(ConnectionFilter.OVER_LIMIT))) {
       return refuse(
           call, Status.RESOURCE_EXHAUSTED.withDescription("too many connections of one caller"));
     }
@@ -95,48 +95,48 @@ final class CallGate implements ServerInterceptor {
       Metadata headers,
       ServerCallHandler<Q, R> next) {
     CertifiedKey certificate =
-        Objects.requireNonNull(call.getAttributes().get(AdmittedConnections.CERTIFICATE));
+        Objects.requireNonNull(call.getAttributes().get(ConnectionFilter.CERTIFICATE));
     if (trust.isRevoked(certificate)) {
       counters.revokedCalls().increment();
       return refuse(call, REVOKED);
     }
-    GuardedCall<Q, R> guarded = new GuardedCall<>(call);
-    LiveCall entry = new LiveCall(certificate, guarded);
+    AbortableCall<Q, R> guarded = new AbortableCall<>(call);
+    ActiveCall entry = new ActiveCall(certificate, guarded);
     if (call.getMethodDescriptor().getType() != MethodDescriptor.MethodType.UNARY) {
-      live.add(entry);
+      activeCalls.add(entry);
     }
     ServerCall.Listener<Q> listener = proceed(caller, guarded, headers, next);
-    if (guarded.hasEnded()) {
-      live.remove(entry);
+    if (guarded.isClosed()) {
+      activeCalls.remove(entry);
     }
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override
       public void onMessage(Q message) {
         if (trust.isRevoked(certificate)) {
           counters.revokedCalls().increment();
-          guarded.end(REVOKED);
+          guarded.abort(REVOKED);
         }
-        if (!guarded.hasEnded()) {
+        if (!guarded.isClosed()) {
           super.onMessage(message);
         }
       }
 
       @Override
       public void onHalfClose() {
-        if (!guarded.hasEnded()) {
+        if (!guarded.isClosed()) {
           super.onHalfClose();
         }
       }
 
       @Override
       public void onComplete() {
-        live.remove(entry);
+        activeCalls.remove(entry);
         super.onComplete();
       }
 
       @Override
       public void onCancel() {
-        live.remove(entry);
+        activeCalls.remove(entry);
         super.onCancel();
       }
     };

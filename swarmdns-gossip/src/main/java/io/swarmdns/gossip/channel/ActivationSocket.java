@@ -12,9 +12,9 @@ import org.slf4j.LoggerFactory;
 
 /// A Unix socket for the node's owner at which the services start with the first call: most nodes
 /// that are alone are never asked for anything but answers, and do not pay for more.
-public final class WakingSocket implements AutoCloseable {
+public final class ActivationSocket implements AutoCloseable {
   private static final int BUFFER_BYTES = 16 << 10;
-  private static final Logger LOG = LoggerFactory.getLogger(WakingSocket.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ActivationSocket.class);
 
   private final OwnerSocket socket;
   private final Services services;
@@ -25,10 +25,10 @@ public final class WakingSocket implements AutoCloseable {
     /// Starts them, unless they run. Blocks; called by several threads.
     ///
     /// @return the [LocalControlServer]'s socket
-    Path wake() throws IOException;
+    Path activate() throws IOException;
   }
 
-  private WakingSocket(Path socket, Services services) throws IOException {
+  private ActivationSocket(Path socket, Services services) throws IOException {
     this.services = services;
     this.socket = OwnerSocket.open(socket, this::bind);
   }
@@ -36,26 +36,26 @@ public final class WakingSocket implements AutoCloseable {
   /// Listens on the socket; one that a dead process left is replaced.
   ///
   /// @throws IOException when a living process listens there, or another file is there
-  public static WakingSocket listen(Path socket, Services services) throws IOException {
-    return new WakingSocket(socket, services);
+  public static ActivationSocket listen(Path socket, Services services) throws IOException {
+    return new ActivationSocket(socket, services);
   }
 
   private ServerSocketChannel bind(Path path) throws IOException {
-    var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
-      door.bind(UnixDomainSocketAddress.of(path));
+      listener.bind(UnixDomainSocketAddress.of(path));
     } catch (IOException | RuntimeException e) {
-      door.close();
+      listener.close();
       throw e;
     }
-    Thread.ofPlatform().name("first-call").daemon().start(() -> accept(door));
-    return door;
+    Thread.ofPlatform().name("first-call").daemon().start(() -> accept(listener));
+    return listener;
   }
 
-  private void accept(ServerSocketChannel door) {
+  private void accept(ServerSocketChannel listener) {
     try {
       while (true) {
-        var caller = door.accept();
+        var caller = listener.accept();
         Thread.ofVirtual().start(() -> serve(caller));
       }
     } catch (IOException e) {
@@ -65,9 +65,9 @@ public final class WakingSocket implements AutoCloseable {
 
   private void serve(SocketChannel caller) {
     try (caller;
-        var service = SocketChannel.open(UnixDomainSocketAddress.of(services.wake()))) {
-      var back = Thread.ofVirtual().start(() -> pass(service, caller));
-      pass(caller, service);
+        var service = SocketChannel.open(UnixDomainSocketAddress.of(services.activate()))) {
+      var back = Thread.ofVirtual().start(() -> forward(service, caller));
+      forward(caller, service);
       back.join();
     } catch (IOException | RuntimeException e) {
       LOG.error("swarmctl cannot be answered: {}", e.getMessage());
@@ -77,7 +77,7 @@ public final class WakingSocket implements AutoCloseable {
   }
 
   /// Passes on all that comes from one side, and then that it has ended.
-  private static void pass(SocketChannel from, SocketChannel to) {
+  private static void forward(SocketChannel from, SocketChannel to) {
     var buffer = ByteBuffer.allocate(BUFFER_BYTES);
     try {
       while (from.read(buffer.clear()) >= 0) {

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 
 /// A port with mutual TLS on which gRPC services of this swarm are. [Caller] tells services who
 /// calls. Thread-safe.
-public final class SwarmServer implements AutoCloseable {
-  private final GatedServer server;
+public final class ClusterServer implements AutoCloseable {
+  private final AuthenticatedServer server;
   private final ChannelCounters counters;
 
-  private SwarmServer(GatedServer server, ChannelCounters counters) {
+  private ClusterServer(AuthenticatedServer server, ChannelCounters counters) {
     this.server = server;
     this.counters = counters;
   }
@@ -27,7 +27,7 @@ public final class SwarmServer implements AutoCloseable {
   ///
   /// @param bind exactly this address is listened on; port 0 takes a free one
   /// @throws IOException when it cannot be, with the address
-  public static SwarmServer control(
+  public static ClusterServer control(
       InetSocketAddress bind, SwarmTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
     return start(
@@ -39,13 +39,13 @@ public final class SwarmServer implements AutoCloseable {
   ///
   /// @param bind exactly this address is listened on; port 0 takes a free one
   /// @throws IOException when it cannot be, with the address
-  public static SwarmServer peer(
+  public static ClusterServer peer(
       InetSocketAddress bind, SwarmTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
     return start(bind, trust, ChannelTls.peerServer(trust), Set.of(), services);
   }
 
-  private static SwarmServer start(
+  private static ClusterServer start(
       InetSocketAddress bind,
       SwarmTrust trust,
       SslContext tls,
@@ -57,9 +57,9 @@ public final class SwarmServer implements AutoCloseable {
         NettyServerBuilder.forAddress(bind)
             .sslContext(tls)
             .keepAliveTime(ServerLimits.KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
-            .keepAliveTimeout(ServerLimits.KEEPALIVE_ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
-    return new SwarmServer(
-        GatedServer.start(builder, trust, new Caller.Anonymous(), openServices, services, counters),
+            .keepAliveTimeout(ServerLimits.KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    return new ClusterServer(
+        AuthenticatedServer.start(builder, trust, new Caller.Anonymous(), openServices, services, counters),
         counters);
   }
 
@@ -72,8 +72,8 @@ public final class SwarmServer implements AutoCloseable {
   }
 
   /// To be called when revocations have changed: ends the calls of who was revoked.
-  public void endRevoked() {
-    server.endRevoked();
+  public void closeRevokedCalls() {
+    server.closeRevokedCalls();
   }
 
   @Override
