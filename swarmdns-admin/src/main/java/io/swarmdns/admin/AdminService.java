@@ -63,7 +63,7 @@ import io.swarmdns.authority.submit.ZoneLocator;
 import io.swarmdns.authority.notify.NotifyAction;
 import io.swarmdns.authority.dnssec.ExternalKeyOperations;
 import io.swarmdns.authority.dnssec.DnssecOperations;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.proto.AddRecipientRequest;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -223,7 +223,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   private final BackupHandler backups;
   private final BackupRestoreHandler restore;
   private final AuditHandler audit;
-  private final EnrolmentDesk enrolment;
+  private final EnrolmentHandler enrolment;
   private final DnssecHandler signing;
   private final ExternalKeyHandler externalKeys;
   private final TsigKeyHandler tsigKeys;
@@ -324,7 +324,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   }
 
   /// Decides who may join, by the tokens that this service makes.
-  public EnrolmentDesk enrolment() {
+  public EnrolmentHandler enrolment() {
     return enrolment;
   }
 

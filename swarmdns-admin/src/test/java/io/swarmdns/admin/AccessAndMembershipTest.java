@@ -12,12 +12,12 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.gossip.identity.SigningRequest;
-import io.swarmdns.gossip.identity.SwarmAuthority;
-import io.swarmdns.gossip.identity.SwarmId;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.AuditEntry;
@@ -82,7 +82,7 @@ class AccessAndMembershipTest {
                 .setName(name)
                 .setLevel(level)
                 .addAllZones(List.of(zones))
-                .setSigningRequest(ByteString.copyFrom(SigningRequest.of(SigningRequest.newKey())))
+                .setSigningRequest(ByteString.copyFrom(CertificateRequest.of(CertificateRequest.newKey())))
                 .build());
   }
 
@@ -257,13 +257,13 @@ class AccessAndMembershipTest {
         Status.Code.FAILED_PRECONDITION, "ask a primary", () -> createAdmin("b", Level.READER));
   }
 
-  private EnrolmentDesk.Verdict join(JoinToken token, String name, String enrolment) {
-    return node.service.enrolment().spend(token.secretHash(), name, enrolment);
+  private EnrolmentHandler.Verdict join(JoinToken token, String name, String enrolment) {
+    return node.service.enrolment().redeemToken(token.secretHash(), name, enrolment);
   }
 
   private void assertJoinRefused(
-      EnrolmentDesk.Refusal reason, JoinToken token, String name, String enrolment) {
-    assertEquals(new EnrolmentDesk.Refused(reason), join(token, name, enrolment));
+      EnrolmentHandler.Refusal reason, JoinToken token, String name, String enrolment) {
+    assertEquals(new EnrolmentHandler.Refused(reason), join(token, name, enrolment));
   }
 
   private JoinToken token(CreateTokenRequest.Builder request) throws Exception {
@@ -275,17 +275,17 @@ class AccessAndMembershipTest {
     var token = token(CreateTokenRequest.newBuilder().setRole(Role.BACKUP));
     assertEquals(List.of(new HostPort("192.0.2.1", 5301)), token.addresses());
     assertEquals(
-        ByteString.copyFrom(SwarmId.fingerprint(node.authority.root())),
+        ByteString.copyFrom(ClusterId.fingerprint(node.authority.root())),
         ByteString.copyFrom(token.fingerprint()));
-    var enrolment = SwarmAuthority.newEnrolment();
+    var enrolment = ClusterCa.newEnrolment();
     var granted =
-        new EnrolmentDesk.Granted(Role.BACKUP, List.of(new HostPort("192.0.2.1", 5302)), 0);
+        new EnrolmentHandler.Granted(Role.BACKUP, List.of(new HostPort("192.0.2.1", 5302)), 0);
     assertEquals(granted, join(token, "n2", enrolment));
     assertEquals(Role.BACKUP, node.enrolled("n2").getRole());
     // The answer was lost.
     assertEquals(granted, join(token, "n2", enrolment));
-    assertJoinRefused(EnrolmentDesk.Refusal.USED_TOKEN, token, "n3", SwarmAuthority.newEnrolment());
-    assertJoinRefused(EnrolmentDesk.Refusal.USED_TOKEN, token, "n2", SwarmAuthority.newEnrolment());
+    assertJoinRefused(EnrolmentHandler.Refusal.USED_TOKEN, token, "n3", ClusterCa.newEnrolment());
+    assertJoinRefused(EnrolmentHandler.Refusal.USED_TOKEN, token, "n2", ClusterCa.newEnrolment());
 
     var info = node.admin().listTokens(ListTokensRequest.getDefaultInstance()).getTokens(0);
     assertEquals("n2", info.getUsedByNode());
@@ -293,15 +293,15 @@ class AccessAndMembershipTest {
 
     // Removed, neither its token nor its key brings the node back.
     node.admin().removeNode(NodeRequest.newBuilder().setNode("n2").build());
-    assertJoinRefused(EnrolmentDesk.Refusal.USED_TOKEN, token, "n2", enrolment);
+    assertJoinRefused(EnrolmentHandler.Refusal.USED_TOKEN, token, "n2", enrolment);
     assertJoinRefused(
-        EnrolmentDesk.Refusal.REVOKED_KEY, token(CreateTokenRequest.newBuilder()), "n2", enrolment);
+        EnrolmentHandler.Refusal.REVOKED_KEY, token(CreateTokenRequest.newBuilder()), "n2", enrolment);
 
     // Another machine may have the name, and is told that it is not the first.
     var again = token(CreateTokenRequest.newBuilder().setRole(Role.BACKUP));
-    var other = SwarmAuthority.newEnrolment();
+    var other = ClusterCa.newEnrolment();
     var second =
-        new EnrolmentDesk.Granted(Role.BACKUP, List.of(new HostPort("192.0.2.1", 5302)), 1);
+        new EnrolmentHandler.Granted(Role.BACKUP, List.of(new HostPort("192.0.2.1", 5302)), 1);
     assertEquals(second, join(again, "n2", other));
     assertEquals(second, join(again, "n2", other));
   }
@@ -312,38 +312,38 @@ class AccessAndMembershipTest {
     var verdicts =
         IntStream.range(0, 8)
             .parallel()
-            .mapToObj(i -> join(token, "m" + i, SwarmAuthority.newEnrolment()))
+            .mapToObj(i -> join(token, "m" + i, ClusterCa.newEnrolment()))
             .toList();
     assertEquals(
         1,
-        verdicts.stream().filter(EnrolmentDesk.Granted.class::isInstance).count(),
+        verdicts.stream().filter(EnrolmentHandler.Granted.class::isInstance).count(),
         verdicts.toString());
   }
 
   @Test
   void invalidTokensAreRejectedWithTheReason() throws Exception {
-    var enrolment = SwarmAuthority.newEnrolment();
+    var enrolment = ClusterCa.newEnrolment();
     var forged =
-        JoinToken.make(new byte[32], List.of(new HostPort("192.0.2.1", 1)), new SecureRandom());
-    assertJoinRefused(EnrolmentDesk.Refusal.UNKNOWN_TOKEN, forged, "n2", enrolment);
+        JoinToken.create(new byte[32], List.of(new HostPort("192.0.2.1", 1)), new SecureRandom());
+    assertJoinRefused(EnrolmentHandler.Refusal.UNKNOWN_TOKEN, forged, "n2", enrolment);
     var named = token(CreateTokenRequest.newBuilder().setNode("n7"));
-    assertJoinRefused(EnrolmentDesk.Refusal.OTHER_NAME, named, "n2", enrolment);
+    assertJoinRefused(EnrolmentHandler.Refusal.OTHER_NAME, named, "n2", enrolment);
     var any = token(CreateTokenRequest.newBuilder().setValidSeconds(60));
-    assertJoinRefused(EnrolmentDesk.Refusal.NAME_TAKEN, any, "n1", enrolment);
+    assertJoinRefused(EnrolmentHandler.Refusal.NAME_TAKEN, any, "n1", enrolment);
     node.log.leader(false);
-    assertJoinRefused(EnrolmentDesk.Refusal.NO_QUORUM, any, "n2", enrolment);
+    assertJoinRefused(EnrolmentHandler.Refusal.NO_QUORUM, any, "n2", enrolment);
     node.log.leader(true);
     node.clockAheadMillis.set(61_000);
-    assertJoinRefused(EnrolmentDesk.Refusal.EXPIRED_TOKEN, any, "n2", enrolment);
+    assertJoinRefused(EnrolmentHandler.Refusal.EXPIRED_TOKEN, any, "n2", enrolment);
     node.clockAheadMillis.set(0);
     var id = TokenEnrolment.id(any.secretHash());
     node.admin().revokeToken(RevokeTokenRequest.newBuilder().setId(id).build());
-    assertJoinRefused(EnrolmentDesk.Refusal.UNKNOWN_TOKEN, any, "n2", enrolment);
+    assertJoinRefused(EnrolmentHandler.Refusal.UNKNOWN_TOKEN, any, "n2", enrolment);
     assertFails(
         Status.Code.NOT_FOUND,
         "no token",
         () -> node.admin().revokeToken(RevokeTokenRequest.newBuilder().setId(id).build()));
-    assertInstanceOf(EnrolmentDesk.Granted.class, join(named, "n7", enrolment));
+    assertInstanceOf(EnrolmentHandler.Granted.class, join(named, "n7", enrolment));
   }
 
   @Test

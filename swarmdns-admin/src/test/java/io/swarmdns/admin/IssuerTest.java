@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.ReplaceIssuerRequest;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The swarm's issuing certificate, as administrators see and replace it.
 class IssuerTest {
-  private final SwarmAuthority.Founding founding = SwarmAuthority.found(InstantSource.system());
-  private final SwarmAuthority next =
-      SwarmAuthority.under(founding.rootKey(), founding.authority().root(), InstantSource.system());
+  private final ClusterCa.Founding founding = ClusterCa.found(InstantSource.system());
+  private final ClusterCa next =
+      ClusterCa.withNewIssuer(founding.rootKey(), founding.authority().root(), InstantSource.system());
   private TestNode node;
 
   @BeforeEach
@@ -41,7 +41,7 @@ class IssuerTest {
     node.close();
   }
 
-  private static ReplaceIssuerRequest.Builder request(SwarmAuthority authority)
+  private static ReplaceIssuerRequest.Builder request(ClusterCa authority)
       throws CertificateEncodingException {
     var issuing = authority.issuing();
     return ReplaceIssuerRequest.newBuilder()
@@ -78,7 +78,7 @@ class IssuerTest {
     node.hasIssuerKey = false;
     assertRejected("ask a primary", request(next));
     node.hasIssuerKey = true;
-    var foreign = SwarmAuthority.found(InstantSource.system()).authority();
+    var foreign = ClusterCa.found(InstantSource.system()).authority();
     assertRejected("has not signed that", request(foreign).setForce(true));
     assertRejected("another name", request(founding.authority()).setForce(true));
     assertRejected("a certificate and its key", request(next).clearIssuerKey().setForce(true));
@@ -101,7 +101,7 @@ class IssuerTest {
   @Test
   void statusWarnsAYearBeforeTheIssuerExpires() {
     assertTrue(warnings().stream().noneMatch(each -> each.contains("issuing certificate")));
-    node.clockAheadMillis.set(SwarmAuthority.ISSUER_LIFE.minus(Duration.ofDays(364)).toMillis());
+    node.clockAheadMillis.set(ClusterCa.ISSUER_VALIDITY.minus(Duration.ofDays(364)).toMillis());
     assertTrue(warnings().stream().anyMatch(each -> each.contains("swarmctl issuer replace")));
   }
 

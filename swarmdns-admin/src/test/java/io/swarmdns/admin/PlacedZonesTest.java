@@ -21,7 +21,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -285,7 +285,7 @@ class PlacedZonesTest {
   }
 
   private void enrolAdministrator(TestNode at, Level level) throws Exception {
-    var enrolment = SwarmAuthority.newEnrolment();
+    var enrolment = ClusterCa.newEnrolment();
     n1.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.ADMIN, "alice"))
@@ -336,14 +336,14 @@ class PlacedZonesTest {
         Status.Code.PERMISSION_DENIED,
         "calls about zones",
         () -> claiming(asNode, "local").listTokens(ListTokensRequest.getDefaultInstance()));
-    var unknown = SwarmAuthority.found(InstantSource.system()).authority().swarm();
+    var unknown = ClusterCa.found(InstantSource.system()).authority().cluster();
     assertFails(
         Status.Code.PERMISSION_DENIED,
         "administrators of their swarm",
         () ->
             claiming(
                     asNode,
-                    "swarmdns:" + unknown + "/admin/alice/" + SwarmAuthority.newEnrolment())
+                    "swarmdns:" + unknown + "/admin/alice/" + ClusterCa.newEnrolment())
                 .listZones(request));
   }
 }

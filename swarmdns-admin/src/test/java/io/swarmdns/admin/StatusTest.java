@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.gossip.identity.NodeClocks;
+import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.NodeStatus;
@@ -52,7 +52,7 @@ class StatusTest {
   void theStatusListsNodesWithRolesAndVotes() throws Exception {
     node.enrol("n2", Role.BACKUP, false);
     var status = status();
-    assertEquals(node.authority.swarm(), status.getSwarm());
+    assertEquals(node.authority.cluster(), status.getSwarm());
     assertEquals("n1", status.getAskedNode());
     assertEquals("n1", status.getLeader());
     assertEquals(3, status.getWantedVoters());
@@ -120,7 +120,7 @@ class StatusTest {
     assertWarning("swarmctl node remove n2");
     var days = Duration.ofDays(27);
     node.clocks =
-        new NodeClocks(
+        new ClockSkew(
             Map.of("n1", Duration.ZERO, "n2", days.negated(), "n3", days.negated().plusMillis(9)));
 
     node.log.leader(false);
@@ -129,7 +129,7 @@ class StatusTest {
         status().toString());
     assertNoWarning("swarmctl node remove");
 
-    node.clocks = new NodeClocks(Map.of("n1", Duration.ZERO, "n2", days, "n3", Duration.ZERO));
+    node.clocks = new ClockSkew(Map.of("n1", Duration.ZERO, "n2", days, "n3", Duration.ZERO));
     assertWarning("n2 is silent: set its clock");
   }
 

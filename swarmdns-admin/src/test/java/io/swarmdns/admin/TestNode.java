@@ -38,8 +38,8 @@ import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.NodeClocks;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClockSkew;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.EditProgress;
 import io.swarmdns.proto.EnrolledNode;
@@ -116,10 +116,10 @@ public final class TestNode implements AutoCloseable {
   public final AdminService service;
   final ZoneKeyGenerator zoneKeys;
   public final AdminContext context;
-  final SwarmAuthority authority;
+  final ClusterCa authority;
 
   /// The issuing certificate that this node was given last.
-  final AtomicReference<Identity.Issuing> installedIssuer = new AtomicReference<>();
+  final AtomicReference<Identity.IssuerKey> installedIssuer = new AtomicReference<>();
 
   /// Where servers in NS records answer; nobody does but for a test.
   final int nameServerPort;
@@ -131,7 +131,7 @@ public final class TestNode implements AutoCloseable {
   volatile boolean hasIssuerKey = true;
   final AtomicLong clockAheadMillis = new AtomicLong();
 
-  volatile NodeClocks clocks = new NodeClocks(Map.of());
+  volatile ClockSkew clocks = new ClockSkew(Map.of());
 
   private final SecureRandom random = new SecureRandom();
   private final NameHash hasher = new NameHash(5);
@@ -149,10 +149,10 @@ public final class TestNode implements AutoCloseable {
   private final ManagedChannel channel;
 
   public TestNode(Path directory) throws Exception {
-    this(directory, SwarmAuthority.found(InstantSource.system()).authority());
+    this(directory, ClusterCa.found(InstantSource.system()).authority());
   }
 
-  TestNode(Path directory, SwarmAuthority authority) throws Exception {
+  TestNode(Path directory, ClusterCa authority) throws Exception {
     this("n1", directory, Optional.empty(), authority, new ConcurrentHashMap<>());
     enrol("n1", Role.PRIMARY, true);
   }
@@ -170,7 +170,7 @@ public final class TestNode implements AutoCloseable {
       String name,
       Path directory,
       Optional<TestGroup> shared,
-      SwarmAuthority authority,
+      ClusterCa authority,
       Map<String, GossipNodeState> gossip)
       throws Exception {
     this.name = name;
@@ -221,8 +221,8 @@ public final class TestNode implements AutoCloseable {
               }
 
               @Override
-              public void install(Identity.Issuing issuing) throws GeneralSecurityException {
-                var unused = new SwarmAuthority(authority.root(), issuing, clock);
+              public void install(Identity.IssuerKey issuing) throws GeneralSecurityException {
+                var unused = new ClusterCa(authority.root(), issuing, clock);
                 installedIssuer.set(issuing);
               }
             },
@@ -361,13 +361,13 @@ public final class TestNode implements AutoCloseable {
   /// An administrator's caller, as a certificate of that enrolment makes it.
   public Caller admin(String name, String enrolment) {
     return new Caller.Certified(
-        new CertifiedSubject(authority.swarm(), CertifiedSubject.Kind.ADMIN, name, enrolment));
+        new CertifiedSubject(authority.cluster(), CertifiedSubject.Kind.ADMIN, name, enrolment));
   }
 
   Caller node(String name) {
     return new Caller.Certified(
         new CertifiedSubject(
-            authority.swarm(), CertifiedSubject.Kind.NODE, name, SwarmAuthority.newEnrolment()));
+            authority.cluster(), CertifiedSubject.Kind.NODE, name, ClusterCa.newEnrolment()));
   }
 
   public void enrol(String name, Role role, boolean alive) throws Exception {
@@ -380,7 +380,7 @@ public final class TestNode implements AutoCloseable {
                     .setEnrolledMillis(System.currentTimeMillis())
                     .setEnrolment(
                         ByteString.copyFrom(
-                            HexFormat.of().parseHex(SwarmAuthority.newEnrolment()))))
+                            HexFormat.of().parseHex(ClusterCa.newEnrolment()))))
             .build());
     setGossipState(name, role, alive);
   }

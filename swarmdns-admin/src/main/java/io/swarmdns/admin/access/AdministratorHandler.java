@@ -16,8 +16,8 @@ import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.IdentityException;
-import io.swarmdns.gossip.identity.SigningRequest;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.AdminInfo;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.AdminPolicy.Level;
@@ -43,7 +43,7 @@ public record AdministratorHandler(AdminContext context, SettingsWriter settings
       throw Arguments.invalid(
           "'" + name + "' stands in histories for the socket on a node: choose another name");
     }
-    var enrolment = SwarmAuthority.newEnrolment();
+    var enrolment = ClusterCa.newEnrolment();
     var policy = policy(request, enrolment);
     // First the certificate: what cannot be certified leaves nothing behind.
     var chain = certify(name, enrolment, request.getSigningRequest());
@@ -76,7 +76,7 @@ public record AdministratorHandler(AdminContext context, SettingsWriter settings
 
   private static ByteString key(ByteString signingRequest) {
     try {
-      return CertifiedKey.hash(SigningRequest.read(signingRequest.toByteArray()));
+      return CertifiedKey.hash(CertificateRequest.read(signingRequest.toByteArray()));
     } catch (IdentityException e) {
       throw Arguments.invalid("the request for a certificate: " + e.getMessage());
     }
@@ -85,7 +85,7 @@ public record AdministratorHandler(AdminContext context, SettingsWriter settings
   private CreateAdminReply certify(String name, String enrolment, ByteString signingRequest) {
     var authority = context.authority().get().orElseThrow(this::noIssuer);
     var subject =
-        new CertifiedSubject(authority.swarm(), CertifiedSubject.Kind.ADMIN, name, enrolment);
+        new CertifiedSubject(authority.cluster(), CertifiedSubject.Kind.ADMIN, name, enrolment);
     try {
       var chain = authority.certify(subject, signingRequest.toByteArray());
       return CreateAdminReply.newBuilder()

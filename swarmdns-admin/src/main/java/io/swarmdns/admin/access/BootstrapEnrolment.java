@@ -10,8 +10,8 @@ import io.swarmdns.authority.placement.GroupPlacement;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.BootstrapPlan;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
-import io.swarmdns.gossip.identity.SwarmId;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
+import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
@@ -30,13 +30,13 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 ///
 /// @param tokens enrols nodes with a token
-public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, EnrolmentDesk tokens)
-    implements EnrolmentDesk, EnrolmentDesk.Bootstrap {
+public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, EnrolmentHandler tokens)
+    implements EnrolmentHandler, EnrolmentHandler.Bootstrap {
   private static final Logger LOG = LoggerFactory.getLogger(BootstrapEnrolment.class);
 
   @Override
   public Verdict redeemToken(byte[] secretHash, String node, String enrolment) {
-    return tokens.spend(secretHash, node, enrolment);
+    return tokens.redeemToken(secretHash, node, enrolment);
   }
 
   @Override
@@ -46,7 +46,7 @@ public record BootstrapEnrolment(AdminContext context, BootstrapPlan plan, Enrol
 
   @Override
   public byte[] rootFingerprint() {
-    return SwarmId.fingerprint(context.rootCertificate());
+    return ClusterId.fingerprint(context.rootCertificate());
   }
 
   @Override

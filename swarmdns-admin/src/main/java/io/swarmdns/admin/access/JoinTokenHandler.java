@@ -11,7 +11,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.gossip.identity.SwarmId;
+import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.proto.CreateTokenReply;
 import io.swarmdns.proto.CreateTokenRequest;
 import io.swarmdns.proto.Done;
@@ -58,7 +58,7 @@ public record JoinTokenHandler(AdminContext context, SettingsWriter settings, No
           "no primary is known to be alive that the new node could join at: see swarmctl"
               + " status");
     }
-    var token = JoinToken.make(SwarmId.fingerprint(context.rootCertificate()), addresses, context.random());
+    var token = JoinToken.create(ClusterId.fingerprint(context.rootCertificate()), addresses, context.random());
     var id = TokenEnrolment.id(token.secretHash());
     var kept =
         Setting.newBuilder()

@@ -5,7 +5,7 @@ import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.JoinToken;
@@ -28,7 +28,7 @@ public record TokenEnrolment(
     SettingsWriter settings,
     Function<Settings, List<HostPort>> gossip,
     InstantSource clock)
-    implements EnrolmentDesk {
+    implements EnrolmentHandler {
   private static final int ID_BYTES = 8;
 
   /// By which people tell tokens apart: the beginning of the hash, in hexadecimal.

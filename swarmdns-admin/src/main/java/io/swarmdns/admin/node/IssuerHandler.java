@@ -134,9 +134,9 @@ public record IssuerHandler(AdminContext context, NodeTable nodes) {
     return change;
   }
 
-  private static Identity.Issuing issuing(ReplaceIssuerRequest request, Identity.Issuing former) {
+  private static Identity.IssuerKey issuing(ReplaceIssuerRequest request, Identity.IssuerKey former) {
     try {
-      return Identity.Issuing.of(
+      return Identity.IssuerKey.of(
           request.getCertificate(),
           request.getIssuerKey(),
           ByteString.copyFrom(former.signer().getEncoded()));

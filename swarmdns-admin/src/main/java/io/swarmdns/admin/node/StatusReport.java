@@ -12,7 +12,7 @@ import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.SwarmId;
+import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.proto.EnrolledNode;
@@ -38,7 +38,7 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRe
     var quorums = GroupQuorum.all(settings, nodes::holder);
     var status =
         SwarmStatus.newBuilder()
-            .setSwarm(SwarmId.of(context.rootCertificate()))
+            .setSwarm(ClusterId.of(context.rootCertificate()))
             .setAskedNode(context.node())
             .setQueries(context.nodeInfo().queries().getAsLong())
             .setLeader(log.leader().map(PeerIds::node).orElse(""))

@@ -1,7 +1,7 @@
 package io.swarmdns.admin.node;
 
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.NodeClocks;
+import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.proto.NodeStatus;
 import io.swarmdns.proto.NodeStatus.Liveness;
@@ -51,7 +51,7 @@ final class StatusWarnings {
       LogHealth health,
       boolean upgradeNeeded,
       Instant issuerExpiry,
-      NodeClocks clocks,
+      ClockSkew clocks,
       Settings settings,
       boolean isStandalone,
       List<String> others,
@@ -63,7 +63,7 @@ final class StatusWarnings {
 
   static List<String> of(Inputs facts) {
     var found = new StatusWarnings(facts);
-    facts.clocks().complaint().ifPresent(found.warnings::add);
+    facts.clocks().warning().ifPresent(found.warnings::add);
     found.checkLeader();
     found.checkLocalNode();
     found.checkNodes();
@@ -227,7 +227,7 @@ final class StatusWarnings {
   /// A node that misses the leader, or half of the others, is perhaps itself the one that is cut
   /// off, and the others are well.
   private String unreachableAdvice(String name) {
-    if (inputs.clocks().wrong().containsKey(name)) {
+    if (inputs.clocks().skewedNodes().containsKey(name)) {
       return "set its clock";
     }
     long silent =

@@ -9,8 +9,8 @@ import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.identity.NodeClocks;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClockSkew;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.cluster.backup.ReachableVaults;
@@ -56,11 +56,11 @@ public record AdminContext(
     IntFunction<List<Channel>> holderChannels,
     GossipView gossip,
     Supplier<List<PeerTrail>> pheromones,
-    Supplier<Optional<SwarmAuthority>> authority,
+    Supplier<Optional<ClusterCa>> authority,
     IssuerStore issuerStore,
     ZoneKeyGenerator zoneKeys,
     DnskeyCheck nameServers,
-    Supplier<NodeClocks> clocks,
+    Supplier<ClockSkew> clocks,
     LocalNodeInfo nodeInfo,
     ZoneTextLoader loader,
     Path dataDirectory,

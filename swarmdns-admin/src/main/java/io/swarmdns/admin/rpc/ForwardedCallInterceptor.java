@@ -126,7 +126,7 @@ public final class ForwardedCallInterceptor implements ServerInterceptor {
     }
     try {
       var subject = CertifiedSubject.ofUri(text);
-      if (subject.kind() == Kind.ADMIN && subject.swarm().equals(node.swarm())) {
+      if (subject.kind() == Kind.ADMIN && subject.cluster().equals(node.cluster())) {
         return new Caller.Certified(subject);
       }
     } catch (CertificateParsingException e) {

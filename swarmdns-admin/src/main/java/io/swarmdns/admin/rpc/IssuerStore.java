@@ -13,5 +13,5 @@ public interface IssuerStore {
   /// Keeps another issuing certificate with its key, and issues with it from now on.
   ///
   /// @throws GeneralSecurityException when it is not this swarm's
-  void install(Identity.Issuing issuing) throws IOException, GeneralSecurityException;
+  void install(Identity.IssuerKey issuing) throws IOException, GeneralSecurityException;
 }

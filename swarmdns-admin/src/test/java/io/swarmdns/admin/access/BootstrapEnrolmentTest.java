@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.BootstrapPlan;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.EditRequest;
@@ -48,15 +48,15 @@ class BootstrapEnrolmentTest {
     node.close();
   }
 
-  private EnrolmentDesk.Verdict admit(String name) {
+  private EnrolmentHandler.Verdict admit(String name) {
     var plan = new BootstrapPlan(List.of(), List.of(), directory, true);
     return new BootstrapEnrolment(node.context, plan, node.service.enrolment())
         .admit(name, Role.WITNESS, KEY);
   }
 
-  private void assertDeferred(String reason, EnrolmentDesk.Verdict verdict) {
+  private void assertDeferred(String reason, EnrolmentHandler.Verdict verdict) {
     assertTrue(
-        assertInstanceOf(EnrolmentDesk.Deferred.class, verdict).reason().contains(reason),
+        assertInstanceOf(EnrolmentHandler.Deferred.class, verdict).reason().contains(reason),
         verdict::toString);
   }
 
@@ -79,7 +79,7 @@ class BootstrapEnrolmentTest {
     assertFalse(node.state.settings().isRevoked(old));
 
     node.setGossipState("n3", Role.PRIMARY, true);
-    var granted = assertInstanceOf(EnrolmentDesk.Granted.class, admit("n2"));
+    var granted = assertInstanceOf(EnrolmentHandler.Granted.class, admit("n2"));
     assertEquals(1, granted.predecessors());
     assertTrue(node.state.settings().isRevoked(old));
     assertEquals(Role.WITNESS, node.enrolled("n2").getRole());
@@ -104,7 +104,7 @@ class BootstrapEnrolmentTest {
         node.context
             .settings()
             .tryChange("test", _ -> Optional.of(SettingsChange.newBuilder().addSet(awaiting))));
-    assertInstanceOf(EnrolmentDesk.Granted.class, admit("n4"));
+    assertInstanceOf(EnrolmentHandler.Granted.class, admit("n4"));
 
     node.log.members(voter("n1"), voter("n2"), voter("n3"));
     assertTrue(node.admin().edit(creation()).next().hasCommitted());

@@ -10,7 +10,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy;
@@ -133,7 +133,7 @@ class NodeRoleInterceptorTest {
 
   @Test
   void anAdministratorMakesChangesOnlyAtAPrimaryNode() throws Exception {
-    var enrolment = SwarmAuthority.newEnrolment();
+    var enrolment = ClusterCa.newEnrolment();
     primary.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.ADMIN, "olga"))

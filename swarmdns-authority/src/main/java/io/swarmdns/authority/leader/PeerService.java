@@ -17,7 +17,7 @@ import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.AppliedReport;
 import io.swarmdns.proto.NewestRequest;
@@ -57,7 +57,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private final ProgressExchange progress;
   private final Supplier<Settings> settings;
   private final Executor sender;
-  private final Supplier<Optional<SwarmAuthority>> authority;
+  private final Supplier<Optional<ClusterCa>> authority;
   private final CommitBroadcaster broadcaster;
   private final BulkEditQueue bulkQueue;
 
@@ -70,7 +70,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       ReplicatedLog log,
       ProgressExchange progress,
       Supplier<Settings> settings,
-      Supplier<Optional<SwarmAuthority>> authority,
+      Supplier<Optional<ClusterCa>> authority,
       Executor sender) {
     this.editor = editor;
     this.parser = parser;

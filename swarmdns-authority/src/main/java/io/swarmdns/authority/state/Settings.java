@@ -1,6 +1,6 @@
 package io.swarmdns.authority.state;
 
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.AdminPolicy;
 import io.swarmdns.proto.CookieSecretList;
 import io.swarmdns.proto.EnrolledNode;
@@ -321,7 +321,7 @@ public final class Settings {
       ends.put(
           admin.getKey().getName(),
           Instant.ofEpochMilli(admin.getAdmin().getCreatedMillis())
-              .plus(SwarmAuthority.ADMIN_LIFE));
+              .plus(ClusterCa.ADMIN_VALIDITY));
     }
     return ends;
   }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -19,21 +19,21 @@ class ZoneKeySealerTest {
   private static final ByteString CONTEXT = ByteString.copyFromUtf8("example.");
   private static final byte[] KEY = {1, 2, 3};
 
-  private final SwarmAuthority.Founding founding = SwarmAuthority.found(InstantSource.system());
-  private final Identity.Issuing first = founding.authority().issuing();
+  private final ClusterCa.Founding founding = ClusterCa.found(InstantSource.system());
+  private final Identity.IssuerKey first = founding.authority().issuing();
   private final ZoneKeySealer before = sealer(first);
   private final ZoneKeySealer after = sealer(next());
 
-  private static ZoneKeySealer sealer(Identity.Issuing issuing) {
+  private static ZoneKeySealer sealer(Identity.IssuerKey issuing) {
     return new ZoneKeySealer(() -> Optional.of(issuing.secret(ZoneKeySealer.PURPOSE)), new SecureRandom());
   }
 
-  private Identity.Issuing next() {
+  private Identity.IssuerKey next() {
     var made =
-        SwarmAuthority.under(
+        ClusterCa.withNewIssuer(
                 founding.rootKey(), founding.authority().root(), InstantSource.system())
             .issuing();
-    return new Identity.Issuing(made.certificate(), made.key(), first.signer());
+    return new Identity.IssuerKey(made.certificate(), made.key(), first.signer());
   }
 
   private static Optional<byte[]> open(byte[] secret, ByteString sealed) {

@@ -92,7 +92,7 @@ public final class BackupCopyReconciler {
       return;
     }
     try {
-      if (isLeader(0) && context.trust().identity().issuing().isPresent()) {
+      if (isLeader(0) && context.trust().identity().issuerKey().isPresent()) {
         publishSigner(signer.get());
       }
       for (var saved : context.state().settings().savedGroups().entrySet()) {

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.backup;
 import com.google.protobuf.ByteString;
 import io.swarmdns.backup.keys.PointSigner;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.SignerKeys;
 import io.swarmdns.cluster.node.ClusterContext;
 import java.security.interfaces.ECPrivateKey;
@@ -27,20 +27,20 @@ public final class BackupSigners {
   /// The signer of a node's backups; empty if the node has no issuing key. A single node has one,
   /// although it issues no certificates, and keeps it after `swarmdnsd init`.
   public static Optional<PointSigner> of(Identity node) {
-    return node.issuing().map(issuing -> of(node.subject().swarm(), issuing));
+    return node.issuerKey().map(issuing -> of(node.subject().cluster(), issuing));
   }
 
   /// @param authority empty where this node has no issuing key
-  public static Optional<PointSigner> of(Optional<SwarmAuthority> authority) {
+  public static Optional<PointSigner> of(Optional<ClusterCa> authority) {
     return authority.map(BackupSigners::of);
   }
 
   /// Signs the backups of a swarm.
-  public static PointSigner of(SwarmAuthority issuer) {
-    return of(issuer.swarm(), issuer.issuing());
+  public static PointSigner of(ClusterCa issuer) {
+    return of(issuer.cluster(), issuer.issuing());
   }
 
-  private static PointSigner of(String cluster, Identity.Issuing issuing) {
+  private static PointSigner of(String cluster, Identity.IssuerKey issuing) {
     var key = (ECPrivateKey) issuing.signer();
     return new PointSigner(identity(cluster), key.getS().toByteArray());
   }

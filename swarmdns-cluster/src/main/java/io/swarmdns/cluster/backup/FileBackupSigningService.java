@@ -5,7 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.backup.archive.FilePoints;
 import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.BackupSigningGrpc;
 import io.swarmdns.proto.SignedPoint;
@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 /// Signs what other nodes have saved of their own files, on the peer port: for each node its own,
 /// and nothing that could pass for zones.
 public final class FileBackupSigningService extends BackupSigningGrpc.BackupSigningImplBase {
-  private final Supplier<Optional<SwarmAuthority>> authority;
+  private final Supplier<Optional<ClusterCa>> authority;
 
   /// @param authority empty where this node has no issuing key
-  public FileBackupSigningService(Supplier<Optional<SwarmAuthority>> authority) {
+  public FileBackupSigningService(Supplier<Optional<ClusterCa>> authority) {
     this.authority = authority;
   }
 

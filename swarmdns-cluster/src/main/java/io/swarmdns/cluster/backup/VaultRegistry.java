@@ -69,7 +69,7 @@ public final class VaultRegistry {
 
   private Optional<OwnVault> open(String name, VaultPlace place) {
     try {
-      var cluster = BackupSigners.identity(context.trust().identity().subject().swarm());
+      var cluster = BackupSigners.identity(context.trust().identity().subject().cluster());
       var vault = SwarmPart.of(place.open(), cluster);
       opened.put(name, vault);
       return Optional.of(vault);

@@ -1,8 +1,8 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.NodeClocks;
-import io.swarmdns.gossip.identity.StandingQuery;
+import io.swarmdns.gossip.identity.ClockSkew;
+import io.swarmdns.gossip.identity.NodeStatusClient;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -34,9 +34,9 @@ public final class ClockSkewMonitor {
 
   private final String name;
   private final Supplier<List<HostPort>> controlPorts;
-  private final Function<HostPort, Optional<StandingQuery.Clock>> query;
+  private final Function<HostPort, Optional<NodeStatusClient.ClockOffset>> query;
   private final Executor workers;
-  private volatile NodeClocks last = new NodeClocks(Map.of());
+  private volatile ClockSkew last = new ClockSkew(Map.of());
 
   /// @param name this node's
   /// @param controlPorts the other nodes' control ports
@@ -45,7 +45,7 @@ public final class ClockSkewMonitor {
   ClockSkewMonitor(
       String name,
       Supplier<List<HostPort>> controlPorts,
-      Function<HostPort, Optional<StandingQuery.Clock>> query,
+      Function<HostPort, Optional<NodeStatusClient.ClockOffset>> query,
       Executor workers) {
     this.name = name;
     this.controlPorts = controlPorts;
@@ -57,7 +57,7 @@ public final class ClockSkewMonitor {
   public static ClockSkewMonitor of(ClusterContext context) {
     var identity = context.trust().identity();
     var standing =
-        new StandingQuery(identity.root(), identity.subject().enrolment(), context.clock());
+        new NodeStatusClient(identity.root(), identity.subject().enrolment(), context.clock());
     return new ClockSkewMonitor(context.name(), () -> controlPorts(context), standing::clock, context.workers());
   }
 
@@ -75,12 +75,12 @@ public final class ClockSkewMonitor {
   }
 
   /// What the clocks showed when they were asked last.
-  public NodeClocks last() {
+  public ClockSkew last() {
     return last;
   }
 
   /// Asks all at once. Blocks for some seconds when one does not answer.
-  NodeClocks poll() {
+  ClockSkew poll() {
     var answers =
         controlPorts.get().stream()
             .limit(POLLED_NODES_MAX)
@@ -88,13 +88,13 @@ public final class ClockSkewMonitor {
             .toList();
     var ahead = new HashMap<String, Duration>();
     answers.forEach(
-        answer -> answer.join().ifPresent(clock -> ahead.put(clock.node(), clock.ahead())));
+        answer -> answer.join().ifPresent(clock -> ahead.put(clock.node(), clock.offset())));
     ahead.put(name, Duration.ZERO);
-    var now = new NodeClocks(ahead);
-    var warning = now.complaint();
-    if (warning.isPresent() && last.complaint().isEmpty()) {
+    var now = new ClockSkew(ahead);
+    var warning = now.warning();
+    if (warning.isPresent() && last.warning().isEmpty()) {
       LOG.warn("{}", warning.get());
-    } else if (warning.isEmpty() && last.complaint().isPresent()) {
+    } else if (warning.isEmpty() && last.warning().isPresent()) {
       LOG.info("the clocks of all nodes that answer agree again");
     }
     last = now;
@@ -120,7 +120,7 @@ public final class ClockSkewMonitor {
 
   private Duration pollAndGetDelay() {
     try {
-      return poll().complaint().isPresent() ? SKEWED_POLL_INTERVAL : POLL_INTERVAL;
+      return poll().warning().isPresent() ? SKEWED_POLL_INTERVAL : POLL_INTERVAL;
     } catch (RuntimeException e) {
       LOG.warn("the other nodes cannot be asked for the time", e);
       return POLL_INTERVAL;

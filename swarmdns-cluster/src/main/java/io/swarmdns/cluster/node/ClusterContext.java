@@ -6,8 +6,8 @@ import io.swarmdns.authority.leader.LeaderClient;
 import io.swarmdns.authority.dnssec.ZoneKeyGenerator;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.state.GroupState;
-import io.swarmdns.gossip.identity.SwarmAuthority;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.gossip.relay.PeerTrail;
 import io.swarmdns.zone.store.ZoneStore;
@@ -37,8 +37,8 @@ public record ClusterContext(
     String name,
     ClusterFiles files,
     ClusterOptions options,
-    SwarmTrust trust,
-    Supplier<Optional<SwarmAuthority>> authority,
+    ClusterTrust trust,
+    Supplier<Optional<ClusterCa>> authority,
     ZoneKeyGenerator zoneKeys,
     ClusterSigner signer,
     GroupContext rootGroup,

@@ -7,10 +7,10 @@ import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.PersonFile;
+import io.swarmdns.gossip.identity.AdminIdentityPem;
 import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.SigningRequest;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogSnapshot;
@@ -53,7 +53,7 @@ public final class ClusterFounder {
       throws IOException, GeneralSecurityException {
     files.requireNotMember();
     requireAbsent(rootKey, adminIdentity);
-    var founding = SwarmAuthority.found(InstantSource.system());
+    var founding = ClusterCa.found(InstantSource.system());
     var authority = founding.authority();
     if (state.isPresent()) { // before there is an identity: what is interrupted here begins anew
       createInitialLog(files, authority, node, state.get());
@@ -70,7 +70,7 @@ public final class ClusterFounder {
             + HexFormat.of().formatHex(admin.key().toByteArray())
             + "\n");
     writeNode(files, authority, node);
-    return authority.swarm();
+    return authority.cluster();
   }
 
   /// Makes a node a swarm of one. Nobody can join it before [#convertStandalone].
@@ -78,7 +78,7 @@ public final class ClusterFounder {
   /// @param files of the node, which is nobody yet
   public static void foundStandalone(ClusterFiles files, String node)
       throws IOException, GeneralSecurityException {
-    var founding = SwarmAuthority.found(InstantSource.system());
+    var founding = ClusterCa.found(InstantSource.system());
     PrivateFiles.makeDirectory(files.identity().path());
     Files.deleteIfExists(files.rootKey()); // of an attempt that was interrupted
     IdentityDirectory.writeRootKey(files.rootKey(), founding.rootKey());
@@ -132,7 +132,7 @@ public final class ClusterFounder {
     ClusterRecovery.recover(files, options, false);
     IdentityDirectory.writeRootKey(rootKey, IdentityDirectory.readRootKey(files.rootKey()));
     Files.delete(files.rootKey());
-    return authority.swarm();
+    return authority.cluster();
   }
 
   private static Setting awaitedFoundersSetting(Settings settings, int founders) {
@@ -155,23 +155,23 @@ public final class ClusterFounder {
     }
   }
 
-  private static CertifiedKey writeAdministrator(Path file, SwarmAuthority authority)
+  private static CertifiedKey writeAdministrator(Path file, ClusterCa authority)
       throws IOException, GeneralSecurityException {
-    var key = SigningRequest.newKey();
+    var key = CertificateRequest.newKey();
     var chain =
         authority.certify(
-            subject(authority, CertifiedSubject.Kind.ADMIN, ADMIN), SigningRequest.of(key));
-    PersonFile.write(file, key.getPrivate(), chain);
+            subject(authority, CertifiedSubject.Kind.ADMIN, ADMIN), CertificateRequest.of(key));
+    AdminIdentityPem.write(file, key.getPrivate(), chain);
     return CertifiedKey.of(chain.getFirst());
   }
 
-  private static void writeNode(ClusterFiles files, SwarmAuthority authority, String node)
+  private static void writeNode(ClusterFiles files, ClusterCa authority, String node)
       throws IOException, GeneralSecurityException {
     new Admission(Role.PRIMARY, List.of(), 0).write(files.identity().path());
-    var key = SigningRequest.newKey();
+    var key = CertificateRequest.newKey();
     var chain =
         authority.certify(
-            subject(authority, CertifiedSubject.Kind.NODE, node), SigningRequest.of(key));
+            subject(authority, CertifiedSubject.Kind.NODE, node), CertificateRequest.of(key));
     files.identity().write(new Identity(key.getPrivate(), chain, Optional.of(authority.issuing())));
   }
 
@@ -183,13 +183,13 @@ public final class ClusterFounder {
   /// The zones and settings that a swarm begins with.
   @FunctionalInterface
   public interface SnapshotSource {
-    LogSnapshot of(SwarmAuthority cluster) throws IOException;
+    LogSnapshot of(ClusterCa cluster) throws IOException;
   }
 
   private static void createInitialLog(
-      ClusterFiles files, SwarmAuthority authority, String node, InitialState initialState) throws IOException {
+      ClusterFiles files, ClusterCa authority, String node, InitialState initialState) throws IOException {
     var options = initialState.options();
-    var group = LogLocation.id(authority.swarm(), 0, 0);
+    var group = LogLocation.id(authority.cluster(), 0, 0);
     int incarnation = new IncarnationFile(files.incarnation(), files.log(), group).next(0);
     var self =
         new LogMember(PeerIds.of(node, incarnation), options.host(), options.logPort(0), Vote.VOTER);
@@ -197,7 +197,7 @@ public final class ClusterFounder {
   }
 
   private static CertifiedSubject subject(
-      SwarmAuthority authority, CertifiedSubject.Kind kind, String name) {
-    return new CertifiedSubject(authority.swarm(), kind, name, SwarmAuthority.newEnrolment());
+      ClusterCa authority, CertifiedSubject.Kind kind, String name) {
+    return new CertifiedSubject(authority.cluster(), kind, name, ClusterCa.newEnrolment());
   }
 }

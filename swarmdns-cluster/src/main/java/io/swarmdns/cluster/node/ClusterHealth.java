@@ -34,7 +34,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
             .collect(Collectors.toMap(node -> node, context.peers()::isAlive));
     return Optional.of(
         new HealthSnapshot.Cluster(
-            heard, clocks.last().ahead(), settings.wantedVoters(), leaderless(settings)));
+            heard, clocks.last().offsets(), settings.wantedVoters(), leaderless(settings)));
   }
 
   private List<HealthSnapshot.LeaderlessGroup> leaderless(Settings settings) {
@@ -83,7 +83,7 @@ public record ClusterHealth(ClusterContext context, ClockSkewMonitor clocks) {
   /// none by a clock that is wrong.
   public Map<String, Instant> certificateExpiries() {
     var ends = new TreeMap<String, Instant>();
-    if (!context.options().isStandalone() && !clocks.last().wrong().containsKey(context.name())) {
+    if (!context.options().isStandalone() && !clocks.last().skewedNodes().containsKey(context.name())) {
       var identity = context.trust().identity();
       ends.put("node", identity.certificate().getNotAfter().toInstant());
       ends.put("issuer", identity.chain().get(1).getNotAfter().toInstant());

@@ -19,12 +19,12 @@ import io.swarmdns.gossip.channel.LocalControlServer;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.CertificateRenewal;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.EnrolmentService;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.SwarmAuthority;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
@@ -101,7 +101,7 @@ public final class ClusterNode implements AutoCloseable {
   private final ClusterOptions options;
   private final InstantSource clock = InstantSource.system();
   private final SecureRandom random = new SecureRandom();
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final Admission admission;
   private final String name;
   private final LocalGroup rootGroup;
@@ -151,7 +151,7 @@ public final class ClusterNode implements AutoCloseable {
   /// @param enrolmentHandler decides who may join
   /// @param warnings what needs somebody's attention now
   public record ControlServices(
-      List<BindableService> services, EnrolmentDesk enrolmentHandler, Supplier<List<String>> warnings) {}
+      List<BindableService> services, EnrolmentHandler enrolmentHandler, Supplier<List<String>> warnings) {}
 
   /// Makes what people ask of a node, once it has its parts.
   @FunctionalInterface
@@ -184,11 +184,11 @@ public final class ClusterNode implements AutoCloseable {
     name = identity.subject().name();
     admission = Admission.read(files.identity().path());
     keys = new EnrolledKeys(this::settings);
-    trust = new SwarmTrust(identity, keys, clock);
+    trust = new ClusterTrust(identity, keys, clock);
     channels = new PeerChannels(trust);
     var vault =
         new ZoneKeySealer(
-            () -> trust.identity().issuing().map(issuing -> issuing.secret(ZoneKeySealer.PURPOSE)),
+            () -> trust.identity().issuerKey().map(issuing -> issuing.secret(ZoneKeySealer.PURPOSE)),
             random,
             new Hsm(options.hsm()));
     hsmAvailability = new HsmMonitor(this::settings, vault.hsm(), timer, workers);
@@ -212,7 +212,7 @@ public final class ClusterNode implements AutoCloseable {
                 workers,
                 ticker::happened,
                 number -> relaying.map(relay -> relay.seenEdit(number)).orElse(-1L)));
-    var place = LogLocation.ofRootGroup(files, options, admission, identity.subject().swarm());
+    var place = LogLocation.ofRootGroup(files, options, admission, identity.subject().cluster());
     rootGroup = new LocalGroup(place, zones.rootStore(), context);
     groups = new LocalGroups(rootGroup, context, zones.storeFactory());
     evict =
@@ -236,7 +236,7 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /// Proves this node to others, and others to it.
-  public SwarmTrust trust() {
+  public ClusterTrust trust() {
     return trust;
   }
 
@@ -284,12 +284,12 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /// Issues certificates; empty where this node has no issuing key.
-  public Optional<SwarmAuthority> authority() {
+  public Optional<ClusterCa> authority() {
     if (options.isStandalone()) {
       return Optional.empty(); // whom it let in could not reach it
     }
     try {
-      var issuing = trust.identity().issuing();
+      var issuing = trust.identity().issuerKey();
       // With a key that was replaced others issue, too: whoever was removed, and kept it.
       return issuing.isPresent() && IssuingKeyService.isCurrent(settings(), issuing.get())
           ? trust.identity().authority(clock)
@@ -466,7 +466,7 @@ public final class ClusterNode implements AutoCloseable {
       ClusterPorts ports,
       ClusterContext context,
       List<ServerServiceDefinition> adminServices,
-      EnrolmentDesk handler)
+      EnrolmentHandler handler)
       throws IOException {
     var enrolment =
         new EnrolmentService(

@@ -4,7 +4,7 @@ import io.grpc.ServerServiceDefinition;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.CertificateRenewal;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.membership.DropReason;
 import io.swarmdns.gossip.membership.GossipInlet;
 import io.swarmdns.gossip.membership.MembershipSettings;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// that join. A node that is alone has none. Thread-safe.
 final class ClusterPorts implements AutoCloseable {
   private final ClusterOptions options;
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final ClusterServer peers;
   private final SwimMembership membership;
   private volatile @Nullable ClusterServer control;
@@ -34,7 +34,7 @@ final class ClusterPorts implements AutoCloseable {
   /// @throws IOException when the port cannot be had
   ClusterPorts(
       ClusterOptions options,
-      SwarmTrust trust,
+      ClusterTrust trust,
       PeerChannels channels,
       MembershipSettings settings,
       List<ServerServiceDefinition> peerServices,
@@ -66,7 +66,7 @@ final class ClusterPorts implements AutoCloseable {
 
   /// Has a new certificate asked for now.
   void renewSoon() {
-    Objects.requireNonNull(renewal, "not open").soon();
+    Objects.requireNonNull(renewal, "not open").checkNow();
   }
 
   /// Ends connections of those that were revoked. Cheap when nobody was.

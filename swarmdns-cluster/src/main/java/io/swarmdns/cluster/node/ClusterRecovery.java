@@ -34,7 +34,7 @@ public final class ClusterRecovery {
   public static Outcome recover(ClusterFiles files, ClusterOptions options, boolean cutDamage)
       throws IOException {
     var subject = files.identity().load().subject();
-    var group = LogLocation.id(subject.swarm(), 0, 0);
+    var group = LogLocation.id(subject.cluster(), 0, 0);
     // First, because the log that is left decides which peer ID the survivor has.
     var copy =
         Files.exists(files.incarnation())
@@ -75,7 +75,7 @@ public final class ClusterRecovery {
   /// Prepares the recovery of the other placement groups. Comes after [#recover].
   public static SortedMap<Integer, GroupOutcome> recoverGroups(ClusterFiles files, boolean cutDamage)
       throws IOException {
-    var cluster = files.identity().load().subject().swarm();
+    var cluster = files.identity().load().subject().cluster();
     var outcomes = new TreeMap<Integer, GroupOutcome>();
     try (var offline = new OfflineGroupState()) {
       RatisRecovery.replay(files.log(), LogLocation.id(cluster, 0, 0), offline.state());

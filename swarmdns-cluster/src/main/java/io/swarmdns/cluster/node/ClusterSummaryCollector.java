@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.live.LiveWaits;
 import io.swarmdns.authority.placement.PeerIds;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.cluster.status.ClusterSummary;
@@ -19,7 +19,7 @@ record ClusterSummaryCollector(
     LocalGroup rootGroup,
     String name,
     ClusterFiles files,
-    SwarmTrust trust,
+    ClusterTrust trust,
     InstantSource clock) {
   ClusterSummary collect() {
     var group = rootGroup.group();

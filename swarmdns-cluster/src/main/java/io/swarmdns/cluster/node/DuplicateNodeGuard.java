@@ -6,7 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.proto.IdentifyReply;
@@ -50,7 +50,7 @@ final class DuplicateNodeGuard {
   private static final int ADDRESSES_MAX = 16;
 
   private final ClusterFiles files;
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final String name;
   private final HostPort address;
   private final Set<HostPort> peerAddresses = new LinkedHashSet<>();
@@ -69,7 +69,7 @@ final class DuplicateNodeGuard {
   /// @param seeds peer ports of other nodes
   DuplicateNodeGuard(
       ClusterFiles files,
-      SwarmTrust trust,
+      ClusterTrust trust,
       HostPort address,
       List<HostPort> seeds,
       SecureRandom random) {

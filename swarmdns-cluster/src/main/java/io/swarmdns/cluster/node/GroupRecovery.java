@@ -111,7 +111,7 @@ final class GroupRecovery {
                 source,
                 context.files().fencedGroups().resolve(place.group() + "." + source));
         RatisRecovery.replay(
-            copy.log(), copy.logId(context.trust().identity().subject().swarm()), offline.state());
+            copy.log(), copy.logId(context.trust().identity().subject().cluster()), offline.state());
       }
       var log = partial.resolve(place.directory().getFileName());
       int incarnation =

@@ -20,7 +20,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.CurrentLog;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
@@ -197,7 +197,7 @@ final class GroupReplica implements AutoCloseable {
   /// @param authority empty where this node has no issuer's key
   void join(
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
-      Supplier<Optional<SwarmAuthority>> authority) {
+      Supplier<Optional<ClusterCa>> authority) {
     Function<String, Optional<PeerGrpc.PeerStub>> stubs =
         node -> nodes.apply(node).map(stub -> PeerGroupDispatcher.forGroup(number, stub));
     var open = opened();

@@ -8,7 +8,7 @@ import io.swarmdns.gossip.channel.GrpcError;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.Certificates;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.proto.Issuer;
 import io.swarmdns.proto.IssuingGrpc;
 import io.swarmdns.proto.IssuingKeyReply;
@@ -25,10 +25,10 @@ import java.util.function.Supplier;
 final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
   private static final long TIMEOUT_SECONDS = 10;
 
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final Supplier<Settings> settings;
 
-  IssuingKeyService(SwarmTrust trust, Supplier<Settings> settings) {
+  IssuingKeyService(ClusterTrust trust, Supplier<Settings> settings) {
     this.trust = trust;
     this.settings = settings;
   }
@@ -38,7 +38,7 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
     var now = settings.get();
     var caller =
         Caller.currentNode().flatMap(node -> Optional.ofNullable(now.nodes().get(node.name())));
-    var issuing = trust.identity().issuing();
+    var issuing = trust.identity().issuerKey();
     if (caller.isEmpty() || caller.get().getRole() != Role.PRIMARY) {
       observer.onError(
           GrpcError.of(Status.PERMISSION_DENIED, "only primaries issue certificates"));
@@ -57,7 +57,7 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
   }
 
   /// Whether this is the swarm's issuer now.
-  static boolean isCurrent(Settings now, Identity.Issuing issuing) {
+  static boolean isCurrent(Settings now, Identity.IssuerKey issuing) {
     return now.issuer()
         .map(Issuer::getCertificate)
         .filter(certificate -> !certificate.equals(Certificates.encoded(issuing.certificate())))
@@ -69,13 +69,13 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
     return context
         .trust()
         .identity()
-        .issuing()
+        .issuerKey()
         .filter(own -> !isCurrent(context.state().settings(), own))
         .isPresent();
   }
 
   /// What other primaries have, where this node's own issuing certificate was replaced. Blocks.
-  static Optional<Identity.Issuing> fetchIfMissing(ClusterContext context) throws IOException {
+  static Optional<Identity.IssuerKey> fetchIfMissing(ClusterContext context) throws IOException {
     if (!isMissingAt(context)) {
       return Optional.empty();
     }
@@ -89,7 +89,7 @@ final class IssuingKeyService extends IssuingGrpc.IssuingImplBase {
                       IssuingGrpc.newBlockingV2Stub(primary)
                           .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                           .issuingKey(IssuingKeyRequest.getDefaultInstance());
-                  return Identity.Issuing.of(
+                  return Identity.IssuerKey.of(
                       reply.getCertificate(), reply.getIssuerKey(), reply.getSignerKey());
                 }));
   }

@@ -10,8 +10,8 @@ import io.swarmdns.authority.placement.GroupRoster;
 import io.swarmdns.authority.dnssec.ClusterSigner;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.SwarmAuthority;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.ratis.RatisPlanting;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.GroupPart;
@@ -83,7 +83,7 @@ final class LocalGroup implements AutoCloseable {
   record Context(
       ClusterFiles files,
       ClusterOptions options,
-      SwarmTrust trust,
+      ClusterTrust trust,
       Admission admission,
       ServedZones served,
       Supplier<Settings> settings,
@@ -237,7 +237,7 @@ final class LocalGroup implements AutoCloseable {
   /// @param authority empty where this node has no issuer's key
   void join(
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
-      Supplier<Optional<SwarmAuthority>> authority) {
+      Supplier<Optional<ClusterCa>> authority) {
     group.join(nodes, authority);
     isJoined = true;
   }

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.submit.SettingsWriter;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.PeerGrpc;
@@ -77,7 +77,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
   private record JoinContext(
       Peers peers,
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
-      Supplier<Optional<SwarmAuthority>> authority,
+      Supplier<Optional<ClusterCa>> authority,
       SettingsWriter settingsWriter,
       Runnable onNewIncarnation) {
     void join(LocalGroup group) {
@@ -120,7 +120,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
     return LogLocation.ofGroup(
         context.files(),
         context.options(),
-        context.trust().identity().subject().swarm(),
+        context.trust().identity().subject().cluster(),
         number,
         placed,
         context.shared().name());
@@ -162,7 +162,7 @@ final class LocalGroups implements LocalCopies, AutoCloseable {
   void start(
       Peers peers,
       Function<String, Optional<PeerGrpc.PeerStub>> nodes,
-      Supplier<Optional<SwarmAuthority>> authority,
+      Supplier<Optional<ClusterCa>> authority,
       SettingsWriter settingsWriter,
       Runnable onNewIncarnation) {
     var now = new JoinContext(peers, nodes, authority, settingsWriter, onNewIncarnation);

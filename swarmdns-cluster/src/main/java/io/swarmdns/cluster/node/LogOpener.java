@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.gossip.log.ratis.LogLostException;
@@ -26,7 +26,7 @@ final class LogOpener {
 
   private final LogLocation location;
   private final ClusterOptions options;
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final Admission admission;
   private final String name;
   private final LogStateMachine machine;
@@ -38,7 +38,7 @@ final class LogOpener {
   LogOpener(
       LogLocation location,
       ClusterOptions options,
-      SwarmTrust trust,
+      ClusterTrust trust,
       Admission admission,
       String name,
       LogStateMachine machine) {

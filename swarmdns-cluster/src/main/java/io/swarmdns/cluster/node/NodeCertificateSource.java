@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// Gets a new certificate for this node: from itself where it can issue, else from any primary.
 /// Itself it issues only while the other nodes that answer have the same time: they would refuse a
 /// certificate that begins later.
-final class NodeCertificateSource implements CertificateRenewal.Renew {
+final class NodeCertificateSource implements CertificateRenewal.Source {
   private static final long TIMEOUT_SECONDS = 10;
 
   /// A machine that starts may reach nobody for a while; a node that is alone does without.
@@ -37,7 +37,7 @@ final class NodeCertificateSource implements CertificateRenewal.Renew {
   }
 
   @Override
-  public Optional<Identity.Issuing> fetchIssuerKey() throws IOException {
+  public Optional<Identity.IssuerKey> fetchIssuerKey() throws IOException {
     return IssuingKeyService.fetchIfMissing(context);
   }
 
@@ -66,10 +66,10 @@ final class NodeCertificateSource implements CertificateRenewal.Renew {
   private void compareClocks() throws IOException {
     var all = clocks.poll();
     if (!all.mayIssue(context.name())) {
-      throw new IOException(all.complaint().orElse("the clock of this node is wrong"));
+      throw new IOException(all.warning().orElse("the clock of this node is wrong"));
     }
     boolean isOnly = context.log().status().members().size() == 1;
-    boolean isAnswered = all.ahead().size() > 1;
+    boolean isAnswered = all.offsets().size() > 1;
     if (!isOnly && !isAnswered && System.nanoTime() - startNanos < CLOCK_CHECK_TIMEOUT.toNanos()) {
       throw new IOException("no other node has said yet what time it is");
     }

@@ -3,7 +3,7 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.placement.PeerIds;
 import io.swarmdns.gossip.identity.CertifiedKey;
 import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.ratis.PeerAccess;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -12,7 +12,7 @@ import java.security.cert.X509Certificate;
 /// certificate, which is not revoked.
 ///
 /// @param trust knows who was revoked
-record RaftPeerAccess(SwarmTrust trust) implements PeerAccess {
+record RaftPeerAccess(ClusterTrust trust) implements PeerAccess {
   @Override
   public Speaker principal(X509Certificate certificate) throws CertificateException {
     var certified = CertifiedKey.of(certificate);

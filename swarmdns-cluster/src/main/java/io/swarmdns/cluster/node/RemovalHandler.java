@@ -3,8 +3,8 @@ package io.swarmdns.cluster.node;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.PrivateFiles;
-import io.swarmdns.gossip.identity.StandingQuery;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.NodeStatusClient;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.membership.SwimMembership;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ final class RemovalHandler {
   private static final Logger LOG = LoggerFactory.getLogger(RemovalHandler.class);
 
   private final ClusterFiles files;
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final Supplier<Settings> settings;
   private final InstantSource clock;
   private final Runnable onRemoved;
@@ -37,7 +37,7 @@ final class RemovalHandler {
   /// @param onRemoved is told once that this node was removed
   RemovalHandler(
       ClusterFiles files,
-      SwarmTrust trust,
+      ClusterTrust trust,
       List<HostPort> seeds,
       Supplier<Settings> settings,
       InstantSource clock,
@@ -54,7 +54,7 @@ final class RemovalHandler {
     var identity = trust.identity();
     monitor =
         new RemovalMonitor(
-            new StandingQuery(identity.root(), identity.subject().enrolment(), clock)::ask,
+            new NodeStatusClient(identity.root(), identity.subject().enrolment(), clock)::query,
             this::otherNodes,
             () -> controlPorts(known),
             workers,
@@ -112,7 +112,7 @@ final class RemovalHandler {
         files.identity().path());
     try {
       PrivateFiles.write(files.removedMarker(), clock.instant() + "\n");
-      files.identity().forgetIssuing();
+      files.identity().deleteIssuerKey();
     } catch (IOException e) {
       LOG.error("that is not remembered: {}", e.getMessage());
     }

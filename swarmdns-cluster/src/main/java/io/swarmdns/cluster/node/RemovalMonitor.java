@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.node;
 
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.StandingQuery.Standing;
+import io.swarmdns.gossip.identity.NodeStatusClient.RevocationStatus;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ final class RemovalMonitor {
   static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
   private static final int POLLED_NODES_MAX = 16;
 
-  private final Function<HostPort, Optional<Standing>> query;
+  private final Function<HostPort, Optional<RevocationStatus>> query;
   private final Supplier<Set<String>> others;
   private final Supplier<List<HostPort>> controlPorts;
   private final Executor workers;
@@ -39,7 +39,7 @@ final class RemovalMonitor {
   /// @param workers run what blocks
   /// @param onRemoved is told that this node was removed
   RemovalMonitor(
-      Function<HostPort, Optional<Standing>> query,
+      Function<HostPort, Optional<RevocationStatus>> query,
       Supplier<Set<String>> others,
       Supplier<List<HostPort>> controlPorts,
       Executor workers,
@@ -84,11 +84,11 @@ final class RemovalMonitor {
 
   /// Whether a majority of the others says so. A node that has heard of no other believes those who
   /// answer, if they agree.
-  static boolean isRemoved(Set<String> others, Collection<Standing> replies) {
+  static boolean isRemoved(Set<String> others, Collection<RevocationStatus> replies) {
     var revoking = new HashSet<String>();
-    replies.stream().filter(Standing::revoked).map(Standing::node).forEach(revoking::add);
+    replies.stream().filter(RevocationStatus::revoked).map(RevocationStatus::node).forEach(revoking::add);
     if (others.isEmpty()) {
-      return !replies.isEmpty() && replies.stream().allMatch(Standing::revoked);
+      return !replies.isEmpty() && replies.stream().allMatch(RevocationStatus::revoked);
     }
     revoking.retainAll(others);
     return revoking.size() > others.size() / 2;

@@ -187,7 +187,7 @@ final class SettingsReconciler {
       if (words.length >= 2 && words[1].matches("[0-9a-f]{32}")) {
         var subject =
             new CertifiedSubject(
-                context.trust().identity().subject().swarm(),
+                context.trust().identity().subject().cluster(),
                 CertifiedSubject.Kind.ADMIN,
                 words[0],
                 words[1]);

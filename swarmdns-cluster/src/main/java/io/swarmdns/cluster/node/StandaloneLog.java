@@ -2,7 +2,7 @@ package io.swarmdns.cluster.node;
 
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.ReplicatedLog;
 import io.swarmdns.proto.LogEntry;
 import io.swarmdns.proto.Setting;
@@ -32,9 +32,9 @@ final class StandaloneLog implements AutoCloseable {
     var state = offline.state();
     log =
         new LogOpener(
-                LogLocation.ofRootGroup(files, standalone, admission, identity.subject().swarm()),
+                LogLocation.ofRootGroup(files, standalone, admission, identity.subject().cluster()),
                 standalone,
-                new SwarmTrust(identity, new EnrolledKeys(state::settings), InstantSource.system()),
+                new ClusterTrust(identity, new EnrolledKeys(state::settings), InstantSource.system()),
                 admission,
                 identity.subject().name(),
                 state)

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.relay;
 
 import io.grpc.BindableService;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.gossip.relay.PeerTrail;
@@ -36,7 +36,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
   /// @param engine answers peers' queries; nobody else uses it
   /// @param timer for delays; nothing that blocks runs there
   public RelayEndpoints(
-      SwarmTrust trust,
+      ClusterTrust trust,
       Options options,
       Responder engine,
       LocalCopies local,

@@ -13,7 +13,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.gossip.channel.Caller;
 import io.swarmdns.gossip.identity.CertifiedSubject;
-import io.swarmdns.gossip.identity.SwarmAuthority;
+import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.proto.SignerKeys;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,10 +26,10 @@ final class TestVaultServer implements AutoCloseable {
   static final Caller NODE =
       new Caller.Certified(
           new CertifiedSubject(
-              SwarmAuthority.newEnrolment(),
+              ClusterCa.newEnrolment(),
               CertifiedSubject.Kind.NODE,
               "n1",
-              SwarmAuthority.newEnrolment()));
+              ClusterCa.newEnrolment()));
 
   final DirectoryVault vault;
   final RemoteVault remote;

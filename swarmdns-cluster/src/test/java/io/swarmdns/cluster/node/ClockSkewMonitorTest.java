@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.StandingQuery.Clock;
+import io.swarmdns.gossip.identity.NodeStatusClient.ClockOffset;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ClockSkewMonitorTest {
   private static final Duration DAYS = Duration.ofDays(27);
 
-  private final Map<HostPort, Clock> clocks = new HashMap<>();
+  private final Map<HostPort, ClockOffset> clocks = new HashMap<>();
   private final HostPort n2 = new HostPort("192.0.2.2", 7530);
   private final HostPort n3 = new HostPort("192.0.2.3", 7530);
   private final ClockSkewMonitor peers =
@@ -29,20 +29,20 @@ class ClockSkewMonitorTest {
 
   @Test
   void aNodeDetectsThatItsClockIsAhead() {
-    clocks.put(n2, new Clock("n2", DAYS.negated()));
-    clocks.put(n3, new Clock("n3", DAYS.negated()));
+    clocks.put(n2, new ClockOffset("n2", DAYS.negated()));
+    clocks.put(n3, new ClockOffset("n3", DAYS.negated()));
     assertFalse(peers.poll().mayIssue("n1"));
-    assertEquals(Set.of("n1"), peers.last().wrong().keySet());
-    clocks.put(n2, new Clock("n2", Duration.ZERO));
-    clocks.put(n3, new Clock("n3", Duration.ofMillis(-7)));
+    assertEquals(Set.of("n1"), peers.last().skewedNodes().keySet());
+    clocks.put(n2, new ClockOffset("n2", Duration.ZERO));
+    clocks.put(n3, new ClockOffset("n3", Duration.ofMillis(-7)));
     assertTrue(peers.poll().mayIssue("n1"));
-    assertEquals(Optional.empty(), peers.last().complaint());
+    assertEquals(Optional.empty(), peers.last().warning());
   }
 
   @Test
   void withoutRepliesOnlyTheLocalClockIsKnown() {
-    assertEquals(Map.of("n1", Duration.ZERO), peers.poll().ahead());
-    clocks.put(n3, new Clock("n3", DAYS));
+    assertEquals(Map.of("n1", Duration.ZERO), peers.poll().offsets());
+    clocks.put(n3, new ClockOffset("n3", DAYS));
     assertTrue(peers.poll().mayIssue("n1"), "the other one is ahead");
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.CurrentLog;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogRole;
@@ -125,9 +125,9 @@ class LogSupervisorTest {
     var admission = Admission.read(files.identity().path());
     var way =
         new LogOpener(
-            LogLocation.ofRootGroup(files, options, admission, identity.subject().swarm()),
+            LogLocation.ofRootGroup(files, options, admission, identity.subject().cluster()),
             options,
-            new SwarmTrust(identity, _ -> false, InstantSource.system()),
+            new ClusterTrust(identity, _ -> false, InstantSource.system()),
             admission,
             "n1",
             machine);

@@ -8,7 +8,7 @@ import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
@@ -134,7 +134,7 @@ class PeersTest {
   void aLostPeerRemainsARelayTargetForTenMinutes() throws Exception {
     var files = new ClusterFiles(Files.createDirectory(directory.resolve("data")));
     ClusterFounder.found(files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
-    var trust = new SwarmTrust(files.identity().load(), _ -> false, InstantSource.system());
+    var trust = new ClusterTrust(files.identity().load(), _ -> false, InstantSource.system());
     var settings = settings();
     try (var others = new FakeMembership();
         var channels = new PeerChannels(trust)) {

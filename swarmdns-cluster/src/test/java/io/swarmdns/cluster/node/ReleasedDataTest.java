@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.SwarmId;
+import io.swarmdns.gossip.identity.ClusterId;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -50,12 +50,12 @@ class ReleasedDataTest {
     var files = released();
     assertTrue(files.isMember());
     var identity = files.identity().load();
-    assertEquals(CLUSTER_ID, SwarmId.of(identity.root()));
+    assertEquals(CLUSTER_ID, ClusterId.of(identity.root()));
     assertFalse(identity.isExpired(WRITTEN));
     assertTrue(identity.authority(() -> WRITTEN).isPresent(), "it can let others join");
     var admission = Admission.read(directory.resolve("data").resolve("identity"));
     assertEquals(0, admission.predecessors());
-    var group = LogLocation.id(identity.subject().swarm(), 0, 0);
+    var group = LogLocation.id(identity.subject().cluster(), 0, 0);
     assertEquals(1, new IncarnationFile(files.incarnation(), files.log(), group).read());
   }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.StandingQuery.Standing;
+import io.swarmdns.gossip.identity.NodeStatusClient.RevocationStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +15,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class RemovalMonitorTest {
-  private static Standing revoked(String node) {
-    return new Standing(node, true);
+  private static RevocationStatus revoked(String node) {
+    return new RevocationStatus(node, true);
   }
 
-  private static Standing enrolled(String node) {
-    return new Standing(node, false);
+  private static RevocationStatus enrolled(String node) {
+    return new RevocationStatus(node, false);
   }
 
   @Test

@@ -11,7 +11,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.swarmdns.gossip.identity.CertifiedKey;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +24,7 @@ final class AuthInterceptor implements ServerInterceptor {
   private static final Status REVOKED =
       Status.UNAUTHENTICATED.withDescription("the enrolment of this caller was revoked");
 
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final Set<String> openServices;
   private final ChannelCounters counters;
   private final Set<ActiveCall> activeCalls = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,7 @@ final class AuthInterceptor implements ServerInterceptor {
   }
 
   /// @param openServices names of services that callers without a certificate may use
-  AuthInterceptor(SwarmTrust trust, Set<String> openServices, ChannelCounters counters) {
+  AuthInterceptor(ClusterTrust trust, Set<String> openServices, ChannelCounters counters) {
     this.trust = trust;
     this.openServices = openServices;
     this.counters = counters;

@@ -3,7 +3,7 @@ package io.swarmdns.gossip.channel;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +16,7 @@ record AuthenticatedServer(Server server, AuthInterceptor interceptor, ExecutorS
 
   static AuthenticatedServer start(
       NettyServerBuilder builder,
-      SwarmTrust trust,
+      ClusterTrust trust,
       Caller plaintextCaller,
       Set<String> openServices,
       List<ServerServiceDefinition> services,

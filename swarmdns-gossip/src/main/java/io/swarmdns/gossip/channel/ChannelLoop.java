@@ -5,7 +5,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -18,7 +18,7 @@ public final class ChannelLoop implements AutoCloseable {
   private final EventLoop loop;
   private final PeerChannels channels;
 
-  public ChannelLoop(String threadName, SwarmTrust trust) throws SSLException {
+  public ChannelLoop(String threadName, ClusterTrust trust) throws SSLException {
     group =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory(threadName, true), NioIoHandler.newFactory());

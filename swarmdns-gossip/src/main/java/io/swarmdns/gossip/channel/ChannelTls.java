@@ -5,10 +5,10 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import javax.net.ssl.SSLException;
 
-/// TLS 1.3 by the JDK's provider, with the certificates of [SwarmTrust].
+/// TLS 1.3 by the JDK's provider, with the certificates of [ClusterTrust].
 public final class ChannelTls {
   /// A resumed session is not asked for its certificate again, so sessions are let die at once: a
   /// revoked peer must not come back with one.
@@ -19,12 +19,12 @@ public final class ChannelTls {
   private ChannelTls() {}
 
   /// For the peer port: callers must be nodes.
-  static SslContext peerServer(SwarmTrust trust) throws SSLException {
+  static SslContext peerServer(ClusterTrust trust) throws SSLException {
     return server(trust).trustManager(trust.trustNodes()).clientAuth(ClientAuth.REQUIRE).build();
   }
 
   /// For the control port: callers may have a certificate.
-  static SslContext controlServer(SwarmTrust trust) throws SSLException {
+  static SslContext controlServer(ClusterTrust trust) throws SSLException {
     return server(trust)
         .trustManager(trust.trustNodesAndAdmins())
         .clientAuth(ClientAuth.OPTIONAL)
@@ -32,7 +32,7 @@ public final class ChannelTls {
   }
 
   /// For connections to nodes.
-  public static SslContext client(SwarmTrust trust) throws SSLException {
+  public static SslContext client(ClusterTrust trust) throws SSLException {
     return GrpcSslContexts.configure(
             SslContextBuilder.forClient().keyManager(trust.keyManager()), SslProvider.JDK)
         .trustManager(trust.trustNodes())
@@ -41,7 +41,7 @@ public final class ChannelTls {
         .build();
   }
 
-  private static SslContextBuilder server(SwarmTrust trust) {
+  private static SslContextBuilder server(ClusterTrust trust) {
     return GrpcSslContexts.configure(
             SslContextBuilder.forServer(trust.keyManager()), SslProvider.JDK)
         .protocols(VERSION)

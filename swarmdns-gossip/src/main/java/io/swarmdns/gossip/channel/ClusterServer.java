@@ -3,7 +3,7 @@ package io.swarmdns.gossip.channel;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.handler.ssl.SslContext;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.proto.EnrolmentGrpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,7 +28,7 @@ public final class ClusterServer implements AutoCloseable {
   /// @param bind exactly this address is listened on; port 0 takes a free one
   /// @throws IOException when it cannot be, with the address
   public static ClusterServer control(
-      InetSocketAddress bind, SwarmTrust trust, List<ServerServiceDefinition> services)
+      InetSocketAddress bind, ClusterTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
     return start(
         bind, trust, ChannelTls.controlServer(trust), Set.of(EnrolmentGrpc.SERVICE_NAME), services);
@@ -40,14 +40,14 @@ public final class ClusterServer implements AutoCloseable {
   /// @param bind exactly this address is listened on; port 0 takes a free one
   /// @throws IOException when it cannot be, with the address
   public static ClusterServer peer(
-      InetSocketAddress bind, SwarmTrust trust, List<ServerServiceDefinition> services)
+      InetSocketAddress bind, ClusterTrust trust, List<ServerServiceDefinition> services)
       throws IOException {
     return start(bind, trust, ChannelTls.peerServer(trust), Set.of(), services);
   }
 
   private static ClusterServer start(
       InetSocketAddress bind,
-      SwarmTrust trust,
+      ClusterTrust trust,
       SslContext tls,
       Set<String> openServices,
       List<ServerServiceDefinition> services)

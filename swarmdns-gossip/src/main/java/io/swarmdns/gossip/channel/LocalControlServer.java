@@ -7,7 +7,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ public final class LocalControlServer implements AutoCloseable {
   ///
   /// @throws IOException when a living process listens there, or another file is there
   public static LocalControlServer start(
-      Path socket, SwarmTrust trust, List<ServerServiceDefinition> services) throws IOException {
+      Path socket, ClusterTrust trust, List<ServerServiceDefinition> services) throws IOException {
     EventLoopGroup loops =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("swarm-control"), NioIoHandler.newFactory());

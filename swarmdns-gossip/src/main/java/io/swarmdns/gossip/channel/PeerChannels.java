@@ -6,7 +6,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +33,12 @@ public final class PeerChannels implements AutoCloseable {
   private final Map<Target, ManagedChannel> channels = new HashMap<>();
   private boolean closed;
 
-  public PeerChannels(SwarmTrust trust) throws SSLException {
+  public PeerChannels(ClusterTrust trust) throws SSLException {
     this(trust, UnaryOperator.identity());
   }
 
   /// @param threads says which threads a connection lives on
-  PeerChannels(SwarmTrust trust, UnaryOperator<NettyChannelBuilder> threads) throws SSLException {
+  PeerChannels(ClusterTrust trust, UnaryOperator<NettyChannelBuilder> threads) throws SSLException {
     this.tls = ChannelTls.client(trust);
     this.threads = threads;
   }
@@ -72,7 +72,7 @@ public final class PeerChannels implements AutoCloseable {
   }
 
   private ManagedChannel open(Target peer) {
-    String tlsName = peer.name().map(CertifiedSubject::tlsNameOfNode).orElse(SwarmTrust.ANY_NODE);
+    String tlsName = peer.name().map(CertifiedSubject::tlsNameOfNode).orElse(ClusterTrust.ANY_NODE);
     var builder = NettyChannelBuilder.forAddress(peer.address().host(), peer.address().port());
     return threads
         .apply(builder)

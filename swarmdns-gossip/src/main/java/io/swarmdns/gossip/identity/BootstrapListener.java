@@ -26,7 +26,7 @@ public final class BootstrapListener implements AutoCloseable {
   private static final int CALLS_PER_CONNECTION_MAX = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private final KeyPair key = SigningRequest.newKey();
+  private final KeyPair key = CertificateRequest.newKey();
   private final Server server;
   private volatile String objection = "it has not probed its peers yet";
 
@@ -55,12 +55,12 @@ public final class BootstrapListener implements AutoCloseable {
 
   /// TLS needs a certificate. No client verifies this one, and its issuer is discarded.
   private static SslContext temporaryTls() throws IOException {
-    var issuer = SwarmAuthority.found(InstantSource.system()).authority();
-    var pair = SigningRequest.newKey();
+    var issuer = ClusterCa.found(InstantSource.system()).authority();
+    var pair = CertificateRequest.newKey();
     var subject =
         new CertifiedSubject(
-            issuer.swarm(), CertifiedSubject.Kind.NODE, "waiting", SwarmAuthority.newEnrolment());
-    var certificate = issuer.certify(subject, SigningRequest.of(pair)).getFirst();
+            issuer.cluster(), CertifiedSubject.Kind.NODE, "waiting", ClusterCa.newEnrolment());
+    var certificate = issuer.certify(subject, CertificateRequest.of(pair)).getFirst();
     return GrpcSslContexts.configure(
             SslContextBuilder.forServer(pair.getPrivate(), certificate), SslProvider.JDK)
         .protocols("TLSv1.3")
@@ -109,7 +109,7 @@ public final class BootstrapListener implements AutoCloseable {
                 .setWaiting(node.toBuilder().setObjection(objection))
                 .build());
         observer.onCompleted();
-      } catch (RefusedEnrolment e) {
+      } catch (EnrolmentException e) {
         observer.onError(e.status().asRuntimeException());
       }
     }

@@ -45,7 +45,7 @@ public record BootstrapProbe(BootstrapSecret secret) {
     var server = new AnyServer();
     try {
       var proof = secret.clientProof();
-      var channel = PinnedRoot.connect(server, control, REPLY_MAX_BYTES);
+      var channel = PinnedRootTrust.connect(server, control, REPLY_MAX_BYTES);
       try {
         var reply =
             EnrolmentGrpc.newBlockingStub(channel)
@@ -72,7 +72,7 @@ public record BootstrapProbe(BootstrapSecret secret) {
     }
     return code == Status.Code.DEADLINE_EXCEEDED
         ? "no answer within " + TIMEOUT.toSeconds() + " s"
-        : Enroller.describe(e).replaceAll("\\p{Cntrl}", "?");
+        : EnrolmentClient.describe(e).replaceAll("\\p{Cntrl}", "?");
   }
 
   private static PeerState stateOf(ProbeReply reply) {
@@ -92,7 +92,7 @@ public record BootstrapProbe(BootstrapSecret secret) {
 
   /// Accepts any certificate, because the proof authenticates the server. A member presents a chain
   /// up to its cluster's root, and a [BootstrapListener] a single certificate.
-  private static final class AnyServer extends ChainTrust {
+  private static final class AnyServer extends ChainTrustManager {
     private volatile boolean isMember;
 
     PeerState unverified(String reason) {

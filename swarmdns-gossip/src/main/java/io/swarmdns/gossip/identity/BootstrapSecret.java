@@ -45,9 +45,9 @@ public record BootstrapSecret(Path file) {
   private static final String SERVER = "swarmdns bootstrap server";
   private static final Metadata.Key<byte[]> HEADER =
       Metadata.Key.of("swarmdns-bootstrap-proof-bin", Metadata.BINARY_BYTE_MARSHALLER);
-  private static final Context.Key<Presented> PRESENTED = Context.key("swarmdns-bootstrap-proofs");
+  private static final Context.Key<PresentedProofs> PRESENTED = Context.key("swarmdns-bootstrap-proofs");
 
-  private record Presented(@Nullable SSLSession session, List<byte[]> proofs) {}
+  private record PresentedProofs(@Nullable SSLSession session, List<byte[]> proofs) {}
 
   /// @throws IOException if the file cannot be read or holds no valid secret
   public void check() throws IOException {
@@ -82,7 +82,7 @@ public record BootstrapSecret(Path file) {
   /// Verifies the caller of the current call, which must have passed a [ProofReader].
   ///
   /// @return the server's proof
-  ByteString verifyCaller() throws RefusedEnrolment {
+  ByteString verifyCaller() throws EnrolmentException {
     var presented = PRESENTED.get();
     try {
       for (var secret : read()) {
@@ -93,9 +93,9 @@ public record BootstrapSecret(Path file) {
       }
     } catch (IOException _) {
       // The caller is not authenticated, so it learns no details.
-      throw RefusedEnrolment.denied("it has no usable swarm.bootstrap.secret-file");
+      throw EnrolmentException.denied("it has no usable swarm.bootstrap.secret-file");
     }
-    throw RefusedEnrolment.denied(
+    throw EnrolmentException.denied(
         "the bootstrap secrets differ; compare swarm.bootstrap.secret-file on both nodes");
   }
 
@@ -159,7 +159,7 @@ public record BootstrapSecret(Path file) {
         sent.forEach(proofs::add);
       }
       var session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-      var context = Context.current().withValue(PRESENTED, new Presented(session, proofs));
+      var context = Context.current().withValue(PRESENTED, new PresentedProofs(session, proofs));
       return Contexts.interceptCall(context, call, headers, next);
     }
   }

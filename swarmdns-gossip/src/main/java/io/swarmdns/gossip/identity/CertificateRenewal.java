@@ -24,60 +24,60 @@ import org.slf4j.LoggerFactory;
 public final class CertificateRenewal implements AutoCloseable {
   /// Gets a certificate for whom the swarm knows to be asking. May block, a minute at most.
   @FunctionalInterface
-  public interface Renew {
-    /// Whether [#newIssuing] has something for this node. Does not block.
-    default boolean lacksIssuing() {
+  public interface Source {
+    /// Whether [#fetchIssuerKey] has something for this node. Does not block.
+    default boolean needsIssuerKey() {
       return false;
     }
 
     /// The issuing certificate that has replaced this node's, with its key; empty when none has, or
-    /// this node does not issue. May block as [#ask].
-    default Optional<Identity.Issuing> newIssuing() throws IOException {
+    /// this node does not issue. May block as [#request].
+    default Optional<Identity.IssuerKey> fetchIssuerKey() throws IOException {
       return Optional.empty();
     }
 
     /// @param signingRequest PKCS #10
     /// @return the certificate, its issuer's, the root
-    List<X509Certificate> ask(byte[] signingRequest) throws IOException;
+    List<X509Certificate> request(byte[] signingRequest) throws IOException;
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
-  private static final int LIFE_LEFT_DIVISOR = 3;
-  private static final Duration RETRY_FIRST = Duration.ofMinutes(1);
-  private static final Duration RETRY_LAST = Duration.ofHours(1);
+  private static final int RENEWAL_DIVISOR = 3;
+  private static final Duration RETRY_DELAY_MIN = Duration.ofMinutes(1);
+  private static final Duration RETRY_DELAY_MAX = Duration.ofHours(1);
 
   /// Timers of the JVM stop while a machine sleeps, and clocks are set: it looks at the clock at
   /// least so often.
-  private static final Duration LOOK_AT_LEAST = Duration.ofMinutes(1);
+  private static final Duration CHECK_INTERVAL_MAX = Duration.ofMinutes(1);
 
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final IdentityDirectory directory;
-  private final Renew renew;
+  private final Source source;
   private final ScheduledExecutorService executor;
   private final InstantSource clock;
-  private Duration retry = RETRY_FIRST;
+  private Duration retryDelay = RETRY_DELAY_MIN;
   private volatile boolean closed;
 
   /// @param executor for delays: attempts may block, and run in threads of their own
   public CertificateRenewal(
-      SwarmTrust trust,
+      ClusterTrust trust,
       IdentityDirectory directory,
-      Renew renew,
+      Source source,
       ScheduledExecutorService executor,
       InstantSource clock) {
     this.trust = trust;
     this.directory = directory;
-    this.renew = renew;
+    this.source = source;
     this.executor = executor;
     this.clock = clock;
   }
 
   /// When the current certificate is to be renewed.
-  public Instant due() {
+  public Instant renewalTime() {
     X509Certificate certificate = trust.identity().certificate();
     Instant end = certificate.getNotAfter().toInstant();
     Duration life = Duration.between(certificate.getNotBefore().toInstant(), end);
-    return end.minus(life.dividedBy(LIFE_LEFT_DIVISOR));
+    return end.minus(life.dividedBy(RENEWAL_DIVISOR));
   }
 
   public void start() {
@@ -91,7 +91,7 @@ public final class CertificateRenewal implements AutoCloseable {
     try {
       var unused =
           executor.schedule(
-              () -> Thread.startVirtualThread(() -> schedule(step())),
+              () -> Thread.startVirtualThread(() -> schedule(renewIfDue())),
               Math.max(delay.toMillis(), 1),
               TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
@@ -100,27 +100,27 @@ public final class CertificateRenewal implements AutoCloseable {
   }
 
   /// Looks at once: the swarm's issuer was replaced.
-  public void soon() {
+  public void checkNow() {
     if (!closed) {
-      Thread.startVirtualThread(this::step);
+      Thread.startVirtualThread(this::renewIfDue);
     }
   }
 
   /// Renews if it is time to.
   ///
   /// @return when to look again
-  synchronized Duration step() {
+  synchronized Duration renewIfDue() {
     Instant now = clock.instant();
-    Instant due = due();
+    Instant due = renewalTime();
     boolean hasBegun = !now.isBefore(trust.identity().certificate().getNotBefore().toInstant());
-    if (hasBegun && now.isBefore(due) && !trust.isOutdated() && !renew.lacksIssuing()) {
+    if (hasBegun && now.isBefore(due) && !trust.isIssuerReplaced() && !source.needsIssuerKey()) {
       Duration left = Duration.between(now, due);
-      return left.compareTo(LOOK_AT_LEAST) < 0 ? left : LOOK_AT_LEAST;
+      return left.compareTo(CHECK_INTERVAL_MAX) < 0 ? left : CHECK_INTERVAL_MAX;
     }
     try {
       renewNow(now);
-      retry = RETRY_FIRST;
-      return LOOK_AT_LEAST;
+      retryDelay = RETRY_DELAY_MIN;
+      return CHECK_INTERVAL_MAX;
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
       LOG.warn(
           "the node's certificate, valid from {} until {}, could not be renewed: {}. Trying again"
@@ -128,23 +128,23 @@ public final class CertificateRenewal implements AutoCloseable {
           trust.identity().certificate().getNotBefore().toInstant(),
           trust.identity().certificate().getNotAfter().toInstant(),
           e.getMessage(),
-          retry);
-      Duration wait = retry;
-      Duration doubled = retry.multipliedBy(2);
-      retry = doubled.compareTo(RETRY_LAST) < 0 ? doubled : RETRY_LAST;
+          retryDelay);
+      Duration wait = retryDelay;
+      Duration doubled = retryDelay.multipliedBy(2);
+      retryDelay = doubled.compareTo(RETRY_DELAY_MAX) < 0 ? doubled : RETRY_DELAY_MAX;
       return wait;
     }
   }
 
   private void renewNow(Instant now) throws IOException, GeneralSecurityException {
-    Optional<Identity.Issuing> issuing = renew.newIssuing();
+    Optional<Identity.IssuerKey> issuing = source.fetchIssuerKey();
     if (issuing.isPresent()) {
-      trust.issueWith(issuing.get(), directory);
+      trust.installIssuerKey(issuing.get(), directory);
       LOG.info("this node has the swarm's new issuing key");
     }
     Identity current = trust.identity();
     KeyPair pair = new KeyPair(current.certificate().getPublicKey(), current.key());
-    Identity renewed = trust.renew(renew.ask(SigningRequest.of(pair)), now, directory);
+    Identity renewed = trust.renew(source.request(CertificateRequest.of(pair)), now, directory);
     LOG.info(
         "the node's certificate was renewed; it is valid until {}",
         renewed.certificate().getNotAfter().toInstant());

@@ -40,7 +40,7 @@ public final class Certificates {
   /// Reads no more of a chain than one can have.
   public static List<X509Certificate> read(List<ByteString> chain) throws CertificateException {
     var certificates = new ArrayList<X509Certificate>();
-    for (var der : chain.subList(0, Math.min(chain.size(), SwarmChain.LENGTH_MAX))) {
+    for (var der : chain.subList(0, Math.min(chain.size(), ClusterCertChain.LENGTH_MAX))) {
       certificates.add(read(der));
     }
     return certificates;

@@ -22,6 +22,6 @@ public record CertifiedKey(CertifiedSubject subject, String issuer, ByteString k
 
   /// As which the swarm's settings know a key.
   public static ByteString hash(PublicKey key) {
-    return ByteString.copyFrom(SwarmId.sha256(key.getEncoded()));
+    return ByteString.copyFrom(ClusterId.sha256(key.getEncoded()));
   }
 }

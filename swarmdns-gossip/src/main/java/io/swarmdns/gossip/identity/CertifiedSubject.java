@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 
 /// Whom a certificate is about, as its subject alternative names say.
 ///
-/// @param swarm the swarm's identity, 32 hexadecimal digits
+/// @param cluster the swarm's identity, 32 hexadecimal digits
 /// @param name the node's or administrator's name ([NodeName])
 /// @param enrolment 32 hexadecimal digits: stays over renewals, so that revoking it revokes every
 ///   certificate that came from it
-public record CertifiedSubject(String swarm, Kind kind, String name, String enrolment) {
+public record CertifiedSubject(String cluster, Kind kind, String name, String enrolment) {
   /// What a certificate lets its holder be.
   public enum Kind {
     NODE,
     ADMIN;
 
-    String word() {
+    String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
@@ -33,7 +33,7 @@ public record CertifiedSubject(String swarm, Kind kind, String name, String enro
   private static final String TLS_SUFFIX = ".swarmdns";
 
   public CertifiedSubject {
-    if (!HEX.matcher(swarm).matches() || !HEX.matcher(enrolment).matches()) {
+    if (!HEX.matcher(cluster).matches() || !HEX.matcher(enrolment).matches()) {
       throw new IllegalArgumentException("swarm and enrolment have 32 hexadecimal digits each");
     }
     NodeName.check(name);
@@ -79,16 +79,16 @@ public record CertifiedSubject(String swarm, Kind kind, String name, String enro
 
   /// As it stands in certificates.
   public String uri() {
-    return "swarmdns:" + swarm + "/" + kind.word() + "/" + name + "/" + enrolment;
+    return "swarmdns:" + cluster + "/" + kind.label() + "/" + name + "/" + enrolment;
   }
 
   /// The name that TLS knows the subject by; nothing in the DNS.
   public String tlsName() {
-    return name + "." + kind.word() + TLS_SUFFIX;
+    return name + "." + kind.label() + TLS_SUFFIX;
   }
 
   /// The name to expect in TLS of the node that is called so.
   public static String tlsNameOfNode(String name) {
-    return NodeName.check(name) + "." + Kind.NODE.word() + TLS_SUFFIX;
+    return NodeName.check(name) + "." + Kind.NODE.label() + TLS_SUFFIX;
   }
 }

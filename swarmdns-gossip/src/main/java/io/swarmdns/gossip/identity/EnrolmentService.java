@@ -44,17 +44,17 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   private static final int ADDRESSES_MAX = 1024;
   private static final double ADDRESS_BURST = 10;
   private static final double ADDRESS_PER_SECOND = 0.5;
-  private static final double ALL_BURST = 50;
-  private static final double ALL_PER_SECOND = 10;
+  private static final double GLOBAL_BURST = 50;
+  private static final double GLOBAL_PER_SECOND = 10;
   private static final Context.Key<String> REMOTE = Context.key("swarmdns-remote-address");
 
-  private final Supplier<Optional<SwarmAuthority>> authority;
-  private final EnrolmentDesk desk;
+  private final Supplier<Optional<ClusterCa>> authority;
+  private final EnrolmentHandler handler;
   private final Predicate<String> revoked;
   private final LongSupplier nanoClock;
   private final InstantSource clock;
-  private final TokenBucket all;
-  private final Semaphore places = new Semaphore(CONCURRENT_MAX);
+  private final TokenBucket globalBucket;
+  private final Semaphore permits = new Semaphore(CONCURRENT_MAX);
   private final Map<String, TokenBucket> byAddress =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -71,26 +71,26 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   /// @param revoked by enrolment, 32 hexadecimal digits
   /// @param nanoClock as [System#nanoTime]
   public EnrolmentService(
-      Supplier<Optional<SwarmAuthority>> authority,
-      EnrolmentDesk desk,
+      Supplier<Optional<ClusterCa>> authority,
+      EnrolmentHandler handler,
       Predicate<String> revoked,
       LongSupplier nanoClock) {
-    this(authority, desk, revoked, nanoClock, InstantSource.system());
+    this(authority, handler, revoked, nanoClock, InstantSource.system());
   }
 
   /// @param clock what others are told when they ask for the time
   EnrolmentService(
-      Supplier<Optional<SwarmAuthority>> authority,
-      EnrolmentDesk desk,
+      Supplier<Optional<ClusterCa>> authority,
+      EnrolmentHandler handler,
       Predicate<String> revoked,
       LongSupplier nanoClock,
       InstantSource clock) {
     this.authority = authority;
-    this.desk = desk;
+    this.handler = handler;
     this.revoked = revoked;
     this.nanoClock = nanoClock;
     this.clock = clock;
-    this.all = new TokenBucket(ALL_BURST, ALL_PER_SECOND, nanoClock.getAsLong());
+    this.globalBucket = new TokenBucket(GLOBAL_BURST, GLOBAL_PER_SECOND, nanoClock.getAsLong());
   }
 
   /// The service with what it needs around it: register this, not the service itself.
@@ -103,17 +103,17 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
   public void enrol(EnrolRequest request, StreamObserver<EnrolReply> observer) {
     // Bootstrap retries, and its proof is verified before any expensive work.
     boolean isLimited = request.getBootstrapPeer().isEmpty();
-    if ((isLimited && !allowed()) || !places.tryAcquire()) {
-      refuse(observer);
+    if ((isLimited && !isWithinRateLimit()) || !permits.tryAcquire()) {
+      rejectRateLimited(observer);
       return;
     }
     try {
       observer.onNext(admit(request));
       observer.onCompleted();
-    } catch (RefusedEnrolment e) {
+    } catch (EnrolmentException e) {
       observer.onError(e.status().asRuntimeException());
     } finally {
-      places.release();
+      permits.release();
     }
   }
 
@@ -127,25 +127,25 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
               .setRootFingerprint(ByteString.copyFrom(bootstrap.rootFingerprint()))
               .build());
       observer.onCompleted();
-    } catch (RefusedEnrolment e) {
+    } catch (EnrolmentException e) {
       observer.onError(e.status().asRuntimeException());
     }
   }
 
-  private EnrolmentDesk.Bootstrap bootstrap() throws RefusedEnrolment {
-    return desk.bootstrap()
-        .orElseThrow(() -> RefusedEnrolment.denied("it has no swarm.bootstrap configuration"));
+  private EnrolmentHandler.Bootstrap bootstrap() throws EnrolmentException {
+    return handler.bootstrap()
+        .orElseThrow(() -> EnrolmentException.denied("it has no swarm.bootstrap configuration"));
   }
 
   @Override
   public void standing(StandingRequest request, StreamObserver<StandingReply> observer) {
-    if (!allowed()) {
-      refuse(observer);
+    if (!isWithinRateLimit()) {
+      rejectRateLimited(observer);
       return;
     }
     if (request.getEnrolment().size() != ENROLMENT_BYTES) {
       observer.onError(
-          RefusedEnrolment.malformed("an enrolment has 16 bytes").status().asRuntimeException());
+          EnrolmentException.malformed("an enrolment has 16 bytes").status().asRuntimeException());
       return;
     }
     String enrolment = HexFormat.of().formatHex(request.getEnrolment().toByteArray());
@@ -157,14 +157,14 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
     observer.onCompleted();
   }
 
-  private static void refuse(StreamObserver<?> observer) {
+  private static void rejectRateLimited(StreamObserver<?> observer) {
     observer.onError(
         Status.RESOURCE_EXHAUSTED
             .withDescription("too many attempts: wait a minute, then try again")
             .asRuntimeException());
   }
 
-  private boolean allowed() {
+  private boolean isWithinRateLimit() {
     long now = nanoClock.getAsLong();
     String remote = REMOTE.get();
     TokenBucket bucket;
@@ -174,41 +174,41 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
               remote == null ? "" : remote,
               address -> new TokenBucket(ADDRESS_BURST, ADDRESS_PER_SECOND, now));
     }
-    return bucket.tryTake(now) && all.tryTake(now);
+    return bucket.tryAcquire(now) && globalBucket.tryAcquire(now);
   }
 
-  private EnrolReply admit(EnrolRequest request) throws RefusedEnrolment {
+  private EnrolReply admit(EnrolRequest request) throws EnrolmentException {
     boolean hasToken = request.getBootstrapPeer().isEmpty();
     if (!hasToken) {
       var _ = new BootstrapSecret(bootstrap().plan().secretFile()).verifyCaller();
     }
-    SwarmAuthority issuer =
+    ClusterCa issuer =
         authority
             .get()
-            .orElseThrow(() -> RefusedEnrolment.because(EnrolmentDesk.Refusal.NOT_AN_ISSUER));
+            .orElseThrow(() -> EnrolmentException.of(EnrolmentHandler.Refusal.NOT_AN_ISSUER));
     if (hasToken && request.getTokenSecret().size() != JoinToken.SECRET_BYTES) {
-      throw RefusedEnrolment.malformed("a token's secret has 32 bytes");
+      throw EnrolmentException.malformed("a token's secret has 32 bytes");
     }
     if (!NodeName.isValid(request.getNode())) {
-      throw RefusedEnrolment.malformed(
+      throw EnrolmentException.malformed(
           "a node's name has 1 to 63 of a-z, 0-9 and -, and no - at either end");
     }
     byte[] signingRequest = request.getSigningRequest().toByteArray();
     String enrolment = enrolmentOf(signingRequest);
-    byte[] secretHash = SwarmId.sha256(request.getTokenSecret().toByteArray());
+    byte[] secretHash = ClusterId.sha256(request.getTokenSecret().toByteArray());
     var verdict =
         hasToken
-            ? desk.spend(secretHash, request.getNode(), enrolment)
+            ? handler.redeemToken(secretHash, request.getNode(), enrolment)
             : admitPeer(request, enrolment);
     return switch (verdict) {
-      case EnrolmentDesk.Deferred(String reason) -> throw RefusedEnrolment.deferred(reason);
-      case EnrolmentDesk.Refused(EnrolmentDesk.Refusal refusal) ->
-          throw RefusedEnrolment.because(refusal);
-      case EnrolmentDesk.Granted granted ->
+      case EnrolmentHandler.Deferred(String reason) -> throw EnrolmentException.deferred(reason);
+      case EnrolmentHandler.Refused(EnrolmentHandler.Refusal refusal) ->
+          throw EnrolmentException.of(refusal);
+      case EnrolmentHandler.Granted granted ->
           reply(
               issuer,
               new CertifiedSubject(
-                  issuer.swarm(), CertifiedSubject.Kind.NODE, request.getNode(), enrolment),
+                  issuer.cluster(), CertifiedSubject.Kind.NODE, request.getNode(), enrolment),
               signingRequest,
               granted);
     };
@@ -216,8 +216,8 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
 
   /// Admits a caller that has proven the secret. The caller must also answer at the address of its
   /// entry. Otherwise any holder of the secret could take the name and the role of another entry.
-  private EnrolmentDesk.Verdict admitPeer(EnrolRequest request, String enrolment)
-      throws RefusedEnrolment {
+  private EnrolmentHandler.Verdict admitPeer(EnrolRequest request, String enrolment)
+      throws EnrolmentException {
     var bootstrap = bootstrap();
     String node = request.getNode();
     var peer =
@@ -225,7 +225,7 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
             .plan()
             .admitting(request.getBootstrapPeer(), node)
             .orElseThrow(() ->
-                RefusedEnrolment.deferred(
+                EnrolmentException.deferred(
                     node
                         + " is not in this member's swarm.bootstrap.peers; add it and restart the member"));
     var state =
@@ -236,51 +236,51 @@ public final class EnrolmentService extends EnrolmentGrpc.EnrolmentImplBase {
     }
     String reason =
         state instanceof PeerState.Unreachable(var why) ? why : "another node answers there";
-    return new EnrolmentDesk.Deferred(
+    return new EnrolmentHandler.Deferred(
         "this member cannot verify " + node + " at " + peer.address() + ": " + reason);
   }
 
   /// The first 16 bytes of SHA-256 of the key: as random as it, and the same when the node asks
   /// again because the answer was lost.
-  private static String enrolmentOf(byte[] signingRequest) throws RefusedEnrolment {
+  private static String enrolmentOf(byte[] signingRequest) throws EnrolmentException {
     try {
-      return enrolmentOf(SigningRequest.read(signingRequest));
+      return enrolmentOf(CertificateRequest.read(signingRequest));
     } catch (IdentityException e) {
-      throw RefusedEnrolment.malformed(String.valueOf(e.getMessage()));
+      throw EnrolmentException.malformed(String.valueOf(e.getMessage()));
     }
   }
 
   static String enrolmentOf(PublicKey key) {
-    return HexFormat.of().formatHex(SwarmId.sha256(key.getEncoded()), 0, ENROLMENT_BYTES);
+    return HexFormat.of().formatHex(ClusterId.sha256(key.getEncoded()), 0, ENROLMENT_BYTES);
   }
 
   private static EnrolReply reply(
-      SwarmAuthority issuer,
+      ClusterCa issuer,
       CertifiedSubject subject,
       byte[] signingRequest,
-      EnrolmentDesk.Granted granted)
-      throws RefusedEnrolment {
+      EnrolmentHandler.Granted granted)
+      throws EnrolmentException {
     try {
       List<X509Certificate> chain = issuer.certify(subject, signingRequest);
       EnrolReply.Builder reply =
           EnrolReply.newBuilder()
               .setRole(granted.role())
               .setPredecessors(granted.predecessors())
-              .setSwarm(issuer.swarm())
+              .setSwarm(issuer.cluster())
               .setEnrolment(ByteString.copyFrom(HexFormat.of().parseHex(subject.enrolment())))
               .addAllCertificateChain(Certificates.encoded(chain));
       granted.peers().stream()
           .limit(Admission.PEERS_MAX)
           .forEach(peer -> reply.addPeers(peer.toString()));
       if (granted.role() == Role.PRIMARY) {
-        Identity.Issuing issuing = issuer.issuing();
+        Identity.IssuerKey issuing = issuer.issuing();
         reply
             .setIssuerKey(ByteString.copyFrom(issuing.key().getEncoded()))
             .setSignerKey(ByteString.copyFrom(issuing.signer().getEncoded()));
       }
       return reply.build();
     } catch (IdentityException e) {
-      throw new RefusedEnrolment(
+      throw new EnrolmentException(
           Status.INTERNAL.withDescription("cannot issue a certificate: " + e.getMessage()));
     }
   }

@@ -25,14 +25,14 @@ public final class Identity {
   ///
   /// @param signer the key of the swarm's first issuing certificate: what backups are signed with
   ///   is derived from it, and stays when issuers are replaced
-  public record Issuing(X509Certificate certificate, PrivateKey key, PrivateKey signer) {
+  public record IssuerKey(X509Certificate certificate, PrivateKey key, PrivateKey signer) {
     /// @param certificate X.509
     /// @param key PKCS #8
     /// @param signer PKCS #8; empty: the same key
-    public static Issuing of(ByteString certificate, ByteString key, ByteString signer)
+    public static IssuerKey of(ByteString certificate, ByteString key, ByteString signer)
         throws GeneralSecurityException {
       PrivateKey issuerKey = Pem.key(key.toByteArray());
-      return new Issuing(
+      return new IssuerKey(
           Certificates.read(certificate),
           issuerKey,
           signer.isEmpty() ? issuerKey : Pem.key(signer.toByteArray()));
@@ -70,25 +70,25 @@ public final class Identity {
   private final PrivateKey key;
   private final List<X509Certificate> chain;
   private final CertifiedSubject subject;
-  private final Optional<Issuing> issuing;
+  private final Optional<IssuerKey> issuerKey;
 
   /// @param chain the subject's certificate, its issuer's, the root
   /// @throws GeneralSecurityException when these do not belong together
-  public Identity(PrivateKey key, List<X509Certificate> chain, Optional<Issuing> issuing)
+  public Identity(PrivateKey key, List<X509Certificate> chain, Optional<IssuerKey> issuerKey)
       throws GeneralSecurityException {
-    if (chain.size() != SwarmChain.LENGTH_MAX) {
+    if (chain.size() != ClusterCertChain.LENGTH_MAX) {
       throw new CertificateException("certificate, issuer and root are expected");
     }
     this.key = key;
     this.chain = List.copyOf(chain);
-    this.issuing = issuing;
+    this.issuerKey = issuerKey;
     // At a time at which all of the chain had begun: whether it has expired is looked at when it is
     // used, so that expired ones can be told from foreign ones.
     this.subject =
-        SwarmChain.verify(chain, root(), SwarmChain.begin(chain), SwarmChain.Purpose.CLIENT);
-    KeyMatch.check(certificate().getPublicKey(), key);
-    if (issuing.isPresent()) {
-      new SwarmAuthority(root(), issuing.get(), InstantSource.system());
+        ClusterCertChain.verify(chain, root(), ClusterCertChain.validFrom(chain), ClusterCertChain.Purpose.CLIENT);
+    KeyPairCheck.check(certificate().getPublicKey(), key);
+    if (issuerKey.isPresent()) {
+      new ClusterCa(root(), issuerKey.get(), InstantSource.system());
     }
   }
 
@@ -113,22 +113,22 @@ public final class Identity {
     return subject;
   }
 
-  public Optional<Issuing> issuing() {
-    return issuing;
+  public Optional<IssuerKey> issuerKey() {
+    return issuerKey;
   }
 
   /// The authority, where the issuer's key is here.
-  public Optional<SwarmAuthority> authority(InstantSource clock) throws GeneralSecurityException {
-    if (issuing.isEmpty()) {
+  public Optional<ClusterCa> authority(InstantSource clock) throws GeneralSecurityException {
+    if (issuerKey.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(new SwarmAuthority(root(), issuing.get(), clock));
+    return Optional.of(new ClusterCa(root(), issuerKey.get(), clock));
   }
 
   /// The same subject with another issuing certificate and its key.
   ///
   /// @throws GeneralSecurityException when it is not this swarm's
-  public Identity issuingWith(Issuing other) throws GeneralSecurityException {
+  public Identity withIssuerKey(IssuerKey other) throws GeneralSecurityException {
     return new Identity(key, chain, Optional.of(other));
   }
 
@@ -140,11 +140,11 @@ public final class Identity {
     if (newChain.isEmpty() || !newChain.getLast().equals(root())) {
       throw new CertificateException("the new certificate comes with another root");
     }
-    CertifiedSubject about = SwarmChain.verify(newChain, root(), now, SwarmChain.Purpose.CLIENT);
+    CertifiedSubject about = ClusterCertChain.verify(newChain, root(), now, ClusterCertChain.Purpose.CLIENT);
     if (!about.equals(subject)) {
       throw new CertificateException("the new certificate is for " + about.uri());
     }
-    return new Identity(key, newChain, issuing);
+    return new Identity(key, newChain, issuerKey);
   }
 
   public boolean isExpired(Instant now) {

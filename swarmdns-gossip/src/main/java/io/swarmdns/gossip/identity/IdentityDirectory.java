@@ -49,8 +49,8 @@ public final class IdentityDirectory {
     try {
       PrivateFiles.write(keyFile(), Pem.key(identity.key()));
       writeChain(identity);
-      if (identity.issuing().isPresent()) {
-        Identity.Issuing issuing = identity.issuing().get();
+      if (identity.issuerKey().isPresent()) {
+        Identity.IssuerKey issuing = identity.issuerKey().get();
         PrivateFiles.write(issuerKeyFile(), Pem.key(issuing.key()));
         PrivateFiles.write(issuerFile(), Pem.certificates(List.of(issuing.certificate())));
       }
@@ -75,7 +75,7 @@ public final class IdentityDirectory {
   }
 
   /// Writes a new issuing certificate, with its key and the signer's in the same file.
-  public void writeIssuing(Identity.Issuing issuing) throws IOException {
+  public void writeIssuerKey(Identity.IssuerKey issuing) throws IOException {
     try {
       PrivateFiles.write(
           issuerFile(),
@@ -89,7 +89,7 @@ public final class IdentityDirectory {
   }
 
   /// Deletes the issuer's key: whoever is no member any more must not make members.
-  public void forgetIssuing() throws IOException {
+  public void deleteIssuerKey() throws IOException {
     Files.deleteIfExists(issuerKeyFile());
     Files.deleteIfExists(issuerFile());
   }
@@ -118,10 +118,10 @@ public final class IdentityDirectory {
     PrivateKey key = readKey(keyFile());
     X509Certificate root = readCertificates(rootFile(), 1).getFirst();
     List<X509Certificate> chain =
-        new ArrayList<>(readCertificates(chainFile(), SwarmChain.LENGTH_MAX - 1));
+        new ArrayList<>(readCertificates(chainFile(), ClusterCertChain.LENGTH_MAX - 1));
     checkSigned(chain, root);
     try {
-      KeyMatch.check(chain.getFirst().getPublicKey(), key);
+      KeyPairCheck.check(chain.getFirst().getPublicKey(), key);
     } catch (GeneralSecurityException e) {
       throw new IdentityException(
           keyFile()
@@ -131,7 +131,7 @@ public final class IdentityDirectory {
           e);
     }
     chain.add(root);
-    Optional<Identity.Issuing> issuing = loadIssuing(root);
+    Optional<Identity.IssuerKey> issuing = loadIssuerKey(root);
     try {
       return new Identity(key, chain, issuing);
     } catch (GeneralSecurityException e) {
@@ -158,14 +158,14 @@ public final class IdentityDirectory {
     }
   }
 
-  private Optional<Identity.Issuing> loadIssuing(X509Certificate root) throws IOException {
+  private Optional<Identity.IssuerKey> loadIssuerKey(X509Certificate root) throws IOException {
     if (!Files.exists(issuerKeyFile()) && !Files.exists(issuerFile())) {
       return Optional.empty();
     }
-    Identity.Issuing issuing = readIssuing();
+    Identity.IssuerKey issuing = readIssuerKey();
     try {
       issuing.certificate().verify(root.getPublicKey());
-      KeyMatch.check(issuing.certificate().getPublicKey(), issuing.key());
+      KeyPairCheck.check(issuing.certificate().getPublicKey(), issuing.key());
     } catch (GeneralSecurityException e) {
       throw new IdentityException(
           issuerFile()
@@ -180,16 +180,16 @@ public final class IdentityDirectory {
     return Optional.of(issuing);
   }
 
-  private Identity.Issuing readIssuing() throws IOException {
-    if (Pem.keysIn(PrivateFiles.read(issuerFile())) < 0) { // the swarm's first
+  private Identity.IssuerKey readIssuerKey() throws IOException {
+    if (Pem.indexOfKeys(PrivateFiles.read(issuerFile())) < 0) { // the swarm's first
       PrivateKey key = readKey(issuerKeyFile());
-      return new Identity.Issuing(readCertificates(issuerFile(), ISSUERS_MAX).getFirst(), key, key);
+      return new Identity.IssuerKey(readCertificates(issuerFile(), ISSUERS_MAX).getFirst(), key, key);
     }
     String text = PrivateFiles.readSecret(issuerFile());
-    int keysBegin = Pem.keysIn(text);
+    int keysBegin = Pem.indexOfKeys(text);
     try {
       List<PrivateKey> keys = Pem.readKeys(text.substring(keysBegin), 2);
-      return new Identity.Issuing(
+      return new Identity.IssuerKey(
           Pem.readCertificates(text.substring(0, keysBegin), ISSUERS_MAX).getFirst(),
           keys.getFirst(),
           keys.getLast());

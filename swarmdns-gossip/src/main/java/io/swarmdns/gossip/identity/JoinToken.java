@@ -40,9 +40,9 @@ public final class JoinToken {
 
   /// A new token with a secret of its own.
   ///
-  /// @param fingerprint [SwarmId#fingerprint] of the root
+  /// @param fingerprint [ClusterId#fingerprint] of the root
   /// @param addresses control ports of 1 to 5 nodes
-  public static JoinToken make(byte[] fingerprint, List<HostPort> addresses, SecureRandom random) {
+  public static JoinToken create(byte[] fingerprint, List<HostPort> addresses, SecureRandom random) {
     if (fingerprint.length != FINGERPRINT_BYTES) {
       throw new IllegalArgumentException("a fingerprint has " + FINGERPRINT_BYTES + " bytes");
     }
@@ -130,7 +130,7 @@ public final class JoinToken {
   }
 
   private static byte[] checksum(byte[] bytes) {
-    return Arrays.copyOf(SwarmId.sha256(bytes), CHECKSUM_BYTES);
+    return Arrays.copyOf(ClusterId.sha256(bytes), CHECKSUM_BYTES);
   }
 
   /// SHA-256 of the root certificate.
@@ -144,7 +144,7 @@ public final class JoinToken {
 
   /// SHA-256 of the secret: what the swarm knows the token by.
   public byte[] secretHash() {
-    return SwarmId.sha256(secret);
+    return ClusterId.sha256(secret);
   }
 
   /// Where to join, in the order to try.

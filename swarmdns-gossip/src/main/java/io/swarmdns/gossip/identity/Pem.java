@@ -60,7 +60,7 @@ final class Pem {
   }
 
   /// Where the keys begin that follow certificates; -1 when there are none.
-  static int keysIn(String text) {
+  static int indexOfKeys(String text) {
     return text.indexOf("-----BEGIN " + PRIVATE_KEY);
   }
 

@@ -82,14 +82,14 @@ public final class PrivateFiles {
   ///
   /// @throws IdentityException when it is missing, too large, no regular file, or open to others
   public static String readSecret(Path file) throws IOException {
-    Set<PosixFilePermission> rights;
+    Set<PosixFilePermission> permissions;
     try {
-      rights = EnumSet.copyOf(Files.getPosixFilePermissions(file));
+      permissions = EnumSet.copyOf(Files.getPosixFilePermissions(file));
     } catch (NoSuchFileException e) {
       throw missing(file, e);
     }
-    rights.retainAll(OTHERS);
-    if (!rights.isEmpty()) {
+    permissions.retainAll(OTHERS);
+    if (!permissions.isEmpty()) {
       throw new IdentityException(
           file
               + " can be read or written by others than its owner. Its key may be known to them."

@@ -2,7 +2,7 @@ package io.swarmdns.gossip.identity;
 
 /// So many at once, so many a second. Thread-safe.
 public final class TokenBucket {
-  private static final double NANOS_A_SECOND = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private final double burst;
   private final double perSecond;
@@ -18,8 +18,8 @@ public final class TokenBucket {
   }
 
   /// Whether one more is allowed now.
-  public synchronized boolean tryTake(long nowNanos) {
-    double elapsed = Math.max(0, nowNanos - lastNanos) / NANOS_A_SECOND;
+  public synchronized boolean tryAcquire(long nowNanos) {
+    double elapsed = Math.max(0, nowNanos - lastNanos) / NANOS_PER_SECOND;
     tokens = Math.min(burst, tokens + elapsed * perSecond);
     lastNanos = nowNanos;
     if (tokens < 1) {

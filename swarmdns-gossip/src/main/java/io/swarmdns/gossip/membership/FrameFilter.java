@@ -139,7 +139,7 @@ final class FrameFilter {
         throw new Refused(DropReason.MALFORMED);
       }
       Known known = knownFor(sender);
-      if (!known.frames.tryTake(nanoClock.getAsLong())) {
+      if (!known.frames.tryAcquire(nanoClock.getAsLong())) {
         throw new Refused(DropReason.TOO_MANY);
       }
       MemberAddress address =
@@ -312,7 +312,7 @@ final class FrameFilter {
       }
       case ALIVE -> {
         require(known == null || isNews(about, known), DropReason.HEARSAY);
-        require(teller.discoveries.tryTake(nanoClock.getAsLong()), DropReason.TOO_MANY);
+        require(teller.discoveries.tryAcquire(nanoClock.getAsLong()), DropReason.TOO_MANY);
         // How far it has come it says itself.
         yield record.toBuilder().setIncarnation(0).build();
       }
@@ -359,7 +359,7 @@ final class FrameFilter {
     require(identity.boot() >= known.boot, DropReason.NOT_ITS_OWN);
     if (!known.id.equals(member.getId())) {
       require(!isDuplicate(identity, member.getAddress(), known), DropReason.DUPLICATE);
-      require(known.boots.tryTake(nanoClock.getAsLong()), DropReason.TOO_MANY);
+      require(known.boots.tryAcquire(nanoClock.getAsLong()), DropReason.TOO_MANY);
       known.id = member.getId();
       known.boot = identity.boot();
       known.incarnation = 0;

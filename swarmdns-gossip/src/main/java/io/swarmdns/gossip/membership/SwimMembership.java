@@ -8,7 +8,7 @@ import io.scalecube.cluster.membership.MembershipEvent;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.membership.MembershipListener.Departure;
 import io.swarmdns.proto.NodeMetadata;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class SwimMembership implements Membership {
   private static final Duration START_MAX = Duration.ofSeconds(30);
   private static final Duration LEAVE_MAX = Duration.ofSeconds(5);
 
-  private final SwarmTrust trust;
+  private final ClusterTrust trust;
   private final MembershipSettings settings;
   private final GossipInlet inlet;
   private final PeerChannels channels;
@@ -58,7 +58,7 @@ public final class SwimMembership implements Membership {
   /// @throws IOException when this node's own state is in the way
   public static SwimMembership start(
       MembershipSettings settings,
-      SwarmTrust trust,
+      ClusterTrust trust,
       GossipInlet inlet,
       PeerChannels channels,
       InstantSource clock)
@@ -84,7 +84,7 @@ public final class SwimMembership implements Membership {
 
   private SwimMembership(
       MembershipSettings settings,
-      SwarmTrust trust,
+      ClusterTrust trust,
       GossipInlet inlet,
       PeerChannels channels,
       InstantSource clock)
@@ -113,7 +113,7 @@ public final class SwimMembership implements Membership {
     this.filter =
         new FrameFilter(
             identity,
-            subject.swarm(),
+            subject.cluster(),
             trust::isRevoked,
             this::isMember,
             System::nanoTime,
@@ -174,7 +174,7 @@ public final class SwimMembership implements Membership {
                 .gossipRepeatMult(profile.gossipRepeat()))
         .membership(options ->
             options
-                .namespace(subject.swarm())
+                .namespace(subject.cluster())
                 .seedMembers(seeds)
                 .syncInterval(profile.syncInterval())
                 .syncTimeout(profile.syncTimeout())

@@ -90,7 +90,7 @@ final class Answerer {
       throw new IllegalStateException(outcomes.size() + " outcomes for " + count + " queries");
     } catch (RuntimeException e) {
       // A query that does this must not end the stream, and with it all others that are on it.
-      if (faultsLogged.tryTake(clock.getAsLong())) {
+      if (faultsLogged.tryAcquire(clock.getAsLong())) {
         LOG.error("queries of another node's clients could not be answered", e);
       }
       counters.failed().add(count);

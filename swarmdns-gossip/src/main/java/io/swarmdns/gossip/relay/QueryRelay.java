@@ -2,7 +2,7 @@ package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.channel.ChannelLoop;
 import io.swarmdns.gossip.channel.PeerChannels;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.route.RetryBudget;
 import io.swarmdns.gossip.route.Router;
 import io.swarmdns.gossip.route.RouterConstants;
@@ -68,7 +68,7 @@ public final class QueryRelay implements AutoCloseable {
   /// @param comparedPeers how many peers are compared for each query; 1 chooses at random
   /// @param random the source of all choices
   public QueryRelay(
-      SwarmTrust trust,
+      ClusterTrust trust,
       LocalCopies local,
       int unprovenPerSecond,
       int comparedPeers,

@@ -14,20 +14,20 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.swarmdns.gossip.identity.Admission;
-import io.swarmdns.gossip.identity.Enroller;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.EnrolmentClient;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.EnrolmentService;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
 import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.gossip.identity.JoinToken;
-import io.swarmdns.gossip.identity.SigningRequest;
-import io.swarmdns.gossip.identity.StandingQuery;
-import io.swarmdns.gossip.identity.SwarmAuthority;
-import io.swarmdns.gossip.identity.SwarmId;
-import io.swarmdns.gossip.identity.SwarmTrust;
-import io.swarmdns.gossip.identity.TestSwarm;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.NodeStatusClient;
+import io.swarmdns.gossip.identity.ClusterCa;
+import io.swarmdns.gossip.identity.ClusterId;
+import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.Done;
 import io.swarmdns.proto.EnrolRequest;
@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// From a token to an identity, over real connections.
 class EnrolmentTest {
   private static final HostPort PEER = new HostPort("127.0.0.1", 7001);
-  private final TestSwarm cluster = new TestSwarm();
+  private final TestCluster cluster = new TestCluster();
   private final FakeHandler handler = new FakeHandler();
   private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -66,7 +66,7 @@ class EnrolmentTest {
   private static final String REVOKED = "0123456789abcdef0123456789abcdef";
 
   /// What the replicated settings do in a node.
-  private static final class FakeHandler implements EnrolmentDesk {
+  private static final class FakeHandler implements EnrolmentHandler {
     private final Map<String, Verdict> tokens = new ConcurrentHashMap<>();
     private final Map<String, String> usedBy = new ConcurrentHashMap<>();
 
@@ -92,13 +92,13 @@ class EnrolmentTest {
     var root = cluster.authority().root();
     var clock = InstantSource.system();
     assertEquals(
-        Optional.of(new StandingQuery.Standing("server", true)),
-        new StandingQuery(root, REVOKED, clock).ask(at));
+        Optional.of(new NodeStatusClient.RevocationStatus("server", true)),
+        new NodeStatusClient(root, REVOKED, clock).query(at));
     assertEquals(
-        Optional.of(new StandingQuery.Standing("server", false)),
-        new StandingQuery(root, "f".repeat(32), clock).ask(at));
-    var stranger = serve(new TestSwarm(), Optional.empty());
-    assertEquals(Optional.empty(), new StandingQuery(root, REVOKED, clock).ask(stranger));
+        Optional.of(new NodeStatusClient.RevocationStatus("server", false)),
+        new NodeStatusClient(root, "f".repeat(32), clock).query(at));
+    var stranger = serve(new TestCluster(), Optional.empty());
+    assertEquals(Optional.empty(), new NodeStatusClient(root, REVOKED, clock).query(stranger));
   }
 
   /// Whoever has a wrong clock finds the others' certificates expired, or not valid yet.
@@ -108,14 +108,14 @@ class EnrolmentTest {
     var root = cluster.authority().root();
     for (int days : new int[] {-1_000, 0, 27, 400}) {
       InstantSource wrong = () -> Instant.now().plus(Duration.ofDays(days));
-      var clock = new StandingQuery(root, REVOKED, wrong).clock(at).orElseThrow();
+      var clock = new NodeStatusClient(root, REVOKED, wrong).clock(at).orElseThrow();
       assertEquals("server", clock.node());
-      var off = clock.ahead().plusDays(days).abs();
+      var off = clock.offset().plusDays(days).abs();
       assertTrue(off.compareTo(Duration.ofMinutes(1)) < 0, off::toString);
     }
-    var stranger = serve(new TestSwarm(), Optional.empty());
+    var stranger = serve(new TestCluster(), Optional.empty());
     assertEquals(
-        Optional.empty(), new StandingQuery(root, REVOKED, InstantSource.system()).clock(stranger));
+        Optional.empty(), new NodeStatusClient(root, REVOKED, InstantSource.system()).clock(stranger));
   }
 
   @AfterEach
@@ -137,7 +137,7 @@ class EnrolmentTest {
     }
   }
 
-  private HostPort serve(TestSwarm of, Optional<SwarmAuthority> authority) throws IOException {
+  private HostPort serve(TestCluster of, Optional<ClusterCa> authority) throws IOException {
     ClusterServer server =
         ClusterServer.control(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -154,20 +154,20 @@ class EnrolmentTest {
     return serve(cluster, Optional.of(cluster.authority()));
   }
 
-  private JoinToken token(EnrolmentDesk.Verdict verdict, HostPort... at) {
+  private JoinToken token(EnrolmentHandler.Verdict verdict, HostPort... at) {
     JoinToken token =
-        JoinToken.make(
-            SwarmId.fingerprint(cluster.authority().root()), List.of(at), new SecureRandom());
+        JoinToken.create(
+            ClusterId.fingerprint(cluster.authority().root()), List.of(at), new SecureRandom());
     handler.put(token, verdict);
     return token;
   }
 
-  private static EnrolmentDesk.Verdict granted(Role role) {
-    return new EnrolmentDesk.Granted(role, List.of(PEER), 2);
+  private static EnrolmentHandler.Verdict granted(Role role) {
+    return new EnrolmentHandler.Granted(role, List.of(PEER), 2);
   }
 
-  private static Enroller.Joined join(JoinToken token, String name) throws IdentityException {
-    return new Enroller(InstantSource.system()).join(token, name);
+  private static EnrolmentClient.Joined join(JoinToken token, String name) throws IdentityException {
+    return new EnrolmentClient(InstantSource.system()).join(token, name);
   }
 
   private static String refusal(JoinToken token, String name) {
@@ -177,13 +177,13 @@ class EnrolmentTest {
 
   @Test
   void aTokenBecomesAnIdentity() throws IOException {
-    Enroller.Joined joined = join(token(granted(Role.BACKUP), issuer()), "n1");
+    EnrolmentClient.Joined joined = join(token(granted(Role.BACKUP), issuer()), "n1");
     IdentityDirectory directory = new IdentityDirectory(temporary.resolve("identity"));
     joined.write(directory);
     Identity read = directory.load();
     assertEquals("n1", read.subject().name());
-    assertEquals(cluster.authority().swarm(), read.subject().swarm());
-    assertTrue(read.issuing().isEmpty(), "a backup does not issue");
+    assertEquals(cluster.authority().cluster(), read.subject().cluster());
+    assertTrue(read.issuerKey().isEmpty(), "a backup does not issue");
     assertEquals(new Admission(Role.BACKUP, List.of(PEER), 2), Admission.read(directory.path()));
     assertThrows(IdentityException.class, () -> joined.write(directory), "it is a node already");
   }
@@ -191,15 +191,15 @@ class EnrolmentTest {
   @Test
   void aPrimaryGetsTheIssuersKey() throws Exception {
     Identity primary = join(token(granted(Role.PRIMARY), issuer()), "p1").identity();
-    SwarmAuthority authority = primary.authority(InstantSource.system()).orElseThrow();
-    assertEquals(cluster.authority().swarm(), authority.swarm());
+    ClusterCa authority = primary.authority(InstantSource.system()).orElseThrow();
+    assertEquals(cluster.authority().cluster(), authority.cluster());
   }
 
   @Test
   void everyRefusalHasAReason() throws IOException {
     HostPort at = issuer();
-    for (EnrolmentDesk.Refusal refusal : EnrolmentDesk.Refusal.values()) {
-      String text = refusal(token(new EnrolmentDesk.Refused(refusal), at), "n1");
+    for (EnrolmentHandler.Refusal refusal : EnrolmentHandler.Refusal.values()) {
+      String text = refusal(token(new EnrolmentHandler.Refused(refusal), at), "n1");
       assertTrue(text.contains(refusal.text()), text);
     }
   }
@@ -209,21 +209,21 @@ class EnrolmentTest {
     JoinToken token = token(granted(Role.BACKUP), issuer());
     join(token, "n1");
     String text = refusal(token, "n2");
-    assertTrue(text.contains(EnrolmentDesk.Refusal.USED_TOKEN.text()), text);
+    assertTrue(text.contains(EnrolmentHandler.Refusal.USED_TOKEN.text()), text);
   }
 
   @Test
   void aForgedTokenIsRefused() throws IOException {
     JoinToken forged =
-        JoinToken.make(
-            SwarmId.fingerprint(cluster.authority().root()), List.of(issuer()), new SecureRandom());
+        JoinToken.create(
+            ClusterId.fingerprint(cluster.authority().root()), List.of(issuer()), new SecureRandom());
     String text = refusal(forged, "n1");
-    assertTrue(text.contains(EnrolmentDesk.Refusal.UNKNOWN_TOKEN.text()), text);
+    assertTrue(text.contains(EnrolmentHandler.Refusal.UNKNOWN_TOKEN.text()), text);
   }
 
   @Test
   void theSecretIsSentOnlyToTheTokensCluster() throws IOException {
-    TestSwarm other = new TestSwarm();
+    TestCluster other = new TestCluster();
     HostPort impostor = serve(other, Optional.of(other.authority()));
     JoinToken token = token(granted(Role.BACKUP), impostor);
     String text = refusal(token, "n1");
@@ -242,7 +242,7 @@ class EnrolmentTest {
   private ManagedChannel anonymous(HostPort at) throws IOException {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(at.host(), at.port())
-            .overrideAuthority(SwarmTrust.ANY_NODE)
+            .overrideAuthority(ClusterTrust.ANY_NODE)
             .sslContext(
                 GrpcSslContexts.forClient()
                     .trustManager(InsecureTrustManagerFactory.INSTANCE)
@@ -256,7 +256,7 @@ class EnrolmentTest {
   void malformedRequestsDoNotCostAToken() throws IOException {
     JoinToken token = token(granted(Role.BACKUP), issuer());
     var stub = EnrolmentGrpc.newBlockingStub(anonymous(token.addresses().getFirst()));
-    ByteString request = ByteString.copyFrom(SigningRequest.of(SigningRequest.newKey()));
+    ByteString request = ByteString.copyFrom(CertificateRequest.of(CertificateRequest.newKey()));
     ByteString secret = ByteString.copyFrom(new byte[JoinToken.SECRET_BYTES]);
     for (EnrolRequest malformed :
         List.of(

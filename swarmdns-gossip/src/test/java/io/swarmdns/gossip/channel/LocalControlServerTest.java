@@ -13,8 +13,8 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
-import io.swarmdns.gossip.identity.SwarmTrust;
-import io.swarmdns.gossip.identity.TestSwarm;
+import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.StatusRequest;
 import io.swarmdns.proto.SwarmStatus;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalControlServerTest {
-  private final TestSwarm cluster = new TestSwarm();
-  private final SwarmTrust trust = cluster.trust(cluster.node("n1"));
+  private final TestCluster cluster = new TestCluster();
+  private final ClusterTrust trust = cluster.trust(cluster.node("n1"));
 
   @TempDir Path directory;
 

@@ -46,9 +46,9 @@ class BootstrapProtocolTest {
   private static final Metadata.Key<byte[]> PROOF =
       Metadata.Key.of("swarmdns-bootstrap-proof-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-  private final TestSwarm swarm = new TestSwarm();
+  private final TestCluster cluster = new TestCluster();
   private final String root =
-      HexFormat.of().formatHex(SwarmId.fingerprint(swarm.authority().root()));
+      HexFormat.of().formatHex(ClusterId.fingerprint(cluster.authority().root()));
   private final List<AutoCloseable> open = new ArrayList<>();
   private final List<String> admitted = new CopyOnWriteArrayList<>();
 
@@ -75,15 +75,15 @@ class BootstrapProtocolTest {
     return new BootstrapSecret(directory.resolve("waiting"));
   }
 
-  private final class Desk implements EnrolmentDesk, EnrolmentDesk.Bootstrap {
+  private final class FakeHandler implements EnrolmentHandler, EnrolmentHandler.Bootstrap {
     private final List<BootstrapPeer> peers;
 
-    Desk(BootstrapPeer... peers) {
+    FakeHandler(BootstrapPeer... peers) {
       this.peers = List.of(peers);
     }
 
     @Override
-    public Verdict spend(byte[] secretHash, String node, String enrolment) {
+    public Verdict redeemToken(byte[] secretHash, String node, String enrolment) {
       return new Refused(Refusal.UNKNOWN_TOKEN);
     }
 
@@ -112,12 +112,12 @@ class BootstrapProtocolTest {
   private HostPort member(BootstrapPeer... peers) throws IOException {
     return serve(
         new EnrolmentService(
-                () -> Optional.of(swarm.authority()), new Desk(peers), _ -> false, System::nanoTime)
+                () -> Optional.of(cluster.authority()), new FakeHandler(peers), _ -> false, System::nanoTime)
             .definition());
   }
 
   private HostPort serve(ServerServiceDefinition service) throws IOException {
-    var server = ClusterServer.control(ANY_PORT, swarm.trust(swarm.node("n1")), List.of(service));
+    var server = ClusterServer.control(ANY_PORT, cluster.trust(cluster.node("n1")), List.of(service));
     open.add(server);
     return new HostPort("127.0.0.1", server.port());
   }
@@ -135,10 +135,10 @@ class BootstrapProtocolTest {
     return new BootstrapProbe(secret()).probe(address);
   }
 
-  private Enroller.Joined enrol(
+  private EnrolmentClient.Joined enrol(
       HostPort member, BootstrapPeer entry, String name, BootstrapListener node)
       throws IOException {
-    return new Enroller(InstantSource.system())
+    return new EnrolmentClient(InstantSource.system())
         .join(new BootstrapDecision.Join(root, List.of(member)), secret(), entry, name, node.key());
   }
 
@@ -156,7 +156,7 @@ class BootstrapProtocolTest {
     var joined =
         enrol(member, BootstrapPeer.parse("n2=127.0.0.1/primary", node.port()), "n2", node);
     assertEquals(Role.BACKUP, joined.admission().role());
-    assertEquals(Optional.empty(), joined.identity().issuing());
+    assertEquals(Optional.empty(), joined.identity().issuerKey());
   }
 
   @Test
@@ -242,7 +242,7 @@ class BootstrapProtocolTest {
         probe(serve(ServerInterceptors.intercept(reflecting, recording))));
 
     var channel =
-        new PinnedRoot(HexFormat.of().parseHex(root), InstantSource.system())
+        new PinnedRootTrust(HexFormat.of().parseHex(root), InstantSource.system())
             .connect(member(), 1024);
     try {
       var replaying =

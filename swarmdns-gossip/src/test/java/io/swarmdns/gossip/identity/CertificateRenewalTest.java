@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CertificateRenewalTest {
-  private final TestSwarm swarm = new TestSwarm();
-  private final Identity node = swarm.node("n1");
-  private final SwarmTrust trust = swarm.trust(node);
+  private final TestCluster cluster = new TestCluster();
+  private final Identity node = cluster.node("n1");
+  private final ClusterTrust trust = cluster.trust(node);
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
   private final ScheduledExecutorService executor = Executors.newScheduledThreadPool(1);
 
@@ -39,41 +39,41 @@ class CertificateRenewalTest {
     executor.shutdownNow();
   }
 
-  private CertificateRenewal renewal(CertificateRenewal.Renew renew) {
+  private CertificateRenewal renewal(CertificateRenewal.Source renew) {
     return new CertificateRenewal(trust, directory, renew, executor, now::get);
   }
 
-  private SwarmAuthority authorityNow() {
+  private ClusterCa authorityNow() {
     try {
-      SwarmAuthority authority = swarm.authority();
-      return new SwarmAuthority(authority.root(), authority.issuing(), now::get);
+      ClusterCa authority = cluster.authority();
+      return new ClusterCa(authority.root(), authority.issuing(), now::get);
     } catch (GeneralSecurityException e) {
       throw new AssertionError(e);
     }
   }
 
   @Test
-  void itRenewsWhenAThirdOfLifeIsLeft() throws IOException {
+  void renewalStartsWhenAThirdOfTheValidityRemains() throws IOException {
     CertificateRenewal renewal =
         renewal(request -> authorityNow().certify(node.subject(), request));
-    renewal.step();
+    renewal.renewIfDue();
     assertEquals(node, trust.identity(), "it is not time yet");
-    now.set(renewal.due().minusSeconds(1));
-    assertEquals(Duration.ofSeconds(1), renewal.step());
-    now.set(renewal.due().plusSeconds(1));
-    renewal.step();
+    now.set(renewal.renewalTime().minusSeconds(1));
+    assertEquals(Duration.ofSeconds(1), renewal.renewIfDue());
+    now.set(renewal.renewalTime().plusSeconds(1));
+    renewal.renewIfDue();
     Identity renewed = trust.identity();
     assertNotEquals(node.certificate(), renewed.certificate());
     assertEquals(node.subject(), renewed.subject());
     assertEquals(renewed.certificate(), directory.load().certificate());
-    assertTrue(renewal.due().isAfter(now.get()));
+    assertTrue(renewal.renewalTime().isAfter(now.get()));
   }
 
   /// It was made while this node's clock was ahead, and nobody takes it.
   @Test
-  void aCertificateThatBeginsLaterIsReplacedAtOnce() throws IOException {
-    Identity later = swarm.nodeOf(now.get().plus(Duration.ofDays(27)), "n2");
-    SwarmTrust shown = swarm.trust(later);
+  void aNotYetValidCertificateIsReplacedAtOnce() throws IOException {
+    Identity later = cluster.nodeOf(now.get().plus(Duration.ofDays(27)), "n2");
+    ClusterTrust shown = cluster.trust(later);
     directory = new IdentityDirectory(temporary.resolve("later"));
     directory.write(later);
     new CertificateRenewal(
@@ -82,60 +82,60 @@ class CertificateRenewalTest {
             request -> authorityNow().certify(later.subject(), request),
             executor,
             now::get)
-        .step();
+        .renewIfDue();
     Instant begin = directory.load().certificate().getNotBefore().toInstant();
     assertTrue(begin.isBefore(now.get()), begin::toString);
     assertEquals(directory.load().certificate(), shown.identity().certificate());
   }
 
   @Test
-  void nobodyIssuesByAClockThatIsBehindTheIssuersOwnCertificate() {
+  void issuingFailsWhileTheIssuerIsNotYetValid() {
     now.set(Instant.EPOCH);
     CertificateRenewal renewal =
         renewal(request -> authorityNow().certify(node.subject(), request));
-    renewal.step();
+    renewal.renewIfDue();
     assertEquals(node, trust.identity());
   }
 
   @Test
-  void failuresAreTriedAgainLaterAndLater() {
+  void failuresAreRetriedWithBackoff() {
     CertificateRenewal renewal =
         renewal(request -> {
           throw new IOException("no primary is reachable");
         });
-    now.set(renewal.due().plusSeconds(1));
-    assertEquals(Duration.ofMinutes(1), renewal.step());
-    assertEquals(Duration.ofMinutes(2), renewal.step());
+    now.set(renewal.renewalTime().plusSeconds(1));
+    assertEquals(Duration.ofMinutes(1), renewal.renewIfDue());
+    assertEquals(Duration.ofMinutes(2), renewal.renewIfDue());
     for (int i = 0; i < 10; i++) {
-      renewal.step();
+      renewal.renewIfDue();
     }
-    assertEquals(Duration.ofHours(1), renewal.step());
+    assertEquals(Duration.ofHours(1), renewal.renewIfDue());
     assertEquals(node, trust.identity());
   }
 
   @Test
-  void aCertificateForSomebodyElseIsNotTaken() {
+  void aCertificateForAnotherSubjectIsRejected() {
     CertifiedSubject other =
         new CertifiedSubject(
-            swarm.authority().swarm(),
+            cluster.authority().cluster(),
             CertifiedSubject.Kind.NODE,
             "n2",
             node.subject().enrolment());
     CertificateRenewal renewal = renewal(request -> authorityNow().certify(other, request));
-    now.set(renewal.due().plusSeconds(1));
-    renewal.step();
+    now.set(renewal.renewalTime().plusSeconds(1));
+    renewal.renewIfDue();
     assertEquals(node, trust.identity());
-    SwarmAuthority foreign = new TestSwarm().authority();
+    ClusterCa foreign = new TestCluster().authority();
     CertifiedSubject same =
         new CertifiedSubject(
-            foreign.swarm(), CertifiedSubject.Kind.NODE, "n1", node.subject().enrolment());
+            foreign.cluster(), CertifiedSubject.Kind.NODE, "n1", node.subject().enrolment());
     CertificateRenewal fromElsewhere = renewal(request -> foreign.certify(same, request));
-    fromElsewhere.step();
+    fromElsewhere.renewIfDue();
     assertEquals(node, trust.identity());
   }
 
   @Test
-  void itRunsByItself() throws InterruptedException {
+  void renewalRunsInTheBackground() throws InterruptedException {
     now.set(Instant.now().plus(Duration.ofDays(25)));
     try (CertificateRenewal renewal =
         renewal(request -> authorityNow().certify(node.subject(), request))) {

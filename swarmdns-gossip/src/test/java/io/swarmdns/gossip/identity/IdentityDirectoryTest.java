@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class IdentityDirectoryTest {
-  private final TestSwarm swarm = new TestSwarm();
+  private final TestCluster cluster = new TestCluster();
 
   @TempDir Path temporary;
   private Path directory = Path.of("");
@@ -42,9 +42,9 @@ class IdentityDirectoryTest {
   }
 
   @Test
-  void whatIsWrittenIsRead() throws Exception {
-    Identity node = swarm.node("n1");
-    SwarmAuthority authority = swarm.authority();
+  void anIdentityRoundTrips() throws Exception {
+    Identity node = cluster.node("n1");
+    ClusterCa authority = cluster.authority();
     Identity primary = new Identity(node.key(), node.chain(), Optional.of(authority.issuing()));
     assertFalse(identities.exists());
     identities.write(primary);
@@ -53,7 +53,7 @@ class IdentityDirectoryTest {
     assertEquals(primary.subject(), read.subject());
     assertEquals(primary.chain(), read.chain());
     assertEquals(primary.key(), read.key());
-    assertTrue(read.issuing().isPresent());
+    assertTrue(read.issuerKey().isPresent());
     assertEquals(
         "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)));
     for (String file : List.of("node.key", "node.chain.pem", "root.pem", "issuer.key")) {
@@ -65,7 +65,7 @@ class IdentityDirectoryTest {
 
   @Test
   void aKeyThatOthersCanReadIsRefused() throws IOException {
-    identities.write(swarm.node("n1"));
+    identities.write(cluster.node("n1"));
     Path key = directory.resolve("node.key");
     for (String rights : List.of("rw-r-----", "rw----r--", "rw-rw-rw-")) {
       Files.setPosixFilePermissions(key, PosixFilePermissions.fromString(rights));
@@ -75,23 +75,23 @@ class IdentityDirectoryTest {
 
   @Test
   void aKeyOfAnotherCertificateIsRefused() throws IOException {
-    identities.write(swarm.node("n1"));
-    PrivateFiles.write(directory.resolve("node.key"), Pem.key(swarm.node("n1").key()));
+    identities.write(cluster.node("n1"));
+    PrivateFiles.write(directory.resolve("node.key"), Pem.key(cluster.node("n1").key()));
     assertRefused("node.key", "is not the key of the certificate");
   }
 
   @Test
-  void aRootOfAnotherSwarmIsRefused() throws Exception {
-    identities.write(swarm.node("n1"));
+  void aRootOfAnotherClusterIsRefused() throws Exception {
+    identities.write(cluster.node("n1"));
     PrivateFiles.write(
         directory.resolve("root.pem"),
-        Pem.certificates(List.of(new TestSwarm().authority().root())));
+        Pem.certificates(List.of(new TestCluster().authority().root())));
     assertRefused("root.pem", "different swarms");
   }
 
   @Test
   void damagedFilesAreRefusedByName() throws IOException {
-    identities.write(swarm.node("n1"));
+    identities.write(cluster.node("n1"));
     for (String file : List.of("node.key", "node.chain.pem", "root.pem")) {
       Path path = directory.resolve(file);
       Path saved = temporary.resolve("saved");
@@ -113,25 +113,25 @@ class IdentityDirectoryTest {
 
   @Test
   void anIssuersKeyWithoutItsCertificateIsRefused() throws IOException {
-    identities.write(swarm.node("n1"));
-    PrivateFiles.write(directory.resolve("issuer.key"), Pem.key(swarm.node("x").key()));
+    identities.write(cluster.node("n1"));
+    PrivateFiles.write(directory.resolve("issuer.key"), Pem.key(cluster.node("x").key()));
     assertRefused("issuer.pem", "is missing");
   }
 
   @Test
   void theRootKeyIsWrittenOnceAndReadBack() throws IOException {
     Path file = temporary.resolve("root.key");
-    IdentityDirectory.writeRootKey(file, swarm.rootKey());
+    IdentityDirectory.writeRootKey(file, cluster.rootKey());
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-    assertEquals(swarm.rootKey(), IdentityDirectory.readRootKey(file));
+    assertEquals(cluster.rootKey(), IdentityDirectory.readRootKey(file));
     assertThrows(
-        IdentityException.class, () -> IdentityDirectory.writeRootKey(file, swarm.rootKey()));
-    SwarmAuthority again =
-        SwarmAuthority.under(
+        IdentityException.class, () -> IdentityDirectory.writeRootKey(file, cluster.rootKey()));
+    ClusterCa again =
+        ClusterCa.withNewIssuer(
             IdentityDirectory.readRootKey(file),
-            swarm.authority().root(),
+            cluster.authority().root(),
             java.time.InstantSource.system());
-    assertEquals(swarm.authority().swarm(), again.swarm());
+    assertEquals(cluster.authority().cluster(), again.cluster());
   }
 
   @Test

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class JoinTokenTest {
   private static final List<HostPort> ADDRESSES =
       List.of(new HostPort("ns1.example.net", 7000), new HostPort("2001:db8::1", 7000));
-  private final byte[] fingerprint = SwarmId.fingerprint(new TestSwarm().authority().root());
-  private final JoinToken token = JoinToken.make(fingerprint, ADDRESSES, new SecureRandom());
+  private final byte[] fingerprint = ClusterId.fingerprint(new TestCluster().authority().root());
+  private final JoinToken token = JoinToken.create(fingerprint, ADDRESSES, new SecureRandom());
 
   @Test
   void aTokenIsReadBack() throws IdentityException {

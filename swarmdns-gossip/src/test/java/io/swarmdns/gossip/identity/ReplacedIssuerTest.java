@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A swarm whose issuing certificate was replaced by another one below the same root.
 class ReplacedIssuerTest {
-  private final TestSwarm swarm = new TestSwarm();
-  private final Identity alice = swarm.admin("alice");
-  private final SwarmAuthority next =
-      SwarmAuthority.under(swarm.rootKey(), swarm.authority().root(), InstantSource.system());
+  private final TestCluster cluster = new TestCluster();
+  private final Identity alice = cluster.admin("alice");
+  private final ClusterCa next =
+      ClusterCa.withNewIssuer(cluster.rootKey(), cluster.authority().root(), InstantSource.system());
   private final Set<ByteString> known = new HashSet<>();
 
   private final Enrolments enrolments =
@@ -36,7 +36,7 @@ class ReplacedIssuerTest {
 
         @Override
         public boolean isReplaced(String issuer) {
-          return issuer.equals(name(swarm.authority()));
+          return issuer.equals(name(cluster.authority()));
         }
 
         @Override
@@ -45,80 +45,80 @@ class ReplacedIssuerTest {
         }
       };
 
-  private static String name(SwarmAuthority authority) {
+  private static String name(ClusterCa authority) {
     return authority.issuer().getSubjectX500Principal().getName();
   }
 
-  private static void letIn(SwarmTrust trust, Identity caller) throws CertificateException {
+  private static void accept(ClusterTrust trust, Identity caller) throws CertificateException {
     var unused =
         trust.verify(
-            caller.chain(), EnumSet.allOf(CertifiedSubject.Kind.class), SwarmChain.Purpose.CLIENT);
+            caller.chain(), EnumSet.allOf(CertifiedSubject.Kind.class), ClusterCertChain.Purpose.CLIENT);
   }
 
   @Test
-  void whatTheFormerIssuerMadeCountsForKnownKeysAlone() throws Exception {
-    var trust = new SwarmTrust(swarm.node("n1"), enrolments, InstantSource.system());
+  void formerIssuerCertificatesAreValidOnlyForKnownKeys() throws Exception {
+    var trust = new ClusterTrust(cluster.node("n1"), enrolments, InstantSource.system());
     known.add(CertifiedKey.of(alice.certificate()).key());
-    letIn(trust, alice);
-    KeyPair stolen = SigningRequest.newKey();
+    accept(trust, alice);
+    KeyPair stolen = CertificateRequest.newKey();
     var forged =
         new Identity(
             stolen.getPrivate(),
-            swarm.authority().certify(alice.subject(), SigningRequest.of(stolen)),
+            cluster.authority().certify(alice.subject(), CertificateRequest.of(stolen)),
             Optional.empty());
-    assertThrows(CertificateException.class, () -> letIn(trust, forged));
+    assertThrows(CertificateException.class, () -> accept(trust, forged));
     assertTrue(trust.isRevoked(CertifiedKey.of(forged.certificate())), "nor on open connections");
     var fresh =
         new Identity(
             stolen.getPrivate(),
-            next.certify(alice.subject(), SigningRequest.of(stolen)),
+            next.certify(alice.subject(), CertificateRequest.of(stolen)),
             Optional.empty());
-    letIn(trust, fresh);
+    accept(trust, fresh);
   }
 
   @Test
   void aPrimaryGetsTheNewKeyThenItsCertificate(@TempDir Path temporary) throws Exception {
     var directory = new IdentityDirectory(temporary.resolve("identity"));
-    var primary = swarm.node("n1").issuingWith(swarm.authority().issuing());
+    var primary = cluster.node("n1").withIssuerKey(cluster.authority().issuing());
     directory.write(primary);
-    var trust = new SwarmTrust(primary, enrolments, InstantSource.system());
+    var trust = new ClusterTrust(primary, enrolments, InstantSource.system());
     var issuing =
-        new Identity.Issuing(
-            next.issuer(), next.issuing().key(), swarm.authority().issuing().signer());
+        new Identity.IssuerKey(
+            next.issuer(), next.issuing().key(), cluster.authority().issuing().signer());
     try (var timer = Executors.newScheduledThreadPool(1)) {
       var renewal =
           new CertificateRenewal(
               trust,
               directory,
-              new CertificateRenewal.Renew() {
+              new CertificateRenewal.Source() {
                 @Override
-                public Optional<Identity.Issuing> newIssuing() {
+                public Optional<Identity.IssuerKey> fetchIssuerKey() {
                   return Optional.of(issuing);
                 }
 
                 @Override
-                public List<java.security.cert.X509Certificate> ask(byte[] signingRequest)
+                public List<java.security.cert.X509Certificate> request(byte[] signingRequest)
                     throws java.io.IOException {
                   return authority(trust).certify(primary.subject(), signingRequest);
                 }
               },
               timer,
               InstantSource.system());
-      renewal.step();
+      renewal.renewIfDue();
     }
     var onDisk = directory.load();
     for (var identity : List.of(trust.identity(), onDisk)) {
       identity.certificate().verify(next.issuer().getPublicKey());
-      assertEquals(next.issuer(), identity.issuing().orElseThrow().certificate());
+      assertEquals(next.issuer(), identity.issuerKey().orElseThrow().certificate());
       assertEquals(
-          swarm.authority().issuing().signer(),
-          identity.issuing().orElseThrow().signer(),
+          cluster.authority().issuing().signer(),
+          identity.issuerKey().orElseThrow().signer(),
           "who can open backups knows what they are signed with");
     }
     assertTrue(Instant.now().isBefore(onDisk.certificate().getNotAfter().toInstant()));
   }
 
-  private static SwarmAuthority authority(SwarmTrust trust) {
+  private static ClusterCa authority(ClusterTrust trust) {
     try {
       return trust.identity().authority(InstantSource.system()).orElseThrow();
     } catch (java.security.GeneralSecurityException e) {

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 final class SessionResumptionTest {
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  private final TestSwarm swarm = new TestSwarm();
+  private final TestCluster cluster = new TestCluster();
 
-  private SSLContext context(SwarmTrust trust) throws GeneralSecurityException {
+  private SSLContext context(ClusterTrust trust) throws GeneralSecurityException {
     var context = SSLContext.getInstance("TLSv1.3");
     context.init(
         new KeyManager[] {trust.keyManager()}, new TrustManager[] {trust.trustNodes()}, null);
@@ -28,7 +28,7 @@ final class SessionResumptionTest {
   }
 
   /// Connects, and says whether the server lets in who connects: it answers a byte then.
-  private static boolean isLetIn(SSLServerSocket server, SSLContext client) throws Exception {
+  private static boolean isAccepted(SSLServerSocket server, SSLContext client) throws Exception {
     var served = CompletableFuture.runAsync(() -> serve(server));
     try (var socket =
         (SSLSocket)
@@ -59,9 +59,9 @@ final class SessionResumptionTest {
 
   @Test
   void aRevokedNodeIsRefusedAtItsNextConnection() throws Exception {
-    var hostile = swarm.node("b");
-    var context = context(swarm.trust(swarm.node("a")));
-    var client = context(swarm.trust(hostile));
+    var hostile = cluster.node("b");
+    var context = context(cluster.trust(cluster.node("a")));
+    var client = context(cluster.trust(hostile));
     // Clients keep sessions by address and port, so that it has to be one server for all.
     try (var server =
         (SSLServerSocket)
@@ -69,10 +69,10 @@ final class SessionResumptionTest {
                 .getServerSocketFactory()
                 .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       server.setNeedClientAuth(true);
-      assertTrue(isLetIn(server, client));
-      assertTrue(isLetIn(server, client));
-      swarm.revoke(hostile);
-      assertFalse(isLetIn(server, client), "a session was resumed");
+      assertTrue(isAccepted(server, client));
+      assertTrue(isAccepted(server, client));
+      cluster.revoke(hostile);
+      assertFalse(isAccepted(server, client), "a session was resumed");
     }
   }
 }

@@ -17,9 +17,9 @@ import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.SigningRequest;
-import io.swarmdns.gossip.identity.SwarmTrust;
-import io.swarmdns.gossip.identity.TestSwarm;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.GossipFrame;
 import io.swarmdns.proto.GossipGrpc;
 import io.swarmdns.proto.MemberId;
@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What strangers, former members and impostors get: nothing.
 class HostilePeerTest {
-  private final TestSwarm swarm = new TestSwarm();
+  private final TestCluster swarm = new TestCluster();
   private final List<AutoCloseable> open = new ArrayList<>();
 
   @TempDir Path directory;
@@ -88,7 +88,7 @@ class HostilePeerTest {
             .setId(name + "/" + as.subject().enrolment() + "/1")
             .setName(name)
             .setAddress(name + "@127.0.0.1:9")
-            .setNamespace(as.subject().swarm())
+            .setNamespace(as.subject().cluster())
             .build();
     return GossipFrame.newBuilder()
         .setQualifier(Qualifiers.SYNC)
@@ -146,7 +146,7 @@ class HostilePeerTest {
   private Status send(SslContext tls, GossipFrame frame) {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", a.server.port())
-            .overrideAuthority(SwarmTrust.ANY_NODE)
+            .overrideAuthority(ClusterTrust.ANY_NODE)
             .sslContext(tls)
             .build();
     try {
@@ -174,7 +174,7 @@ class HostilePeerTest {
 
   @Test
   void foreignExpiredRevokedAndAdministratorsCertificatesAreRefused() throws IOException {
-    Identity foreign = new TestSwarm().node("m");
+    Identity foreign = new TestCluster().node("m");
     Identity expired = swarm.nodeOf(Instant.now().minus(Duration.ofDays(31)), "m");
     Identity early = swarm.nodeOf(Instant.now().plus(Duration.ofDays(1)), "m");
     Identity revoked = swarm.node("m");
@@ -216,7 +216,7 @@ class HostilePeerTest {
     Identity m = swarm.node("m");
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", a.server.port())
-            .overrideAuthority(SwarmTrust.ANY_NODE)
+            .overrideAuthority(ClusterTrust.ANY_NODE)
             .sslContext(client(keyOf(m)))
             .build();
     open.add(channel::shutdownNow);
@@ -242,7 +242,7 @@ class HostilePeerTest {
     for (int i = 0; i < 12; i++) {
       ManagedChannel channel =
           NettyChannelBuilder.forAddress("127.0.0.1", a.server.port())
-              .overrideAuthority(SwarmTrust.ANY_NODE)
+              .overrideAuthority(ClusterTrust.ANY_NODE)
               .sslContext(tls)
               .build();
       open.add(channel::shutdownNow);
@@ -332,7 +332,7 @@ class HostilePeerTest {
     try {
       var pair = new KeyPair(identity.certificate().getPublicKey(), identity.key());
       return identity.renewed(
-          swarm.authority().certify(identity.subject(), SigningRequest.of(pair)), Instant.now());
+          swarm.authority().certify(identity.subject(), CertificateRequest.of(pair)), Instant.now());
     } catch (GeneralSecurityException | IOException e) {
       throw new AssertionError(e);
     }

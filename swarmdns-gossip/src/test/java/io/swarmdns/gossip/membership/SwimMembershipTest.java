@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.TestSwarm;
+import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.testkit.time.Poll;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class SwimMembershipTest {
   /// Longer than SWIM takes to declare a member dead. `scripts/bench detect` measures that time.
   private static final Duration DETECTION_PERIOD = Duration.ofSeconds(6);
 
-  private final TestSwarm swarm = new TestSwarm();
+  private final TestCluster swarm = new TestCluster();
   private final List<TestNode> nodes = new ArrayList<>();
 
   @TempDir Path directory;

@@ -4,8 +4,8 @@ import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
-import io.swarmdns.gossip.identity.SwarmTrust;
-import io.swarmdns.gossip.identity.TestSwarm;
+import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.Phase;
 import io.swarmdns.proto.Role;
@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// A node as far as membership goes, on a port of the loopback interface.
 final class TestNode implements AutoCloseable {
   final Identity identity;
-  final SwarmTrust trust;
+  final ClusterTrust trust;
   final ClusterServer server;
   final PeerChannels channels;
   final SwimMembership membership;
@@ -28,7 +28,7 @@ final class TestNode implements AutoCloseable {
 
   private TestNode(
       Identity identity,
-      SwarmTrust trust,
+      ClusterTrust trust,
       ClusterServer server,
       PeerChannels channels,
       SwimMembership membership) {
@@ -40,9 +40,9 @@ final class TestNode implements AutoCloseable {
   }
 
   static TestNode start(
-      TestSwarm swarm, Identity identity, Path directory, int port, HostPort... seeds)
+      TestCluster swarm, Identity identity, Path directory, int port, HostPort... seeds)
       throws IOException {
-    SwarmTrust trust = swarm.trust(identity);
+    ClusterTrust trust = swarm.trust(identity);
     GossipInlet inlet = new GossipInlet();
     ClusterServer server =
         ClusterServer.peer(

@@ -9,7 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.HostPort;
-import io.swarmdns.gossip.identity.TestSwarm;
+import io.swarmdns.gossip.identity.TestCluster;
 import io.swarmdns.gossip.relay.Answering.Outcome;
 import io.swarmdns.proto.RelayGrpc;
 import io.swarmdns.proto.RelayedAnswers;
@@ -40,7 +40,7 @@ class QueryRelayTest {
 
   private static final long PATIENCE_SECONDS = 60;
 
-  private final TestSwarm swarm = new TestSwarm();
+  private final TestCluster swarm = new TestCluster();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final List<AutoCloseable> open = new ArrayList<>();
 

@@ -3,7 +3,7 @@ package io.swarmdns.server.cli;
 import io.swarmdns.server.daemon.DataDirectory;
 import io.swarmdns.server.daemon.OwnAddress;
 import io.swarmdns.server.daemon.Version;
-import io.swarmdns.gossip.identity.Enroller;
+import io.swarmdns.gossip.identity.EnrolmentClient;
 import io.swarmdns.gossip.identity.JoinToken;
 import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
@@ -73,14 +73,14 @@ public final class JoinCommand implements Callable<Integer> {
         var directory = DataDirectory.lockPrivate(data)) {
       var files = new ClusterFiles(directory.path());
       files.requireNotMember();
-      var joined = new Enroller(InstantSource.system()).join(token, node);
+      var joined = new EnrolmentClient(InstantSource.system()).join(token, node);
       files.moveStandaloneFiles();
       joined.write(files.identity());
       if (hasRunAlone) {
         files.requestZoneImport();
       }
       OwnAddress.towards(token.addresses()).ifPresent(files::saveAddress);
-      String swarm = joined.identity().subject().swarm();
+      String swarm = joined.identity().subject().cluster();
       config.markMember(node, swarm, directory.path());
       var out = spec.commandLine().getOut();
       out.println(

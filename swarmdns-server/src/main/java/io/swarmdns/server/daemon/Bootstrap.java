@@ -6,7 +6,7 @@ import io.swarmdns.gossip.identity.BootstrapPeer;
 import io.swarmdns.gossip.identity.BootstrapPlan;
 import io.swarmdns.gossip.identity.BootstrapProbe;
 import io.swarmdns.gossip.identity.BootstrapSecret;
-import io.swarmdns.gossip.identity.Enroller;
+import io.swarmdns.gossip.identity.EnrolmentClient;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.gossip.identity.PeerState;
 import io.swarmdns.gossip.identity.PrivateFiles;
@@ -183,17 +183,17 @@ public final class Bootstrap {
   private Optional<String> join(BootstrapDecision.Join cluster, BootstrapListener listener)
       throws IOException {
     state.beginEnrolment(cluster.rootFingerprint());
-    Enroller.Joined joined;
+    EnrolmentClient.Joined joined;
     try {
       joined =
-          new Enroller(InstantSource.system()).join(cluster, secret, self, name, listener.key());
+          new EnrolmentClient(InstantSource.system()).join(cluster, secret, self, name, listener.key());
     } catch (IOException e) {
       return Optional.of(FailureText.of(e));
     }
     files.moveStandaloneFiles();
     joined.write(files.identity());
     LOG.info(
-        "joined cluster {} as {}", joined.identity().subject().swarm(), joined.admission().role());
+        "joined cluster {} as {}", joined.identity().subject().cluster(), joined.admission().role());
     return Optional.empty();
   }
 

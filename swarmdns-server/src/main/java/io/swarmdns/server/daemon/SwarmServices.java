@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.authority.notify.NotifyService;
 import io.swarmdns.authority.dnssec.DnskeyCheck;
-import io.swarmdns.gossip.identity.EnrolmentDesk;
+import io.swarmdns.gossip.identity.EnrolmentHandler;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.admin.rpc.AdminContext;
 import io.swarmdns.admin.AdminService;
@@ -39,8 +39,8 @@ record SwarmServices(
     }
 
     @Override
-    public void take(Identity.Issuing issuing) throws IOException, GeneralSecurityException {
-      parts.trust().issueWith(issuing, parts.files().identity());
+    public void take(Identity.IssuerKey issuing) throws IOException, GeneralSecurityException {
+      parts.trust().installIssuerKey(issuing, parts.files().identity());
     }
   }
 
@@ -82,7 +82,7 @@ record SwarmServices(
         parts
             .options()
             .bootstrap()
-            .<EnrolmentDesk>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.enrolment()))
+            .<EnrolmentHandler>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.enrolment()))
             .orElseGet(admin::enrolment);
     return new ClusterNode.ControlServices(List.of(admin.withRouting()), enrolment, admin::warnings);
   }

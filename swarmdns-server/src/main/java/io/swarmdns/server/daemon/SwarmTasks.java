@@ -173,7 +173,7 @@ final class SwarmTasks {
   private DirectoryVault vault() {
     var all = new DirectoryVault(dataDirectory.resolve(Node.VAULT), options.backupRoom());
     try {
-      var swarm = member.trust().identity().subject().swarm();
+      var swarm = member.trust().identity().subject().cluster();
       return SwarmPart.of(all, BackupSigners.identity(swarm));
     } catch (IOException e) {
       LOG.error("the backups in {} cannot be read: {}", all.directory(), e.toString());

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.gossip.identity.CertifiedSubject;
 import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.PersonFile;
-import io.swarmdns.gossip.identity.SigningRequest;
+import io.swarmdns.gossip.identity.AdminIdentityPem;
+import io.swarmdns.gossip.identity.CertificateRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,13 +57,13 @@ class IssuerIT {
       String advice = n1.ctl("node", "remove", "n4", "--yes", "--force").mustSucceed();
       assertTrue(advice.contains("swarmctl issuer replace"), advice);
       Path forged = directory.resolve("forged.pem");
-      var keys = SigningRequest.newKey();
-      PersonFile.write(
+      var keys = CertificateRequest.newKey();
+      AdminIdentityPem.write(
           forged,
           keys.getPrivate(),
           kept.authority(InstantSource.system())
               .orElseThrow()
-              .certify(subject(alice), SigningRequest.of(keys)));
+              .certify(subject(alice), CertificateRequest.of(keys)));
       assertEquals(0, as(forged, n1, "admin", "list").code(), "that is what a new key is for");
 
       var busy = new ArrayList<Future<Integer>>();

@@ -26,8 +26,8 @@ import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.Identity;
 import io.swarmdns.gossip.identity.IdentityDirectory;
-import io.swarmdns.gossip.identity.SigningRequest;
-import io.swarmdns.gossip.identity.SwarmTrust;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.proto.AdminGrpc;
 import io.swarmdns.proto.AdminPolicy.Level;
 import io.swarmdns.proto.Changeset;
@@ -262,7 +262,7 @@ class RightsIT {
   }
 
   private PeerChannels channels(Identity identity) throws Exception {
-    var trust = new SwarmTrust(identity, _ -> false, InstantSource.system());
+    var trust = new ClusterTrust(identity, _ -> false, InstantSource.system());
     var channels = new PeerChannels(trust);
     open.add(channels);
     return channels;
@@ -298,13 +298,13 @@ class RightsIT {
     return opened(
         NettyChannelBuilder.forAddress(address.host(), address.port())
             .channelType(NioSocketChannel.class)
-            .overrideAuthority(SwarmTrust.ANY_NODE)
+            .overrideAuthority(ClusterTrust.ANY_NODE)
             .sslContext(tls));
   }
 
   private static Identity administrator(Channel owner, String name, Level level, String... zones)
       throws Exception {
-    var keys = SigningRequest.newKey();
+    var keys = CertificateRequest.newKey();
     var reply =
         AdminGrpc.newBlockingStub(owner)
             .createAdmin(
@@ -312,7 +312,7 @@ class RightsIT {
                     .setName(name)
                     .setLevel(level)
                     .addAllZones(List.of(zones))
-                    .setSigningRequest(ByteString.copyFrom(SigningRequest.of(keys)))
+                    .setSigningRequest(ByteString.copyFrom(CertificateRequest.of(keys)))
                     .build());
     var chain = new ArrayList<X509Certificate>();
     for (var certificate : reply.getCertificateChainList()) {

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A trust manager that looks at chains of certificates, whatever carries the connection. Host
 /// names of the DNS are not looked at: nodes are known by the names in their certificates.
-abstract class ChainTrust extends X509ExtendedTrustManager {
+abstract class ChainTrustManager extends X509ExtendedTrustManager {
   /// @throws CertificateException when a client with this chain is not trusted
   abstract void checkClient(List<X509Certificate> chain) throws CertificateException;
 
-  /// @param host whom the client means to reach; [SwarmTrust#ANY_NODE] when it did not say
+  /// @param host whom the client means to reach; [ClusterTrust#ANY_NODE] when it did not say
   /// @throws CertificateException when a server with this chain is not trusted
   abstract void checkServer(List<X509Certificate> chain, String host) throws CertificateException;
 
@@ -45,7 +45,7 @@ abstract class ChainTrust extends X509ExtendedTrustManager {
   @Override
   public final void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    checkServer(List.of(chain), SwarmTrust.ANY_NODE);
+    checkServer(List.of(chain), ClusterTrust.ANY_NODE);
   }
 
   @Override
@@ -85,6 +85,6 @@ abstract class ChainTrust extends X509ExtendedTrustManager {
 
   private static String hostOf(@Nullable SSLSession session) {
     String host = session == null ? null : session.getPeerHost();
-    return host == null ? SwarmTrust.ANY_NODE : host;
+    return host == null ? ClusterTrust.ANY_NODE : host;
   }
 }

@@ -9,8 +9,8 @@ import java.util.List;
 
 /// The identity of a person or program that administers a swarm: one PEM file with the key, the
 /// certificate, its issuer's and the root, as swarmctl reads it.
-public final class PersonFile {
-  private PersonFile() {}
+public final class AdminIdentityPem {
+  private AdminIdentityPem() {}
 
   /// Writes the file for its owner alone; one that is there already stays.
   ///

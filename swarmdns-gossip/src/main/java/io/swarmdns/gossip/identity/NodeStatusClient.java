@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
 
 /// Asks nodes whether an enrolment was revoked, and what time it is, without showing a certificate:
 /// who was removed, or has a wrong clock, is refused by its peers before it can ask for the reason.
-public final class StandingQuery {
+public final class NodeStatusClient {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
   private static final int REPLY_MAX_BYTES = 1024;
-  private static final Logger LOG = LoggerFactory.getLogger(StandingQuery.class);
+  private static final Logger LOG = LoggerFactory.getLogger(NodeStatusClient.class);
 
   private final byte[] fingerprint;
   private final ByteString enrolment;
@@ -35,50 +35,50 @@ public final class StandingQuery {
   /// What one node says.
   ///
   /// @param node its name, as its certificate says
-  public record Standing(String node, boolean revoked) {}
+  public record RevocationStatus(String node, boolean revoked) {}
 
   /// @param root the swarm's: only its nodes are believed
   /// @param enrolment 32 hexadecimal digits
-  public StandingQuery(X509Certificate root, String enrolment, InstantSource clock) {
-    this.fingerprint = SwarmId.fingerprint(root);
+  public NodeStatusClient(X509Certificate root, String enrolment, InstantSource clock) {
+    this.fingerprint = ClusterId.fingerprint(root);
     this.enrolment = ByteString.copyFrom(HexFormat.of().parseHex(enrolment));
     this.clock = clock;
   }
 
   /// A node's clock.
   ///
-  /// @param ahead of the clock here; negative: it is behind
-  public record Clock(String node, Duration ahead) {}
+  /// @param offset of the clock here; negative: it is behind
+  public record ClockOffset(String node, Duration offset) {}
 
   /// Blocks, for a few seconds at most. Empty when no node of the swarm answers there.
   ///
   /// @param control the node's control port
-  public Optional<Standing> ask(HostPort control) {
-    return ask(
+  public Optional<RevocationStatus> query(HostPort control) {
+    return query(
         control,
-        server -> new PinnedRoot(fingerprint, clock, server),
-        (server, reply) -> Optional.of(new Standing(server.name(), reply.getRevoked())));
+        server -> new PinnedRootTrust(fingerprint, clock, server),
+        (server, reply) -> Optional.of(new RevocationStatus(server.name(), reply.getRevoked())));
   }
 
-  /// Asks for the time, and answers as [#ask] does. Neither machine's clock need be right for that.
-  public Optional<Clock> clock(HostPort control) {
+  /// Asks for the time, and answers as [#query] does. Neither machine's clock need be right for that.
+  public Optional<ClockOffset> clock(HostPort control) {
     Instant asked = clock.instant();
-    return ask(
+    return query(
         control,
-        server -> PinnedRoot.atAnyTime(fingerprint, server),
+        server -> PinnedRootTrust.ignoringValidity(fingerprint, server),
         (server, reply) -> {
           if (reply.getTimeMillis() == 0) {
             return Optional.empty();
           }
           Instant then = asked.plus(Duration.between(asked, clock.instant()).dividedBy(2));
           Instant there = Instant.ofEpochMilli(reply.getTimeMillis());
-          return Optional.of(new Clock(server.name(), Duration.between(then, there)));
+          return Optional.of(new ClockOffset(server.name(), Duration.between(then, there)));
         });
   }
 
-  private <T> Optional<T> ask(
+  private <T> Optional<T> query(
       HostPort control,
-      Function<Consumer<CertifiedSubject>, PinnedRoot> trust,
+      Function<Consumer<CertifiedSubject>, PinnedRootTrust> trust,
       BiFunction<CertifiedSubject, StandingReply, Optional<T>> answer) {
     var server = new AtomicReference<@Nullable CertifiedSubject>();
     ManagedChannel channel;

@@ -6,14 +6,14 @@ import java.util.Optional;
 
 /// Decides who may join: it knows the tokens and the enrolled nodes, which are in the replicated
 /// settings. Called by [EnrolmentService] on threads that may block.
-public interface EnrolmentDesk {
+public interface EnrolmentHandler {
   /// Spends a token, once. The same token for the same node and enrolment again is granted again:
   /// the answer was lost, and the node asks once more with the key it had.
   ///
   /// @param secretHash SHA-256 of the token's secret
   /// @param node the name that the caller wants; valid by [NodeName]
   /// @param enrolment 16 bytes in hexadecimal, derived from the caller's key
-  Verdict spend(byte[] secretHash, String node, String enrolment);
+  Verdict redeemToken(byte[] secretHash, String node, String enrolment);
 
   /// Empty if bootstrap is not configured at this node.
   default Optional<Bootstrap> bootstrap() {
@@ -24,7 +24,7 @@ public interface EnrolmentDesk {
   interface Bootstrap {
     BootstrapPlan plan();
 
-    /// [SwarmId#fingerprint] of this cluster's root.
+    /// [ClusterId#fingerprint] of this cluster's root.
     byte[] rootFingerprint();
 
     /// Enrols the node, replacing an unreachable member of the same name. Idempotent.

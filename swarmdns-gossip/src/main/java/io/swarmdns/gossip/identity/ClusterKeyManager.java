@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// The key and certificate that connections are made with. They can be swapped while handshakes are
 /// under way: each asks for an alias first, and what it gets later belongs to that alias; the set
 /// before the current one is kept for those in between.
-final class Credentials extends X509ExtendedKeyManager {
+final class ClusterKeyManager extends X509ExtendedKeyManager {
   private record Entry(String alias, Identity identity) {}
 
-  private record Entries(Entry current, Entry before) {}
+  private record Entries(Entry current, Entry previous) {}
 
   private volatile Entries entries;
   private int swaps;
 
-  Credentials(Identity identity) {
+  ClusterKeyManager(Identity identity) {
     Entry first = new Entry("swarmdns-0", identity);
     entries = new Entries(first, first);
   }
@@ -38,7 +38,7 @@ final class Credentials extends X509ExtendedKeyManager {
     if (now.current().alias().equals(alias)) {
       return now.current().identity();
     }
-    return now.before().alias().equals(alias) ? now.before().identity() : null;
+    return now.previous().alias().equals(alias) ? now.previous().identity() : null;
   }
 
   @Override
@@ -57,7 +57,7 @@ final class Credentials extends X509ExtendedKeyManager {
   public @Nullable String chooseEngineClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
     for (String keyType : keyTypes) {
-      if (fits(keyType)) {
+      if (supportsKeyType(keyType)) {
         return entries.current().alias();
       }
     }
@@ -67,7 +67,7 @@ final class Credentials extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseEngineServerAlias(
       String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-    return fits(keyType) ? entries.current().alias() : null;
+    return supportsKeyType(keyType) ? entries.current().alias() : null;
   }
 
   @Override
@@ -92,7 +92,7 @@ final class Credentials extends X509ExtendedKeyManager {
     return new String[] {entries.current().alias()};
   }
 
-  private boolean fits(String keyType) {
+  private boolean supportsKeyType(String keyType) {
     String algorithm = current().key().getAlgorithm();
     return keyType.startsWith(algorithm) || (algorithm.equals("EdDSA") && keyType.startsWith("Ed"));
   }

@@ -5,19 +5,19 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 
-/// [SwarmTrust] in the form that TLS asks for.
-final class SwarmTrustManager extends ChainTrust {
-  private final SwarmTrust trust;
+/// [ClusterTrust] in the form that TLS asks for.
+final class ClusterTrustManager extends ChainTrustManager {
+  private final ClusterTrust trust;
   private final Set<CertifiedSubject.Kind> kinds;
 
-  SwarmTrustManager(SwarmTrust trust, Set<CertifiedSubject.Kind> kinds) {
+  ClusterTrustManager(ClusterTrust trust, Set<CertifiedSubject.Kind> kinds) {
     this.trust = trust;
     this.kinds = kinds;
   }
 
   @Override
   void checkClient(List<X509Certificate> chain) throws CertificateException {
-    var unused = trust.verify(chain, kinds, SwarmChain.Purpose.CLIENT);
+    var unused = trust.verify(chain, kinds, ClusterCertChain.Purpose.CLIENT);
   }
 
   @Override

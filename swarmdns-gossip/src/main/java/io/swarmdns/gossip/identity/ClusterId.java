@@ -7,10 +7,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /// What tells swarms apart, taken from the root of their certificates.
-public final class SwarmId {
+public final class ClusterId {
   private static final int ID_BYTES = 16;
 
-  private SwarmId() {}
+  private ClusterId() {}
 
   /// The first 16 bytes of SHA-256 of the root's public key (SubjectPublicKeyInfo), as 32
   /// hexadecimal digits: it stays when a root is signed again with the same key.

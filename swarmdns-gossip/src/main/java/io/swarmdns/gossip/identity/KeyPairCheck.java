@@ -7,14 +7,14 @@ import java.security.PublicKey;
 import java.security.Signature;
 
 /// Whether a private and a public key are a pair: what one signs the other must verify.
-final class KeyMatch {
+final class KeyPairCheck {
   private static final byte[] PROBE = "swarmdns key match".getBytes(StandardCharsets.US_ASCII);
 
-  private KeyMatch() {}
+  private KeyPairCheck() {}
 
   /// @throws GeneralSecurityException when they are not a pair
   static void check(PublicKey publicKey, PrivateKey privateKey) throws GeneralSecurityException {
-    Signature signer = Signature.getInstance(SigningRequest.signatureFor(publicKey));
+    Signature signer = Signature.getInstance(CertificateRequest.signatureFor(publicKey));
     signer.initSign(privateKey);
     signer.update(PROBE);
     byte[] signature = signer.sign();

@@ -20,12 +20,12 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
 
-class SwarmAuthorityTest {
-  private final TestSwarm swarm = new TestSwarm();
-  private final SwarmAuthority authority = swarm.authority();
+class ClusterCaTest {
+  private final TestCluster cluster = new TestCluster();
+  private final ClusterCa authority = cluster.authority();
 
   private CertifiedSubject subject(CertifiedSubject.Kind kind) {
-    return new CertifiedSubject(authority.swarm(), kind, "n1", SwarmAuthority.newEnrolment());
+    return new CertifiedSubject(authority.cluster(), kind, "n1", ClusterCa.newEnrolment());
   }
 
   private List<X509Certificate> certify(byte[] request) throws IdentityException {
@@ -48,9 +48,9 @@ class SwarmAuthorityTest {
   }
 
   @Test
-  void aCertificateSaysWhomItIsAboutWhateverTheRequestSays() throws Exception {
+  void theSubjectInTheRequestIsIgnored() throws Exception {
     CertifiedSubject subject = subject(CertifiedSubject.Kind.NODE);
-    byte[] request = request(SigningRequest.newKey(), "SHA256withECDSA");
+    byte[] request = request(CertificateRequest.newKey(), "SHA256withECDSA");
     X509Certificate certificate = authority.certify(subject, request).getFirst();
     assertEquals(subject, CertifiedSubject.of(certificate));
     assertEquals("CN=n1", certificate.getSubjectX500Principal().getName());
@@ -58,16 +58,16 @@ class SwarmAuthorityTest {
   }
 
   @Test
-  void livesAreAsLongAsTheyShouldBe() throws Exception {
+  void certificatesHaveTheSpecifiedValidity() throws Exception {
     for (var kind : CertifiedSubject.Kind.values()) {
-      byte[] request = SigningRequest.of(SigningRequest.newKey());
+      byte[] request = CertificateRequest.of(CertificateRequest.newKey());
       X509Certificate certificate = authority.certify(subject(kind), request).getFirst();
       Duration life =
           Duration.between(
               certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
       Duration expected =
-          kind == CertifiedSubject.Kind.NODE ? SwarmAuthority.NODE_LIFE : SwarmAuthority.ADMIN_LIFE;
-      assertEquals(expected.plus(SwarmAuthority.BACKDATED), life);
+          kind == CertifiedSubject.Kind.NODE ? ClusterCa.NODE_VALIDITY : ClusterCa.ADMIN_VALIDITY;
+      assertEquals(expected.plus(ClusterCa.BACKDATED), life);
     }
     assertEquals(1, authority.root().getBasicConstraints());
     assertEquals(0, authority.issuer().getBasicConstraints());
@@ -93,9 +93,9 @@ class SwarmAuthorityTest {
 
   @Test
   void aRequestThatItsKeyHasNotSignedIsRefused() throws Exception {
-    KeyPair own = SigningRequest.newKey();
-    KeyPair stolen = SigningRequest.newKey();
-    byte[] request = SigningRequest.of(new KeyPair(stolen.getPublic(), own.getPrivate()));
+    KeyPair own = CertificateRequest.newKey();
+    KeyPair stolen = CertificateRequest.newKey();
+    byte[] request = CertificateRequest.of(new KeyPair(stolen.getPublic(), own.getPrivate()));
     IdentityException refused = assertThrows(IdentityException.class, () -> certify(request));
     assertTrue(String.valueOf(refused.getMessage()).contains("not signed by its own key"));
   }
@@ -105,8 +105,8 @@ class SwarmAuthorityTest {
     long seed = System.nanoTime();
     System.out.println("seed " + seed);
     Random random = new Random(seed);
-    KeyPair pair = SigningRequest.newKey();
-    byte[] sound = SigningRequest.of(pair);
+    KeyPair pair = CertificateRequest.newKey();
+    byte[] sound = CertificateRequest.of(pair);
     int refused = 0;
     for (int i = 0; i < 2000; i++) {
       byte[] damaged = random.nextBoolean() ? sound.clone() : new byte[random.nextInt(300)];
@@ -128,12 +128,12 @@ class SwarmAuthorityTest {
 
   @Test
   void anExpiredIssuerIssuesNothing() throws Exception {
-    SwarmAuthority later =
-        new SwarmAuthority(
+    ClusterCa later =
+        new ClusterCa(
             authority.root(),
             authority.issuing(),
-            InstantSource.fixed(Instant.now().plus(SwarmAuthority.ISSUER_LIFE)));
-    byte[] request = SigningRequest.of(SigningRequest.newKey());
+            InstantSource.fixed(Instant.now().plus(ClusterCa.ISSUER_VALIDITY)));
+    byte[] request = CertificateRequest.of(CertificateRequest.newKey());
     IdentityException refused =
         assertThrows(
             IdentityException.class,
@@ -143,34 +143,34 @@ class SwarmAuthorityTest {
 
   @Test
   void aNodeCannotIssue() throws Exception {
-    Identity node = swarm.node("n1");
+    Identity node = cluster.node("n1");
     assertThrows(
         GeneralSecurityException.class,
         () ->
-            new SwarmAuthority(
+            new ClusterCa(
                 authority.root(),
-                new Identity.Issuing(authority.issuer(), node.key(), node.key()),
+                new Identity.IssuerKey(authority.issuer(), node.key(), node.key()),
                 InstantSource.system()));
     // A chain with a node in the issuer's place.
-    SwarmAuthority other = new TestSwarm().authority();
+    ClusterCa other = new TestCluster().authority();
     List<X509Certificate> mixed = List.of(node.certificate(), other.issuer(), authority.root());
     assertThrows(
         CertificateException.class,
-        () -> SwarmChain.verify(mixed, authority.root(), Instant.now(), SwarmChain.Purpose.CLIENT));
+        () -> ClusterCertChain.verify(mixed, authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT));
     List<X509Certificate> below = List.of(node.certificate(), node.certificate(), authority.root());
     assertThrows(
         CertificateException.class,
-        () -> SwarmChain.verify(below, authority.root(), Instant.now(), SwarmChain.Purpose.CLIENT));
+        () -> ClusterCertChain.verify(below, authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT));
   }
 
   @Test
   void anAdministratorIsNoServer() throws Exception {
-    Identity admin = swarm.admin("alice");
+    Identity admin = cluster.admin("alice");
     assertThrows(
         CertificateException.class,
         () ->
-            SwarmChain.verify(
-                admin.chain(), authority.root(), Instant.now(), SwarmChain.Purpose.SERVER));
-    SwarmChain.verify(admin.chain(), authority.root(), Instant.now(), SwarmChain.Purpose.CLIENT);
+            ClusterCertChain.verify(
+                admin.chain(), authority.root(), Instant.now(), ClusterCertChain.Purpose.SERVER));
+    ClusterCertChain.verify(admin.chain(), authority.root(), Instant.now(), ClusterCertChain.Purpose.CLIENT);
   }
 }

@@ -18,43 +18,43 @@ import java.util.function.Function;
 
 /// Trusts a node whose chain ends in the root that a token names: all that is known of the swarm
 /// before one has joined.
-final class PinnedRoot extends ChainTrust {
+final class PinnedRootTrust extends ChainTrustManager {
   private final byte[] fingerprint;
   private final Function<List<X509Certificate>, Instant> validAt;
-  private final Consumer<CertifiedSubject> trusted;
+  private final Consumer<CertifiedSubject> onTrusted;
 
-  PinnedRoot(byte[] fingerprint, InstantSource clock) {
+  PinnedRootTrust(byte[] fingerprint, InstantSource clock) {
     this(fingerprint, clock, _ -> {});
   }
 
-  /// @param trusted is told of each server that is
-  PinnedRoot(byte[] fingerprint, InstantSource clock, Consumer<CertifiedSubject> trusted) {
-    this(fingerprint, _ -> clock.instant(), trusted);
+  /// @param onTrusted is told of each server that is
+  PinnedRootTrust(byte[] fingerprint, InstantSource clock, Consumer<CertifiedSubject> onTrusted) {
+    this(fingerprint, _ -> clock.instant(), onTrusted);
   }
 
-  private PinnedRoot(
+  private PinnedRootTrust(
       byte[] fingerprint,
       Function<List<X509Certificate>, Instant> validAt,
-      Consumer<CertifiedSubject> trusted) {
+      Consumer<CertifiedSubject> onTrusted) {
     this.fingerprint = fingerprint;
     this.validAt = validAt;
-    this.trusted = trusted;
+    this.onTrusted = onTrusted;
   }
 
   /// Takes certificates that were or will be valid, too: for whoever asks what time it is.
-  static PinnedRoot atAnyTime(byte[] fingerprint, Consumer<CertifiedSubject> trusted) {
-    return new PinnedRoot(fingerprint, SwarmChain::begin, trusted);
+  static PinnedRootTrust ignoringValidity(byte[] fingerprint, Consumer<CertifiedSubject> onTrusted) {
+    return new PinnedRootTrust(fingerprint, ClusterCertChain::validFrom, onTrusted);
   }
 
   /// @throws CertificateException when the chain is not a node's of that swarm
-  CertifiedSubject verify(List<X509Certificate> chain, SwarmChain.Purpose purpose)
+  CertifiedSubject verify(List<X509Certificate> chain, ClusterCertChain.Purpose purpose)
       throws CertificateException {
     X509Certificate root = chain.getLast();
-    if (!MessageDigest.isEqual(SwarmId.fingerprint(root), fingerprint)) {
+    if (!MessageDigest.isEqual(ClusterId.fingerprint(root), fingerprint)) {
       throw new CertificateException(
           "the server belongs to another swarm than the join token, or somebody stands between");
     }
-    CertifiedSubject subject = SwarmChain.verify(chain, root, validAt.apply(chain), purpose);
+    CertifiedSubject subject = ClusterCertChain.verify(chain, root, validAt.apply(chain), purpose);
     if (subject.kind() != CertifiedSubject.Kind.NODE) {
       throw new CertificateException("the server is not a node");
     }
@@ -69,7 +69,7 @@ final class PinnedRoot extends ChainTrust {
   }
 
   /// The same with another trust manager.
-  static ManagedChannel connect(ChainTrust trust, HostPort control, int replyMaxBytes)
+  static ManagedChannel connect(ChainTrustManager trust, HostPort control, int replyMaxBytes)
       throws IdentityException {
     SslContext tls;
     try {
@@ -82,7 +82,7 @@ final class PinnedRoot extends ChainTrust {
       throw new IdentityException("this Java cannot do TLS 1.3", e);
     }
     return NettyChannelBuilder.forAddress(control.host(), control.port())
-        .overrideAuthority(SwarmTrust.ANY_NODE)
+        .overrideAuthority(ClusterTrust.ANY_NODE)
         .sslContext(tls)
         .maxInboundMessageSize(replyMaxBytes)
         .build();
@@ -90,7 +90,7 @@ final class PinnedRoot extends ChainTrust {
 
   @Override
   void checkServer(List<X509Certificate> chain, String host) throws CertificateException {
-    trusted.accept(verify(chain, SwarmChain.Purpose.SERVER));
+    onTrusted.accept(verify(chain, ClusterCertChain.Purpose.SERVER));
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Whether a chain of certificates leads to a swarm's root (RFC 5280 §6), and whom it is about.
-final class SwarmChain {
+final class ClusterCertChain {
   /// Node, issuer, root.
   static final int LENGTH_MAX = 3;
 
@@ -32,10 +32,10 @@ final class SwarmChain {
     }
   }
 
-  private SwarmChain() {}
+  private ClusterCertChain() {}
 
   /// The first instant at which all of the chain is valid, if it ever is.
-  static Instant begin(List<X509Certificate> chain) {
+  static Instant validFrom(List<X509Certificate> chain) {
     return chain.stream()
         .map(certificate -> certificate.getNotBefore().toInstant())
         .max(Instant::compareTo)
@@ -62,7 +62,7 @@ final class SwarmChain {
       throw new CertificateException("the certificate is not one for this side of a connection");
     }
     CertifiedSubject subject = CertifiedSubject.of(certificate);
-    if (!subject.swarm().equals(SwarmId.of(root))) {
+    if (!subject.cluster().equals(ClusterId.of(root))) {
       throw new CertificateException("the certificate names another swarm");
     }
     return subject;

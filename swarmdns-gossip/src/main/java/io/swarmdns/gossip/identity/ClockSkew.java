@@ -11,37 +11,37 @@ import java.util.TreeMap;
 /// What the clocks of a swarm's nodes show, compared with each other, and which of them are wrong:
 /// those that a majority does not agree with. Immutable.
 ///
-/// @param ahead of one and the same clock, by node
-public record NodeClocks(Map<String, Duration> ahead) {
+/// @param offsets of one and the same clock, by node
+public record ClockSkew(Map<String, Duration> offsets) {
   /// Certificates begin ten minutes in the past, and DNS cookies may be five minutes ahead: nothing
   /// suffers from less than this.
-  static final Duration OFF_MIN = Duration.ofMinutes(2);
+  static final Duration SKEW_THRESHOLD = Duration.ofMinutes(2);
 
   private static final int NAMED_MAX = 5;
 
-  public NodeClocks {
-    ahead = Map.copyOf(ahead);
+  public ClockSkew {
+    offsets = Map.copyOf(offsets);
   }
 
   /// The clock that more than half of the nodes agree with.
-  private Optional<Duration> right() {
-    return ahead.values().stream()
+  private Optional<Duration> majorityOffset() {
+    return offsets.values().stream()
         .filter(clock ->
-            2 * ahead.values().stream().filter(other -> agree(clock, other)).count() > ahead.size())
+            2 * offsets.values().stream().filter(other -> agree(clock, other)).count() > offsets.size())
         .findFirst();
   }
 
   private static boolean agree(Duration a, Duration b) {
-    return a.minus(b).abs().compareTo(OFF_MIN) < 0;
+    return a.minus(b).abs().compareTo(SKEW_THRESHOLD) < 0;
   }
 
   /// The nodes whose clocks are wrong, with how far they are ahead of the right one. Without a
   /// majority that is not known, and there are none.
-  public Map<String, Duration> wrong() {
+  public Map<String, Duration> skewedNodes() {
     var wrong = new TreeMap<String, Duration>();
-    right()
+    majorityOffset()
         .ifPresent(right ->
-            ahead.forEach((node, clock) -> {
+            offsets.forEach((node, clock) -> {
               if (!agree(clock, right)) {
                 wrong.put(node, clock.minus(right));
               }
@@ -52,25 +52,25 @@ public record NodeClocks(Map<String, Duration> ahead) {
   /// Whether a node may make certificates by its own clock. Where no majority says which clock is
   /// right the earliest may: what begins by it has begun for the others, too.
   public boolean mayIssue(String node) {
-    var own = ahead.getOrDefault(node, Duration.ZERO);
-    return right().isPresent()
-        ? !wrong().containsKey(node)
-        : ahead.values().stream().allMatch(other -> agree(own, other) || own.compareTo(other) < 0);
+    var own = offsets.getOrDefault(node, Duration.ZERO);
+    return majorityOffset().isPresent()
+        ? !skewedNodes().containsKey(node)
+        : offsets.values().stream().allMatch(other -> agree(own, other) || own.compareTo(other) < 0);
   }
 
   /// What is wrong and what to do about it, in a sentence; empty when all agree.
-  public Optional<String> complaint() {
-    if (ahead.values().stream().allMatch(a -> ahead.values().stream().allMatch(b -> agree(a, b)))) {
+  public Optional<String> warning() {
+    if (offsets.values().stream().allMatch(a -> offsets.values().stream().allMatch(b -> agree(a, b)))) {
       return Optional.empty();
     }
-    var wrong = wrong();
+    var wrong = skewedNodes();
     if (wrong.isEmpty()) {
-      var clocks = ahead.values();
+      var clocks = offsets.values();
       var most = clocks.stream().max(Duration::compareTo).orElseThrow();
       var least = clocks.stream().min(Duration::compareTo).orElseThrow();
       return Optional.of(
           "the clocks of "
-              + names(new TreeMap<>(ahead).keySet())
+              + names(new TreeMap<>(offsets).keySet())
               + " differ by "
               + text(most.minus(least))
               + ": set those that are wrong. Nodes refuse each other when their clocks differ");

@@ -21,7 +21,7 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /// PKCS #10 (RFC 2986), as far as the swarm uses it: a public key, and the proof that whoever asks
 /// has the private one. The subject and extensions in it are not looked at.
-public final class SigningRequest {
+public final class CertificateRequest {
   /// Larger requests are refused unread.
   public static final int SIZE_MAX_BYTES = 4096;
 
@@ -29,7 +29,7 @@ public final class SigningRequest {
   private static final int P256_BITS = 256;
   private static final int P384_BITS = 384;
 
-  private SigningRequest() {}
+  private CertificateRequest() {}
 
   /// A new key on P-256, of the kind that nodes and administrators have.
   public static KeyPair newKey() {

@@ -30,11 +30,11 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// The swarm's certificate authority, as it works on primaries: the issuing key, below a root whose
 /// key is not on any node. Everything is ECDSA on P-256. Immutable; any thread.
-public final class SwarmAuthority {
-  public static final Duration ROOT_LIFE = Duration.ofDays(20 * 365L);
-  public static final Duration ISSUER_LIFE = Duration.ofDays(5 * 365L);
-  public static final Duration NODE_LIFE = Duration.ofDays(30);
-  public static final Duration ADMIN_LIFE = Duration.ofDays(365);
+public final class ClusterCa {
+  public static final Duration ROOT_VALIDITY = Duration.ofDays(20 * 365L);
+  public static final Duration ISSUER_VALIDITY = Duration.ofDays(5 * 365L);
+  public static final Duration NODE_VALIDITY = Duration.ofDays(30);
+  public static final Duration ADMIN_VALIDITY = Duration.ofDays(365);
 
   /// How far certificates begin in the past: for nodes whose clocks are behind.
   public static final Duration BACKDATED = Duration.ofMinutes(10);
@@ -52,13 +52,13 @@ public final class SwarmAuthority {
   /// The authority that works with an issuing key.
   ///
   /// @throws GeneralSecurityException when root, issuer and key do not belong together
-  public SwarmAuthority(X509Certificate root, Identity.Issuing issuing, InstantSource clock)
+  public ClusterCa(X509Certificate root, Identity.IssuerKey issuing, InstantSource clock)
       throws GeneralSecurityException {
     issuer = issuing.certificate();
     issuerKey = issuing.key();
     signer = issuing.signer();
     issuer.verify(root.getPublicKey());
-    KeyMatch.check(issuer.getPublicKey(), issuerKey);
+    KeyPairCheck.check(issuer.getPublicKey(), issuerKey);
     this.root = root;
     this.clock = clock;
   }
@@ -66,32 +66,32 @@ public final class SwarmAuthority {
   /// A new swarm's root and its first issuer.
   ///
   /// @param rootKey for the operator to put away: [IdentityDirectory#writeRootKey]
-  public record Founding(PrivateKey rootKey, SwarmAuthority authority) {}
+  public record Founding(PrivateKey rootKey, ClusterCa authority) {}
 
   /// Founds a swarm.
   public static Founding found(InstantSource clock) {
-    KeyPair rootPair = SigningRequest.newKey();
-    String swarm = id(rootPair.getPublic());
-    X500Name name = new X500Name("CN=SwarmDNS root " + swarm);
+    KeyPair rootPair = CertificateRequest.newKey();
+    String cluster = id(rootPair.getPublic());
+    X500Name name = new X500Name("CN=SwarmDNS root " + cluster);
     X509Certificate root =
         certify(
-            new Order(name, rootPair.getPublic(), ROOT_LIFE, new Authority(1)),
+            new Template(name, rootPair.getPublic(), ROOT_VALIDITY, new CaProfile(1)),
             name,
             rootPair.getPublic(),
             rootPair.getPrivate(),
             clock.instant(),
             Instant.MAX);
-    return new Founding(rootPair.getPrivate(), under(rootPair.getPrivate(), root, clock));
+    return new Founding(rootPair.getPrivate(), withNewIssuer(rootPair.getPrivate(), root, clock));
   }
 
   /// Another issuing key below the root.
-  public static SwarmAuthority under(
+  public static ClusterCa withNewIssuer(
       PrivateKey rootKey, X509Certificate root, InstantSource clock) {
-    KeyPair pair = SigningRequest.newKey();
+    KeyPair pair = CertificateRequest.newKey();
     X500Name name = new X500Name("CN=SwarmDNS issuer " + id(pair.getPublic()));
     X509Certificate issuer =
         certify(
-            new Order(name, pair.getPublic(), ISSUER_LIFE, new Authority(0)),
+            new Template(name, pair.getPublic(), ISSUER_VALIDITY, new CaProfile(0)),
             nameOf(root),
             root.getPublicKey(),
             rootKey,
@@ -99,7 +99,7 @@ public final class SwarmAuthority {
             root.getNotAfter().toInstant());
     try {
       var key = pair.getPrivate();
-      return new SwarmAuthority(root, new Identity.Issuing(issuer, key, key), clock);
+      return new ClusterCa(root, new Identity.IssuerKey(issuer, key, key), clock);
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException("the key is not the key of this root", e);
     }
@@ -121,12 +121,12 @@ public final class SwarmAuthority {
   }
 
   /// The issuing certificate with its key, as it is kept.
-  public Identity.Issuing issuing() {
-    return new Identity.Issuing(issuer, issuerKey, signer);
+  public Identity.IssuerKey issuing() {
+    return new Identity.IssuerKey(issuer, issuerKey, signer);
   }
 
-  public String swarm() {
-    return SwarmId.of(root);
+  public String cluster() {
+    return ClusterId.of(root);
   }
 
   /// Certifies whom the caller has made sure of.
@@ -136,10 +136,10 @@ public final class SwarmAuthority {
   /// @throws IdentityException when the request is malformed or its key is not acceptable
   public List<X509Certificate> certify(CertifiedSubject subject, byte[] request)
       throws IdentityException {
-    if (!subject.swarm().equals(swarm())) {
+    if (!subject.cluster().equals(cluster())) {
       throw new IllegalArgumentException("a subject of another swarm");
     }
-    PublicKey key = SigningRequest.read(request);
+    PublicKey key = CertificateRequest.read(request);
     Instant now = clock.instant();
     if (!now.isBefore(issuer.getNotAfter().toInstant())) {
       throw new IdentityException(
@@ -154,12 +154,12 @@ public final class SwarmAuthority {
               + ", and the swarm's issuing certificate is younger: set the clock");
     }
     boolean node = subject.kind() == CertifiedSubject.Kind.NODE;
-    Order order =
-        new Order(
+    Template order =
+        new Template(
             new X500Name("CN=" + subject.name()),
             key,
-            node ? NODE_LIFE : ADMIN_LIFE,
-            new Member(subject));
+            node ? NODE_VALIDITY : ADMIN_VALIDITY,
+            new LeafProfile(subject));
     X509Certificate certificate =
         certify(
             order,
@@ -173,21 +173,21 @@ public final class SwarmAuthority {
 
   private sealed interface Profile {}
 
-  /// @param below how many authorities may stand below this one
-  private record Authority(int below) implements Profile {}
+  /// @param pathLength how many authorities may stand below this one
+  private record CaProfile(int pathLength) implements Profile {}
 
-  private record Member(CertifiedSubject subject) implements Profile {}
+  private record LeafProfile(CertifiedSubject subject) implements Profile {}
 
-  private record Order(X500Name name, PublicKey key, Duration life, Profile profile) {}
+  private record Template(X500Name name, PublicKey key, Duration validity, Profile profile) {}
 
   private static X509Certificate certify(
-      Order order,
+      Template order,
       X500Name issuerName,
       PublicKey issuerPublic,
       PrivateKey issuerPrivate,
       Instant now,
       Instant latestEnd) {
-    Instant end = now.plus(order.life());
+    Instant end = now.plus(order.validity());
     var builder =
         new JcaX509v3CertificateBuilder(
             issuerName,
@@ -204,7 +204,7 @@ public final class SwarmAuthority {
       builder.addExtension(
           Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(issuerPublic));
       var signer =
-          new JcaContentSignerBuilder(SigningRequest.signatureFor(issuerPublic))
+          new JcaContentSignerBuilder(CertificateRequest.signatureFor(issuerPublic))
               .build(issuerPrivate);
       return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     } catch (GeneralSecurityException | OperatorCreationException | CertIOException e) {
@@ -212,15 +212,15 @@ public final class SwarmAuthority {
     }
   }
 
-  private static void addExtensions(JcaX509v3CertificateBuilder builder, Order order)
+  private static void addExtensions(JcaX509v3CertificateBuilder builder, Template order)
       throws CertIOException {
     switch (order.profile()) {
-      case Authority(int below) -> {
+      case CaProfile(int below) -> {
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(below));
         builder.addExtension(
             Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
       }
-      case Member(CertifiedSubject subject) -> {
+      case LeafProfile(CertifiedSubject subject) -> {
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
         builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
         builder.addExtension(Extension.extendedKeyUsage, true, purposes(subject.kind()));
@@ -251,6 +251,6 @@ public final class SwarmAuthority {
   }
 
   private static String id(PublicKey key) {
-    return HexFormat.of().formatHex(SwarmId.sha256(key.getEncoded()), 0, ID_BYTES);
+    return HexFormat.of().formatHex(ClusterId.sha256(key.getEncoded()), 0, ID_BYTES);
   }
 }

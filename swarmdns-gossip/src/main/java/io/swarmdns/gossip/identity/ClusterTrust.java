@@ -18,24 +18,24 @@ import javax.net.ssl.X509ExtendedTrustManager;
 ///
 /// The certificate can be swapped and the revocations may change at any time; connections that
 /// stand already are the concern of the channel package.
-public final class SwarmTrust {
+public final class ClusterTrust {
   /// The name to expect in TLS of a node whose name is not known yet.
   public static final String ANY_NODE = "any.swarmdns";
 
-  private final Credentials credentials;
+  private final ClusterKeyManager keyManager;
   private final Enrolments enrolments;
   private final InstantSource clock;
   private final LongAdder refused = new LongAdder();
 
-  public SwarmTrust(Identity identity, Enrolments enrolments, InstantSource clock) {
-    this.credentials = new Credentials(identity);
+  public ClusterTrust(Identity identity, Enrolments enrolments, InstantSource clock) {
+    this.keyManager = new ClusterKeyManager(identity);
     this.enrolments = enrolments;
     this.clock = clock;
   }
 
   /// Who this node is now.
   public Identity identity() {
-    return credentials.current();
+    return keyManager.current();
   }
 
   /// Takes a renewed certificate: writes it, and shows it to new connections from now on.
@@ -46,18 +46,18 @@ public final class SwarmTrust {
       throws GeneralSecurityException, IOException {
     Identity renewed = identity().renewed(chain, now);
     directory.writeRenewed(renewed);
-    credentials.swap(renewed);
+    keyManager.swap(renewed);
     return renewed;
   }
 
   /// Takes another issuing certificate with its key: writes it, and issues with it from now on.
   ///
   /// @throws GeneralSecurityException when it is not this swarm's
-  public synchronized void issueWith(Identity.Issuing issuing, IdentityDirectory directory)
+  public synchronized void installIssuerKey(Identity.IssuerKey issuing, IdentityDirectory directory)
       throws GeneralSecurityException, IOException {
-    Identity issues = identity().issuingWith(issuing);
-    directory.writeIssuing(issuing);
-    credentials.swap(issues);
+    Identity issues = identity().withIssuerKey(issuing);
+    directory.writeIssuerKey(issuing);
+    keyManager.swap(issues);
   }
 
   /// @param enrolment 32 hexadecimal digits
@@ -68,31 +68,31 @@ public final class SwarmTrust {
   /// Whether a certificate that leads to the root does not count any more: its enrolment was
   /// revoked, or its issuer was replaced and nobody knows its key.
   public boolean isRevoked(CertifiedKey certificate) {
-    return isRevoked(certificate.subject().enrolment()) || isLeftBehind(certificate);
+    return isRevoked(certificate.subject().enrolment()) || isOrphaned(certificate);
   }
 
-  private boolean isLeftBehind(CertifiedKey certificate) {
+  private boolean isOrphaned(CertifiedKey certificate) {
     return enrolments.isReplaced(certificate.issuer()) && !enrolments.isKnown(certificate);
   }
 
   /// Whether this node's own certificate was issued by an issuer that was replaced.
-  boolean isOutdated() {
+  boolean isIssuerReplaced() {
     return enrolments.isReplaced(identity().certificate().getIssuerX500Principal().getName());
   }
 
   /// For every kind of server and client.
   public X509ExtendedKeyManager keyManager() {
-    return credentials;
+    return keyManager;
   }
 
   /// Lets nodes in. For the peer and log ports, and for connections to nodes.
   public X509ExtendedTrustManager trustNodes() {
-    return new SwarmTrustManager(this, EnumSet.of(CertifiedSubject.Kind.NODE));
+    return new ClusterTrustManager(this, EnumSet.of(CertifiedSubject.Kind.NODE));
   }
 
   /// Lets nodes and administrators in. For the control port.
   public X509ExtendedTrustManager trustNodesAndAdmins() {
-    return new SwarmTrustManager(this, EnumSet.allOf(CertifiedSubject.Kind.class));
+    return new ClusterTrustManager(this, EnumSet.allOf(CertifiedSubject.Kind.class));
   }
 
   /// How many certificates were refused in handshakes.
@@ -102,21 +102,21 @@ public final class SwarmTrust {
 
   /// @throws CertificateException why the chain is refused, which is counted
   CertifiedSubject verify(
-      List<X509Certificate> chain, Set<CertifiedSubject.Kind> kinds, SwarmChain.Purpose purpose)
+      List<X509Certificate> chain, Set<CertifiedSubject.Kind> kinds, ClusterCertChain.Purpose purpose)
       throws CertificateException {
     try {
       CertifiedSubject subject =
-          SwarmChain.verify(chain, identity().root(), clock.instant(), purpose);
+          ClusterCertChain.verify(chain, identity().root(), clock.instant(), purpose);
       if (!kinds.contains(subject.kind())) {
         throw new CertificateException(
-            "only nodes are let in here, this is " + subject.kind().word() + " " + subject.name());
+            "only nodes are let in here, this is " + subject.kind().label() + " " + subject.name());
       }
       if (isRevoked(subject.enrolment())) {
         throw new CertificateException(
             "the enrolment of " + subject.name() + " was revoked: " + subject.enrolment());
       }
       CertifiedKey certificate = CertifiedKey.of(chain.getFirst());
-      if (isLeftBehind(certificate)) {
+      if (isOrphaned(certificate)) {
         throw new CertificateException(
             "the issuer of the certificate was replaced, and the swarm does not know this key of "
                 + subject.name());
@@ -133,7 +133,7 @@ public final class SwarmTrust {
   void verifyServer(
       List<X509Certificate> chain, Set<CertifiedSubject.Kind> kinds, String expectedHost)
       throws CertificateException {
-    CertifiedSubject subject = verify(chain, kinds, SwarmChain.Purpose.SERVER);
+    CertifiedSubject subject = verify(chain, kinds, ClusterCertChain.Purpose.SERVER);
     if (expectedHost.endsWith(".node.swarmdns") && !expectedHost.equals(subject.tlsName())) {
       refused.increment();
       throw new CertificateException(

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /// Joins a swarm: trades a token for an identity.
-public record Enroller(InstantSource clock) {
+public record EnrolmentClient(InstantSource clock) {
   private static final Duration DEADLINE = Duration.ofSeconds(20);
   private static final int REPLY_MAX_BYTES = 64 * 1024;
 
@@ -49,7 +49,7 @@ public record Enroller(InstantSource clock) {
   public Joined join(JoinToken token, String name) throws IdentityException {
     var request = EnrolRequest.newBuilder().setTokenSecret(ByteString.copyFrom(token.secret()));
     // One key for all attempts: a second one with a token that the first has spent is granted.
-    KeyPair pair = SigningRequest.newKey();
+    KeyPair pair = CertificateRequest.newKey();
     return join(
         token.fingerprint(), token.addresses(), signed(request, name, pair), pair, stub -> stub);
   }
@@ -78,7 +78,7 @@ public record Enroller(InstantSource clock) {
   private static EnrolRequest signed(EnrolRequest.Builder request, String name, KeyPair pair) {
     return request
         .setNode(NodeName.check(name))
-        .setSigningRequest(ByteString.copyFrom(SigningRequest.of(pair)))
+        .setSigningRequest(ByteString.copyFrom(CertificateRequest.of(pair)))
         .build();
   }
 
@@ -89,11 +89,11 @@ public record Enroller(InstantSource clock) {
       KeyPair pair,
       UnaryOperator<EnrolmentGrpc.EnrolmentBlockingStub> credentials)
       throws IdentityException {
-    var root = new PinnedRoot(fingerprint, clock);
+    var root = new PinnedRootTrust(fingerprint, clock);
     List<String> failures = new ArrayList<>();
     for (HostPort address : addresses) {
       try {
-        return accept(root, request.getNode(), pair, ask(root, address, request, credentials));
+        return validateReply(root, request.getNode(), pair, requestEnrolment(root, address, request, credentials));
       } catch (StatusRuntimeException e) {
         failures.add(address + ": " + describe(e));
         if (e.getStatus().getCode() != Status.Code.UNAVAILABLE
@@ -115,8 +115,8 @@ public record Enroller(InstantSource clock) {
     return cause == null || cause.getMessage() == null ? text : text + ": " + cause.getMessage();
   }
 
-  private static EnrolReply ask(
-      PinnedRoot root,
+  private static EnrolReply requestEnrolment(
+      PinnedRootTrust root,
       HostPort address,
       EnrolRequest request,
       UnaryOperator<EnrolmentGrpc.EnrolmentBlockingStub> credentials)
@@ -133,23 +133,23 @@ public record Enroller(InstantSource clock) {
   }
 
   /// Checks what came: it must be what was asked for, from the swarm of the token.
-  private static Joined accept(PinnedRoot root, String name, KeyPair pair, EnrolReply reply)
+  private static Joined validateReply(PinnedRootTrust root, String name, KeyPair pair, EnrolReply reply)
       throws IdentityException {
     try {
       var chain = Certificates.read(reply.getCertificateChainList());
       if (chain.isEmpty()) {
         throw new IdentityException("the swarm answered without a certificate");
       }
-      CertifiedSubject subject = root.verify(chain, SwarmChain.Purpose.CLIENT);
+      CertifiedSubject subject = root.verify(chain, ClusterCertChain.Purpose.CLIENT);
       byte[] certified = chain.getFirst().getPublicKey().getEncoded();
       if (!subject.name().equals(name)
           || !MessageDigest.isEqual(certified, pair.getPublic().getEncoded())) {
         throw new IdentityException("the swarm answered with a certificate for somebody else");
       }
-      Optional<Identity.Issuing> issuing =
+      Optional<Identity.IssuerKey> issuing =
           reply.getRole() == Role.PRIMARY
               ? Optional.of(
-                  Identity.Issuing.of(
+                  Identity.IssuerKey.of(
                       reply.getCertificateChain(1), reply.getIssuerKey(), reply.getSignerKey()))
               : Optional.empty();
       List<HostPort> peers =

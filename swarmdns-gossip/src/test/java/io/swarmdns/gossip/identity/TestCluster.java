@@ -11,25 +11,25 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// A swarm's authority for tests, with identities by name.
-public final class TestSwarm {
+public final class TestCluster {
   private final PrivateKey rootKey;
-  private final SwarmAuthority authority;
+  private final ClusterCa authority;
   private final Set<String> revoked = ConcurrentHashMap.newKeySet();
 
   /// Founded two months ago, so that certificates can have expired.
-  public TestSwarm() {
+  public TestCluster() {
     Instant founded = Instant.now().minus(Duration.ofDays(60));
-    SwarmAuthority.Founding founding = SwarmAuthority.found(InstantSource.fixed(founded));
+    ClusterCa.Founding founding = ClusterCa.found(InstantSource.fixed(founded));
     rootKey = founding.rootKey();
-    SwarmAuthority first = founding.authority();
+    ClusterCa first = founding.authority();
     try {
-      authority = new SwarmAuthority(first.root(), first.issuing(), InstantSource.system());
+      authority = new ClusterCa(first.root(), first.issuing(), InstantSource.system());
     } catch (GeneralSecurityException e) {
       throw new AssertionError(e);
     }
   }
 
-  public SwarmAuthority authority() {
+  public ClusterCa authority() {
     return authority;
   }
 
@@ -51,27 +51,27 @@ public final class TestSwarm {
       return identity(
           name,
           CertifiedSubject.Kind.NODE,
-          new SwarmAuthority(authority.root(), authority.issuing(), InstantSource.fixed(then)));
+          new ClusterCa(authority.root(), authority.issuing(), InstantSource.fixed(then)));
     } catch (GeneralSecurityException e) {
       throw new AssertionError(e);
     }
   }
 
   private static Identity identity(
-      String name, CertifiedSubject.Kind kind, SwarmAuthority authority) {
+      String name, CertifiedSubject.Kind kind, ClusterCa authority) {
     try {
-      KeyPair pair = SigningRequest.newKey();
+      KeyPair pair = CertificateRequest.newKey();
       CertifiedSubject subject =
-          new CertifiedSubject(authority.swarm(), kind, name, SwarmAuthority.newEnrolment());
+          new CertifiedSubject(authority.cluster(), kind, name, ClusterCa.newEnrolment());
       return new Identity(
-          pair.getPrivate(), authority.certify(subject, SigningRequest.of(pair)), Optional.empty());
+          pair.getPrivate(), authority.certify(subject, CertificateRequest.of(pair)), Optional.empty());
     } catch (IdentityException | GeneralSecurityException e) {
       throw new AssertionError(e);
     }
   }
 
-  public SwarmTrust trust(Identity identity) {
-    return new SwarmTrust(identity, revoked::contains, InstantSource.system());
+  public ClusterTrust trust(Identity identity) {
+    return new ClusterTrust(identity, revoked::contains, InstantSource.system());
   }
 
   public void revoke(Identity identity) {

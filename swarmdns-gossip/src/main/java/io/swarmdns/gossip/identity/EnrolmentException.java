@@ -3,30 +3,30 @@ package io.swarmdns.gossip.identity;
 import io.grpc.Status;
 
 /// Ends a request to join with a status; never leaves this package.
-final class RefusedEnrolment extends Exception {
+final class EnrolmentException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final transient Status status;
 
-  RefusedEnrolment(Status status) {
+  EnrolmentException(Status status) {
     super(status.getDescription(), null, false, false);
     this.status = status;
   }
 
-  static RefusedEnrolment malformed(String text) {
-    return new RefusedEnrolment(Status.INVALID_ARGUMENT.withDescription(text));
+  static EnrolmentException malformed(String text) {
+    return new EnrolmentException(Status.INVALID_ARGUMENT.withDescription(text));
   }
 
-  static RefusedEnrolment denied(String text) {
-    return new RefusedEnrolment(Status.PERMISSION_DENIED.withDescription(text));
+  static EnrolmentException denied(String text) {
+    return new EnrolmentException(Status.PERMISSION_DENIED.withDescription(text));
   }
 
   /// The caller tries the next member, or retries later.
-  static RefusedEnrolment deferred(String text) {
-    return new RefusedEnrolment(Status.UNAVAILABLE.withDescription(text));
+  static EnrolmentException deferred(String text) {
+    return new EnrolmentException(Status.UNAVAILABLE.withDescription(text));
   }
 
-  static RefusedEnrolment because(EnrolmentDesk.Refusal refusal) {
+  static EnrolmentException of(EnrolmentHandler.Refusal refusal) {
     Status.Code code =
         switch (refusal) {
           case UNKNOWN_TOKEN, OTHER_NAME, REVOKED_KEY -> Status.Code.PERMISSION_DENIED;
@@ -35,7 +35,7 @@ final class RefusedEnrolment extends Exception {
           // The caller tries the next address of its token.
           case NOT_AN_ISSUER, NO_QUORUM -> Status.Code.UNAVAILABLE;
         };
-    return new RefusedEnrolment(code.toStatus().withDescription(refusal.text()));
+    return new EnrolmentException(code.toStatus().withDescription(refusal.text()));
   }
 
   Status status() {
