@@ -158,7 +158,7 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRe
             peerId
                 .map(member.peerId()::equals)
                 .orElseGet(() -> PeerIds.node(member.peerId()).equals(name)))
-        .map(member -> member.vote().counts() ? NodeStatus.Vote.VOTER : NodeStatus.Vote.LISTENER)
+        .map(member -> member.vote().isVoting() ? NodeStatus.Vote.VOTER : NodeStatus.Vote.LISTENER)
         .max(Comparator.naturalOrder())
         .orElse(NodeStatus.Vote.NOT_IN_LOG);
   }

@@ -87,7 +87,7 @@ final class StatusWarnings {
   }
 
   private String leaderAdvice() {
-    if (!inputs.health().follows()) {
+    if (!inputs.health().isRunning()) {
       return "The log of this node is not running";
     }
     var ports =
@@ -249,8 +249,8 @@ final class StatusWarnings {
     var voters = voters();
     // Without a running log this node does not know who votes, and without space it can add nobody.
     if (voters.isEmpty()
-        || !inputs.health().follows()
-        || inputs.health() instanceof LogHealth.NoRoom) {
+        || !inputs.health().isRunning()
+        || inputs.health() instanceof LogHealth.DiskShortage) {
       return;
     }
     int wanted = inputs.status().getWantedVoters();

@@ -129,8 +129,8 @@ public record NodeRoleInterceptor(String node, Supplier<Settings> settings, Supp
   }
 
   private static boolean isOnlyVoter(LogStatus status) {
-    return status.leads()
-        && status.members().stream().filter(member -> member.vote().counts()).count() == 1;
+    return status.isLeader()
+        && status.members().stream().filter(member -> member.vote().isVoting()).count() == 1;
   }
 
   private Status denial(String bound) {

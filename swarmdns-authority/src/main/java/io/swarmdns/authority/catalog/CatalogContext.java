@@ -37,7 +37,7 @@ public record CatalogContext(
 
   /// A placement group, if this node leads it.
   Optional<GroupContext> groupIfLeader(int number) {
-    return groups.apply(number).filter(group -> group.log().status().leads());
+    return groups.apply(number).filter(group -> group.log().status().isLeader());
   }
 
   /// The placement group of a zone, if this node leads it.

@@ -154,7 +154,7 @@ public final class SigningScheduler {
   }
 
   private Optional<GroupContext> ledGroup(int number) {
-    return context.groups().apply(number).filter(group -> group.log().status().leads());
+    return context.groups().apply(number).filter(group -> group.log().status().isLeader());
   }
 
   private Optional<GroupContext> heldGroup(DomainName zone) {

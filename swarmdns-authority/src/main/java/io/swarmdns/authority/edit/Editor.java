@@ -570,7 +570,7 @@ public final class Editor {
     if (refusals.isEmpty()) {
       return;
     }
-    var confirmed = log.spreadCommit();
+    var confirmed = log.broadcastCommit();
     var decided = List.copyOf(refusals);
     refusals.clear();
     var _ =

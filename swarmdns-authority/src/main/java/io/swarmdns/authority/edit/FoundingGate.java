@@ -25,7 +25,7 @@ public final class FoundingGate {
   /// is only a listener.
   public static boolean isOpen(Settings settings, Collection<LogMember> members) {
     int awaited = settings.awaitedFounders();
-    long voters = members.stream().filter(member -> member.vote().counts()).count();
+    long voters = members.stream().filter(member -> member.vote().isVoting()).count();
     return members.size() >= awaited && voters >= (awaited % 2 == 0 ? awaited - 1 : awaited);
   }
 

@@ -28,7 +28,7 @@ final class CommitBroadcaster {
 
   private void broadcast() {
     var _ =
-        log.spreadCommit()
+        log.broadcastCommit()
             .whenComplete((_, _) -> {
               if (takeRequest()) {
                 broadcast();

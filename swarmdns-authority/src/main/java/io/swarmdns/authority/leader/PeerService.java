@@ -258,7 +258,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       return CompletableFuture.completedFuture(notLeader());
     }
     long index = log.status().committedIndex();
-    return log.spreadCommit()
+    return log.broadcastCommit()
         .handle((_, failure) ->
             failure == null
                 ? new EditOutcome.Committed(index, List.of(), false)

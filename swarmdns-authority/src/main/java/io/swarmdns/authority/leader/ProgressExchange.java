@@ -176,7 +176,7 @@ public final class ProgressExchange implements AutoCloseable {
   private void sendRound() {
     dirty = false;
     poll();
-    if (log.status().leads() ? urgentPolls.get() == 0 : leaderThrottles) {
+    if (log.status().isLeader() ? urgentPolls.get() == 0 : leaderThrottles) {
       var _ = thread.schedule(this::endRound, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     } else {
       endRound();
@@ -209,7 +209,7 @@ public final class ProgressExchange implements AutoCloseable {
 
   private void send() {
     var status = log.status();
-    if (status.leads()) {
+    if (status.isLeader()) {
       disconnect();
       broadcast(status.committedIndex(), status.term());
       return;

@@ -74,7 +74,7 @@ final class NotifyTrigger {
   }
 
   void start() {
-    isLeader = group.log().status().leads();
+    isLeader = group.log().status().isLeader();
     group.store().subscribe(this::changed);
     group.state().subscribe((_, _) -> scheduleBatch());
     group

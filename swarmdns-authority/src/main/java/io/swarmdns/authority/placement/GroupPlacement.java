@@ -242,7 +242,7 @@ public final class GroupPlacement {
   /// @param alive whether a node is, by its name
   public static Optional<PlacedGroup> advanceState(
       PlacedGroup group, LogStatus log, Predicate<String> alive) {
-    if (!log.leads()) {
+    if (!log.isLeader()) {
       return Optional.empty();
     }
     if (!group.getFounded() || group.hasRecovery()) {
@@ -262,7 +262,7 @@ public final class GroupPlacement {
     return isLeader(node, log)
         || log.members().stream()
             .filter(member -> PeerIds.node(member.peerId()).equals(node))
-            .anyMatch(member -> log.reaches(member.peerId(), MembershipReconciler.LAG_MAX));
+            .anyMatch(member -> log.isCaughtUp(member.peerId(), MembershipReconciler.LAG_MAX));
   }
 
   private static boolean isLeader(String node, LogStatus log) {
@@ -271,7 +271,7 @@ public final class GroupPlacement {
 
   private static boolean votes(String node, LogStatus log) {
     return log.members().stream()
-        .anyMatch(member -> member.vote().counts() && PeerIds.node(member.peerId()).equals(node));
+        .anyMatch(member -> member.vote().isVoting() && PeerIds.node(member.peerId()).equals(node));
   }
 
   /// The group that a new zone is put into, unless one is named; 0 where there are no others.

@@ -66,7 +66,7 @@ public final class MembershipReconciler {
   public void tick() {
     var alive = refreshAliveNodes();
     var status = log.status();
-    if (!status.leads()) {
+    if (!status.isLeader()) {
       silentSince.clear();
       inFlight = null;
       return;
@@ -84,7 +84,7 @@ public final class MembershipReconciler {
   }
 
   private void begin(MemberChange change) {
-    LOG.info("changing the log's members: {}", change.sentence());
+    LOG.info("changing the log's members: {}", change.describe());
     inFlight = log.changeMembers(change);
     var _ =
         inFlight.whenComplete((_, failure) -> {
@@ -109,7 +109,7 @@ public final class MembershipReconciler {
 
   private void locate(GossipNode node) {
     try {
-      log.locate(node.peerId(), node.host(), node.logPort());
+      log.updateAddress(node.peerId(), node.host(), node.logPort());
     } catch (IllegalArgumentException e) {
       LOG.debug("{} advertises an invalid address: {}", node.node(), e.getMessage());
     }
@@ -145,7 +145,7 @@ public final class MembershipReconciler {
         last == null ? "" : last.region(),
         live == null ? 0 : Math.max(1, now - live.aliveSinceMillis()),
         silent,
-        peerId.equals(self) || status.reaches(peerId, LAG_MAX),
+        peerId.equals(self) || status.isCaughtUp(peerId, LAG_MAX),
         peerId.equals(self) || isResponsive(peerId, status),
         enrolment.getDraining());
   }
@@ -155,7 +155,7 @@ public final class MembershipReconciler {
     var follower = status.followers().get(peerId);
     return follower != null
         && follower.matchIndex() >= 0
-        && follower.silentMillis() <= VoterPlacement.ANSWERED_WITHIN_MILLIS;
+        && follower.lastContactMillis() <= VoterPlacement.ANSWERED_WITHIN_MILLIS;
   }
 
   /// Who a node never heard of must be, by the log: a voter that was dead before this node started
@@ -175,7 +175,7 @@ public final class MembershipReconciler {
     var voters = new ArrayList<String>();
     var listeners = new ArrayList<String>();
     for (var member : status.members()) {
-      (member.vote().counts() ? voters : listeners).add(member.peerId());
+      (member.vote().isVoting() ? voters : listeners).add(member.peerId());
     }
     return addressChange(status)
         .or(() ->
@@ -189,12 +189,12 @@ public final class MembershipReconciler {
   /// draining hands over instead, and is weighed by its successor.
   private Optional<MemberChange> voteChange(LogStatus status, List<LogNode> nodes) {
     return status.members().stream()
-        .filter(member -> member.vote().counts())
+        .filter(member -> member.vote().isVoting())
         .filter(member -> nodes.stream().anyMatch(node -> node.peerId().equals(member.peerId())))
         .filter(member -> member.vote() != vote(member.peerId(), nodes))
         .map(member -> member.with(vote(member.peerId(), nodes)))
         .filter(member -> member.vote() == Vote.VOTER || !member.peerId().equals(self))
-        .<MemberChange>map(member -> new MemberChange.Weigh(member.peerId(), member.vote()))
+        .<MemberChange>map(member -> new MemberChange.SetVote(member.peerId(), member.vote()))
         .findFirst();
   }
 
@@ -257,7 +257,7 @@ public final class MembershipReconciler {
     status.members().stream()
         .filter(member -> member.vote() == Vote.VOTER && !member.peerId().equals(self))
         .filter(member -> able.contains(member.peerId()))
-        .filter(member -> status.reaches(member.peerId(), LAG_MAX))
+        .filter(member -> status.isCaughtUp(member.peerId(), LAG_MAX))
         .findFirst()
         .ifPresent(successor -> {
           LOG.info("draining: leadership goes to {}", successor.peerId());

@@ -42,7 +42,7 @@ public final class PeerIds {
   /// The names of the nodes that vote in a log.
   public static SortedSet<String> voters(LogStatus log) {
     return log.members().stream()
-        .filter(member -> member.vote().counts())
+        .filter(member -> member.vote().isVoting())
         .map(member -> node(member.peerId()))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -47,7 +47,7 @@ public final class OrphanCleaner {
 
   /// Looks at the group, and clears what has been astray for long. To be called now and then.
   public void cleanUp(long nowMillis) throws InterruptedException {
-    boolean leads = group.log().status().leads();
+    boolean leads = group.log().status().isLeader();
     for (var orphan : orphans.due(leads ? findOrphans() : Set.of(), nowMillis)) {
       LOG.info("clearing up after an edit that was interrupted: {}", orphan.origin());
       clear(orphan);

@@ -251,7 +251,7 @@ public final class RefreshScheduler {
       context
           .groups()
           .apply(number)
-          .filter(group -> group.log().status().leads())
+          .filter(group -> group.log().status().isLeader())
           .ifPresent(_ -> leading.add(number));
     }
     if (!leading.equals(ledGroups)) {

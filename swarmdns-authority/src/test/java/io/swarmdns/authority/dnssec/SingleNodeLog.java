@@ -6,7 +6,7 @@ import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStateMachine;
 import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.UnaskedLog;
+import io.swarmdns.gossip.log.StubLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// A log of one node that applies each entry before it returns, and keeps none.
-final class SingleNodeLog extends UnaskedLog {
+final class SingleNodeLog extends StubLog {
   private static final String PEER = "n1.1";
   private static final int ENTRY_BYTES_MAX = 1 << 20;
 

@@ -12,7 +12,7 @@ import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.RequestLedger;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.gossip.log.UnaskedLog;
+import io.swarmdns.gossip.log.StubLog;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.Operation;
 import io.swarmdns.proto.Operations;
@@ -65,7 +65,7 @@ final class EditorTest {
   private final StallDetector detector = new StallDetector(editor, () -> nanos);
 
   /// Applies entries one by one.
-  private final class ManualLog extends UnaskedLog {
+  private final class ManualLog extends StubLog {
     private final Deque<Runnable> inFlight = new ArrayDeque<>();
     private long index;
     private boolean broken;

@@ -21,7 +21,7 @@ import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.UnaskedLog;
+import io.swarmdns.gossip.log.StubLog;
 import io.swarmdns.proto.NumberedReply;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Refused;
@@ -184,7 +184,7 @@ final class LeaderClientTest {
   }
 
   /// A log that another node leads.
-  private static final class FollowerLog extends UnaskedLog {
+  private static final class FollowerLog extends StubLog {
     private final String leader;
 
     FollowerLog(String leader) {

@@ -20,7 +20,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.SpoolFile;
 import io.swarmdns.gossip.log.LogListener;
-import io.swarmdns.gossip.log.UnaskedLog;
+import io.swarmdns.gossip.log.StubLog;
 import io.swarmdns.proto.Changeset;
 import io.swarmdns.proto.PeerGrpc;
 import io.swarmdns.proto.Refused;
@@ -80,7 +80,7 @@ final class UploadStreamTest {
   private ManagedChannel channel;
 
   /// Commits and applies at once, and remembers how large entries were.
-  private final class ImmediateLog extends UnaskedLog {
+  private final class ImmediateLog extends StubLog {
     final List<Integer> sizes = new CopyOnWriteArrayList<>();
 
     @Override

@@ -10,7 +10,7 @@ import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
-import io.swarmdns.gossip.log.LogFollower;
+import io.swarmdns.gossip.log.FollowerProgress;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -297,7 +297,7 @@ class GroupPlacementTest {
         5_000,
         -1,
         new TreeSet<>(members),
-        Map.of("n2.1", new LogFollower(matchOfNew, 0), "old.1", new LogFollower(5_000, 0)),
+        Map.of("n2.1", new FollowerProgress(matchOfNew, 0), "old.1", new FollowerProgress(5_000, 0)),
         new LogHealth.Ok());
   }
 

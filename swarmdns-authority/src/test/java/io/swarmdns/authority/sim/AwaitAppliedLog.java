@@ -17,7 +17,7 @@ record AwaitAppliedLog(ReplicatedLog log, SimThreads threads) implements Forward
     return new LogStatus(
         now.role(),
         now.leader(),
-        now.leaderSilentMillis(),
+        now.leaderContactMillis(),
         now.term(),
         now.committedIndex(),
         Long.MAX_VALUE,

@@ -294,7 +294,7 @@ final class ClusterSimulation {
   private boolean couldVote(LogMember member) {
     var machine = named(PeerIds.node(member.peerId()));
     var enrolled = leaderNow().state().settings().nodes().get(machine.name());
-    return !member.vote().counts()
+    return !member.vote().isVoting()
         && machine.role() != Role.BACKUP
         && enrolled != null
         && !enrolled.getDraining();
@@ -617,7 +617,7 @@ final class ClusterSimulation {
       // A listener may be getting a vote just now: it counts as well.
       if (!isCurrentIncarnation(peer)
           || of == machine
-          || (member.vote().counts() && oracle.isRemoved(of.name()))) {
+          || (member.vote().isVoting() && oracle.isRemoved(of.name()))) {
         lost.add(peer);
       }
     }
@@ -795,11 +795,11 @@ final class ClusterSimulation {
       var node = settings.nodes().get(PeerIds.node(member.peerId()));
       if (node != null
           && node.getDraining()
-          && member.vote().counts()
+          && member.vote().isVoting()
           && able >= settings.wantedVoters()) {
         return "draining " + member + " votes";
       }
-      if (node != null && member.vote().counts() && node.getRole() == Role.PRIMARY) {
+      if (node != null && member.vote().isVoting() && node.getRole() == Role.PRIMARY) {
         var vote = node.getDraining() ? Vote.WITNESS : Vote.VOTER;
         boolean leads = member.peerId().equals(leader.peerId());
         if (member.vote() != vote && !(leads && node.getDraining())) {

@@ -171,7 +171,7 @@ final class EditorFaults {
       @Override
       public CompletableFuture<Void> broadcastCommit() {
         at(Stage.CONFIRMATION);
-        return log.spreadCommit();
+        return log.broadcastCommit();
       }
     };
   }

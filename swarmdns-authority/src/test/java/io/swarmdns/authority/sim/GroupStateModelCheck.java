@@ -14,7 +14,7 @@ import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.UnaskedLog;
+import io.swarmdns.gossip.log.StubLog;
 import io.swarmdns.proto.ChangesetBatch;
 import io.swarmdns.proto.FinishedChangeset;
 import io.swarmdns.proto.LogEntry;
@@ -259,7 +259,7 @@ final class GroupStateModelCheck {
   }
 
   /// A log that commits and applies what is proposed when the tasks run.
-  private final class TaskLog extends UnaskedLog {
+  private final class TaskLog extends StubLog {
     final List<byte[]> entries = new ArrayList<>();
     final List<ByteString> requests = new ArrayList<>();
     final List<LogListener> listeners = new ArrayList<>();

@@ -55,7 +55,7 @@ record MembershipCheckingLog(
             "swaps without a reason",
             change);
       }
-      case MemberChange.Weigh(String peer, var vote) ->
+      case MemberChange.SetVote(String peer, var vote) ->
           require(
               vote == LogMember.Vote.VOTER || isDraining(peer) || isWitness(peer),
               "keeps one from leading that does not drain",
@@ -86,7 +86,7 @@ record MembershipCheckingLog(
     // A leader whose draining was taken back gives itself the right to lead again.
     boolean mayBeOwn =
         change instanceof MemberChange.Move
-            || change instanceof MemberChange.Weigh(var _, var vote)
+            || change instanceof MemberChange.SetVote(var _, var vote)
                 && vote == LogMember.Vote.VOTER;
     require(!change.peerId().equals(self) || mayBeOwn, "is it", change);
     return log.changeMembers(change);

@@ -128,7 +128,7 @@ final class MembershipModel {
     return peer.equals(self)
         || (follower != null
             && follower.matchIndex() != -1
-            && follower.silentMillis() <= VoterPlacement.ANSWERED_WITHIN_MILLIS);
+            && follower.lastContactMillis() <= VoterPlacement.ANSWERED_WITHIN_MILLIS);
   }
 
   private static String newestMember(String name, Observation now) {
@@ -195,7 +195,7 @@ final class MembershipModel {
           && member.vote() != Vote.LISTENER
           && member.vote() != vote
           && !(member.peerId().equals(self) && vote == Vote.WITNESS)) {
-        weighings.add(new MemberChange.Weigh(member.peerId(), vote));
+        weighings.add(new MemberChange.SetVote(member.peerId(), vote));
       }
     }
     return weighings;

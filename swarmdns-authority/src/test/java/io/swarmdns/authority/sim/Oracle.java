@@ -295,11 +295,11 @@ final class Oracle {
     trace.add("", "members", index, members);
     for (var member : members) {
       var role = roles.get(PeerIds.node(member.peerId()));
-      if (member.vote().counts() && role == Role.BACKUP) {
+      if (member.vote().isVoting() && role == Role.BACKUP) {
         throw new InvariantViolation("a backup votes: " + member);
       }
       // Who is draining, or was until a moment ago, is weighed as a witness.
-      if (member.vote().counts()
+      if (member.vote().isVoting()
           && (role == Role.WITNESS) != (member.vote() == Vote.WITNESS)
           && !(role == Role.PRIMARY && leaving.contains(PeerIds.node(member.peerId())))) {
         throw new InvariantViolation("a " + role + " has another vote than its role says: " + member);

@@ -3,7 +3,7 @@ package io.swarmdns.authority.sim;
 import io.swarmdns.authority.sim.RaftMessage.AppendEntries;
 import io.swarmdns.authority.sim.RaftMessage.AppendReply;
 import io.swarmdns.authority.sim.RaftMessage.InstallSnapshot;
-import io.swarmdns.gossip.log.LogFollower;
+import io.swarmdns.gossip.log.FollowerProgress;
 import io.swarmdns.gossip.log.LogMember;
 import java.util.ArrayList;
 import java.util.Map;
@@ -69,12 +69,12 @@ final class RaftLeaderState {
   }
 
   /// Each other member.
-  Map<String, LogFollower> followers() {
-    var all = new TreeMap<String, LogFollower>();
+  Map<String, FollowerProgress> followers() {
+    var all = new TreeMap<String, FollowerProgress>();
     followers.forEach((peer, follower) ->
         all.put(
             peer,
-            new LogFollower(
+            new FollowerProgress(
                 follower.matched, (process.nowMicros() - follower.answeredMicros) / 1_000)));
     return all;
   }
@@ -210,7 +210,7 @@ final class RaftLeaderState {
     var heirs = new ArrayList<String>();
     for (var member : store.config().members()) {
       boolean suits =
-          member.vote() == LogMember.Vote.VOTER || (!fullVotersOnly && member.vote().counts());
+          member.vote() == LogMember.Vote.VOTER || (!fullVotersOnly && member.vote().isVoting());
       if (suits && !member.peerId().equals(id) && matched(member.peerId()) >= store.lastIndex()) {
         heirs.add(member.peerId());
       }

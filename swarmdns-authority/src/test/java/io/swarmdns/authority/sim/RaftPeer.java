@@ -174,7 +174,7 @@ final class RaftPeer {
   static Set<String> voters(Collection<LogMember> members) {
     var voters = new TreeSet<String>();
     members.stream()
-        .filter(member -> member.vote().counts())
+        .filter(member -> member.vote().isVoting())
         .forEach(member -> voters.add(member.peerId()));
     return voters;
   }

@@ -1,12 +1,12 @@
 package io.swarmdns.authority.sim;
 
-import io.swarmdns.gossip.log.LogFollower;
+import io.swarmdns.gossip.log.FollowerProgress;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.MemberChange;
-import io.swarmdns.gossip.log.UnaskedLog;
+import io.swarmdns.gossip.log.StubLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// A log that is what a test says, and remembers what was asked of it last. It holds no entries.
-final class RecordingLog extends UnaskedLog {
+final class RecordingLog extends StubLog {
   private final String self;
-  private final Map<String, LogFollower> followers = new TreeMap<>();
+  private final Map<String, FollowerProgress> followers = new TreeMap<>();
   private Set<LogMember> members;
   private boolean leading = true;
   private long committed;
@@ -46,7 +46,7 @@ final class RecordingLog extends UnaskedLog {
   }
 
   void setMatchIndex(String peer, long index, long silentMillis) {
-    followers.put(peer, new LogFollower(index, silentMillis));
+    followers.put(peer, new FollowerProgress(index, silentMillis));
   }
 
   void forgetFollower(String peer) {

@@ -174,7 +174,7 @@ final class SimLog implements ReplicatedLog {
   }
 
   private @Nullable RuntimeException rejection() {
-    if (!health.follows()) {
+    if (!health.isRunning()) {
       return new LogUnavailableException(Reason.STOPPED, "the log has stopped: " + health);
     }
     if (raft.role() != RaftRole.LEADER) {
@@ -243,7 +243,7 @@ final class SimLog implements ReplicatedLog {
   }
 
   private LogRole role() {
-    if (!health.follows() || raft.vote().isEmpty()) {
+    if (!health.isRunning() || raft.vote().isEmpty()) {
       return LogRole.NONE;
     }
     return switch (raft.role()) {
@@ -377,7 +377,7 @@ final class SimLog implements ReplicatedLog {
   }
 
   private void stop(LogHealth why) {
-    if (health.follows()) {
+    if (health.isRunning()) {
       health = why;
       raft.stop();
       applier.close();

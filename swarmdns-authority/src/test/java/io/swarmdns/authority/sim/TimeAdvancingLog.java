@@ -56,6 +56,6 @@ record TimeAdvancingLog(ReplicatedLog log, Runnable advance) implements Forwardi
 
   @Override
   public CompletableFuture<Void> broadcastCommit() {
-    return new AdvancingFuture<>(log.spreadCommit(), advance);
+    return new AdvancingFuture<>(log.broadcastCommit(), advance);
   }
 }

@@ -110,7 +110,7 @@ public final class BackupCopyReconciler {
   }
 
   private boolean isLeader(int group) {
-    return context.groups().apply(group).filter(held -> held.log().status().leads()).isPresent();
+    return context.groups().apply(group).filter(held -> held.log().status().isLeader()).isPresent();
   }
 
   /// Lets all nodes know whose backups to keep: not all can derive it.

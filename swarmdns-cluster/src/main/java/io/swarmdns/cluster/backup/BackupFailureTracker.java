@@ -64,7 +64,7 @@ final class BackupFailureTracker {
   /// A group could not be saved.
   void onFailure(GroupContext group, Exception failure) throws InterruptedException {
     var status = group.log().status();
-    if (!status.leads()) {
+    if (!status.isLeader()) {
       return; // another node does it
     }
     long now = context.clock().millis();

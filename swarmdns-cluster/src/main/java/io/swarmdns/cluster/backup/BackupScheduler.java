@@ -113,7 +113,7 @@ public final class BackupScheduler {
         context
             .groups()
             .apply(number)
-            .filter(group -> group.log().status().leads())
+            .filter(group -> group.log().status().isLeader())
             .filter(group -> group.state().position().index() >= 0) // else there is nothing in it
             .filter(_ -> !failures.isBackingOff(number))
             .filter(group -> isDue(now, number))
@@ -269,7 +269,7 @@ public final class BackupScheduler {
       if (System.nanoTime() > deadline) {
         throw new IOException("placement group " + group.number() + " gave no snapshot");
       }
-      group.log().takeSnapshotSoon();
+      group.log().requestSnapshot();
       for (int i = 0; i < 20 && group.log().status().snapshotIndex() < wanted; i++) {
         Thread.sleep(SNAPSHOT_POLL_MILLIS);
       }

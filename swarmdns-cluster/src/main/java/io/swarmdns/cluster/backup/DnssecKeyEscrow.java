@@ -74,7 +74,7 @@ public record DnssecKeyEscrow(ClusterContext context, SettingsWriter settings) {
   }
 
   private void reconcile() {
-    if (!context.log().status().leads()) {
+    if (!context.log().status().isLeader()) {
       return;
     }
     try {

@@ -149,7 +149,7 @@ final class GroupJournal {
     var settings = context.state().settings();
     var point = settings.savedGroup(group.number());
     var now = session;
-    if (!status.leads() || point.isEmpty() || settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
+    if (!status.isLeader() || point.isEmpty() || settings.all(Kind.BACKUP_RECIPIENT).isEmpty()) {
       stop();
       return Optional.empty();
     }

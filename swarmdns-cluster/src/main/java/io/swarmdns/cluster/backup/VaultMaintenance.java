@@ -105,7 +105,7 @@ public final class VaultMaintenance {
   private void pruneExternal() {
     var now = context.clock().instant();
     boolean isLeader =
-        context.groups().apply(0).filter(group -> group.log().status().leads()).isPresent();
+        context.groups().apply(0).filter(group -> group.log().status().isLeader()).isPresent();
     if (!isLeader || Duration.between(externalPruned, now).compareTo(EXTERNAL_PRUNE_INTERVAL) < 0) {
       return;
     }

@@ -110,8 +110,8 @@ final class CatchUpTracker {
 
   /// Whether a leader is heard; if none is, this node may have missed something.
   static boolean hasLeaderContact(LogStatus log) {
-    return log.leads()
-        || log.leaderSilentMillis().orElse(Long.MAX_VALUE)
+    return log.isLeader()
+        || log.leaderContactMillis().orElse(Long.MAX_VALUE)
             <= ClusterNode.LEADER_SILENCE_MAX.toMillis();
   }
 

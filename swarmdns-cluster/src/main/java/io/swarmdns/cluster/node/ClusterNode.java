@@ -555,7 +555,7 @@ public final class ClusterNode implements AutoCloseable {
             .addAllGroups(context)
             .clearDeviceGroups()
             .addAllDeviceGroups(hsmAvailability.usableGroups())
-            .setDiskFull(group.status().health() instanceof LogHealth.NoRoom)
+            .setDiskFull(group.status().health() instanceof LogHealth.DiskShortage)
             .setIssuer(trust.identity().certificate().getIssuerX500Principal().getName())
             .build());
   }

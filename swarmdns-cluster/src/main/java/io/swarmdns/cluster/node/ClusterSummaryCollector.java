@@ -76,7 +76,7 @@ record ClusterSummaryCollector(
     return switch (health) {
       case LogHealth.Ok _ -> ClusterSummary.LogState.OK;
       case LogHealth.Repaired _ -> ClusterSummary.LogState.REPAIRED;
-      case LogHealth.NoRoom _ -> ClusterSummary.LogState.LOW;
+      case LogHealth.DiskShortage _ -> ClusterSummary.LogState.LOW;
       case LogHealth.Stopped _ -> ClusterSummary.LogState.STOPPED;
       case LogHealth.Removed _ -> ClusterSummary.LogState.REMOVED;
     };

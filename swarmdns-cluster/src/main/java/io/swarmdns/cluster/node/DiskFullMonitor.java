@@ -66,7 +66,7 @@ final class DiskFullMonitor implements LogListener {
 
   private boolean isFullLeader() {
     var status = log.status();
-    return status.leads() && status.health() instanceof LogHealth.NoRoom;
+    return status.isLeader() && status.health() instanceof LogHealth.DiskShortage;
   }
 
   private void transferLeadership() {

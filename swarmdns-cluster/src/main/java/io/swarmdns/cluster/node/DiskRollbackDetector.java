@@ -98,7 +98,7 @@ final class DiskRollbackDetector {
     var last = verdict;
     if (!CatchUpTracker.hasLeaderContact(status)) {
       start(this::comparePeerId);
-    } else if (!status.leads() && (last == null || !last.leadership.equals(leadership(status)))) {
+    } else if (!status.isLeader() && (last == null || !last.leadership.equals(leadership(status)))) {
       start(this::compareLastEntry);
     }
   }
@@ -221,7 +221,7 @@ final class DiskRollbackDetector {
     var known = stub(asked).findPeerId(opener.location().groupLog()).getPeerId();
     var status = log.status();
     // A leader creates a node's log before it adds the node to the configuration.
-    boolean reused = known.equals(own) && status.members().isEmpty() && status.health().follows();
+    boolean reused = known.equals(own) && status.members().isEmpty() && status.health().isRunning();
     boolean forgotten =
         own.equals(opener.peerId())
             && (reused || PeerIds.incarnation(known) > PeerIds.incarnation(own));

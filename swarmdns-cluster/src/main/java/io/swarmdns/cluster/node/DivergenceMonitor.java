@@ -87,7 +87,7 @@ final class DivergenceMonitor {
   private boolean hasQuorumWithoutSelf(LogStatus status) {
     var voters =
         status.members().stream()
-            .filter(member -> member.vote().counts())
+            .filter(member -> member.vote().isVoting())
             .map(member -> PeerIds.node(member.peerId()))
             .toList();
     long others = voters.stream().filter(voter -> !voter.equals(self)).filter(alive).count();

@@ -37,7 +37,7 @@ final class EditorMonitor {
   /// @param eligible whether a node may lead, by name
   void check(Predicate<String> eligible) {
     detector.check();
-    if (isStalled() && log.status().leads() && transferring.compareAndSet(false, true)) {
+    if (isStalled() && log.status().isLeader() && transferring.compareAndSet(false, true)) {
       workers.execute(() -> transfer(eligible));
     }
   }

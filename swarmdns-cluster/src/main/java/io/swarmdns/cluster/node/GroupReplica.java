@@ -21,7 +21,7 @@ import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.identity.ClusterCa;
-import io.swarmdns.gossip.log.CurrentLog;
+import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogStatus;
 import io.swarmdns.gossip.log.ReplicatedLog;
@@ -111,7 +111,7 @@ final class GroupReplica implements AutoCloseable {
   /// @param log this node's part in the replicated log, whichever it has now
   private record Joined(
       Opened opened,
-      CurrentLog log,
+      ReplaceableLog log,
       Editor editor,
       EditorMonitor monitor,
       ProgressExchange progress,
@@ -201,7 +201,7 @@ final class GroupReplica implements AutoCloseable {
     Function<String, Optional<PeerGrpc.PeerStub>> stubs =
         node -> nodes.apply(node).map(stub -> PeerGroupDispatcher.forGroup(number, stub));
     var open = opened();
-    var log = new CurrentLog(open.initialLog);
+    var log = new ReplaceableLog(open.initialLog);
     var editor =
         new Editor(
             state,

@@ -30,14 +30,14 @@ public final class LeadershipTransfer {
   /// The same, to one that lacks a few entries at most.
   public static void attempt(ReplicatedLog log, String self, Predicate<String> eligible, long lagMax) {
     var status = log.status();
-    if (!status.leads()) {
+    if (!status.isLeader()) {
       return;
     }
     var successor =
         status.members().stream()
             .filter(member -> member.vote() == Vote.VOTER && !member.peerId().equals(self))
             .filter(member -> eligible.test(PeerIds.node(member.peerId())))
-            .filter(member -> status.reaches(member.peerId(), lagMax))
+            .filter(member -> status.isCaughtUp(member.peerId(), lagMax))
             .findFirst();
     if (successor.isEmpty()) {
       return;

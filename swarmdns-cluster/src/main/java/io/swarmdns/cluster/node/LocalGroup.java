@@ -159,7 +159,7 @@ final class LocalGroup implements AutoCloseable {
   /// does not hold the group does not hear what came of them: whoever leads tells for it.
   private boolean logsAuditFor(String originNode) {
     return originNode.equals(node)
-        || (!roster().containsKey(originNode) && started != null && group.status().leads());
+        || (!roster().containsKey(originNode) && started != null && group.status().isLeader());
   }
 
   /// The nodes that hold the group.

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.node;
 
-import io.swarmdns.gossip.log.CurrentLog;
+import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogRole;
@@ -32,7 +32,7 @@ final class LogSupervisor implements LogListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogSupervisor.class);
 
   private final LogOpener opener;
-  private final CurrentLog currentLog;
+  private final ReplaceableLog currentLog;
   private final BooleanSupplier isEnrolled;
   private final Runnable onNewIncarnation;
   private final ScheduledExecutorService timer;
@@ -57,7 +57,7 @@ final class LogSupervisor implements LogListener, AutoCloseable {
   LogSupervisor(
       LogOpener opener,
       RatisLog log,
-      CurrentLog currentLog,
+      ReplaceableLog currentLog,
       BooleanSupplier isEnrolled,
       Runnable onNewIncarnation,
       ScheduledExecutorService timer,
@@ -177,7 +177,7 @@ final class LogSupervisor implements LogListener, AutoCloseable {
     }
     var health = log.status().health();
     var given = lost;
-    if (given == null && health.follows()) {
+    if (given == null && health.isRunning()) {
       return;
     }
     try {
@@ -198,7 +198,7 @@ final class LogSupervisor implements LogListener, AutoCloseable {
       scheduleReopen();
       return;
     }
-    if (!log.status().health().follows()) {
+    if (!log.status().health().isRunning()) {
       scheduleReopen();
     }
   }
@@ -206,7 +206,7 @@ final class LogSupervisor implements LogListener, AutoCloseable {
   private void reopen() throws IOException {
     try {
       log.reopen();
-      if (log.status().health().follows()) {
+      if (log.status().health().isRunning()) {
         LOG.info("the log is open again");
       }
     } catch (LogLostException e) {

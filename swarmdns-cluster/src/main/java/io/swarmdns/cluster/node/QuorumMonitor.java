@@ -77,7 +77,7 @@ final class QuorumMonitor {
     var status = group.status();
     var voters =
         status.members().stream()
-            .filter(member -> member.vote().counts())
+            .filter(member -> member.vote().isVoting())
             .map(LogMember::peerId)
             .toList();
     var report =

@@ -45,7 +45,7 @@ final class RecoveryService extends RecoveryGrpc.RecoveryImplBase {
           var log = log(request.getLog());
           var status = log.status();
           // Only such a leader is certain to have every entry that the caller has seen committed.
-          if (!status.leads() || status.term() < request.getTerm()) {
+          if (!status.isLeader() || status.term() < request.getTerm()) {
             throw GrpcError.of(Status.FAILED_PRECONDITION, "this node is not the current leader");
           }
           if (request.getEntriesCount() > DiskRollbackDetector.ENTRIES_PER_CALL_MAX) {

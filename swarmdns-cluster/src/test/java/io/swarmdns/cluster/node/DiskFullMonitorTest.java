@@ -3,7 +3,7 @@ package io.swarmdns.cluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.LogFollower;
+import io.swarmdns.gossip.log.FollowerProgress;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
@@ -49,7 +49,7 @@ final class DiskFullMonitorTest {
           9,
           -1,
           Set.of(member(1), member(2), member(3)),
-          Map.of("n2.1", new LogFollower(9, 0), "n3.1", new LogFollower(9, 0)),
+          Map.of("n2.1", new FollowerProgress(9, 0), "n3.1", new FollowerProgress(9, 0)),
           health);
     }
 

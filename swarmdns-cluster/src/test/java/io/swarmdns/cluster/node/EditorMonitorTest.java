@@ -10,7 +10,7 @@ import io.swarmdns.authority.state.FeatureLevel;
 import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.authority.state.ProposedVersions;
 import io.swarmdns.gossip.log.ForwardingLog;
-import io.swarmdns.gossip.log.LogFollower;
+import io.swarmdns.gossip.log.FollowerProgress;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogListener;
 import io.swarmdns.gossip.log.LogMember;
@@ -70,7 +70,7 @@ final class EditorMonitorTest {
           voters.stream()
               .map(id -> new LogMember(id, "127.0.0.1", 7000, LogMember.Vote.VOTER))
               .collect(Collectors.toSet()),
-          Map.of("n2.1", new LogFollower(9, 0), "n3.1", new LogFollower(9, 0)),
+          Map.of("n2.1", new FollowerProgress(9, 0), "n3.1", new FollowerProgress(9, 0)),
           new LogHealth.Ok());
     }
 

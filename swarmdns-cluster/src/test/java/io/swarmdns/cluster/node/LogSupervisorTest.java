@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.log.CurrentLog;
+import io.swarmdns.gossip.log.ReplaceableLog;
 import io.swarmdns.gossip.log.LogHealth;
 import io.swarmdns.gossip.log.LogRole;
 import io.swarmdns.gossip.log.LogSnapshot;
@@ -101,7 +101,7 @@ class LogSupervisorTest {
     }
   }
 
-  private CurrentLog open(List<HostPort> seeds) throws Exception {
+  private ReplaceableLog open(List<HostPort> seeds) throws Exception {
     files = new ClusterFiles(directory.resolve("data"));
     Files.createDirectories(files.dataDirectory());
     ClusterFounder.found(files, "n1", directory.resolve("root.key"), directory.resolve("admin.pem"));
@@ -133,7 +133,7 @@ class LogSupervisorTest {
             machine);
     RatisLog log = way.open();
     opener = way;
-    var currentLog = new CurrentLog(log);
+    var currentLog = new ReplaceableLog(log);
     var looking =
         new LogSupervisor(way, log, currentLog, () -> true, newIncarnations::incrementAndGet, timer, workers);
     looking.start();
@@ -152,7 +152,7 @@ class LogSupervisorTest {
     workers.shutdown();
   }
 
-  private static void propose(CurrentLog log, String entry) throws Exception {
+  private static void propose(ReplaceableLog log, String entry) throws Exception {
     log.propose(entry.getBytes(StandardCharsets.UTF_8)).get(90, TimeUnit.SECONDS);
   }
 
@@ -183,7 +183,7 @@ class LogSupervisorTest {
     var _ = log.propose(POISON.getBytes(StandardCharsets.UTF_8));
     Poll.until("the log has been recreated", () -> newIncarnations.get() == 1);
     assertEquals("n1.2", opener().peerId());
-    assertTrue(log.status().health().follows(), log.status().toString());
+    assertTrue(log.status().health().isRunning(), log.status().toString());
     assertTrue(log.members().isEmpty(), "it waits to be added");
     assertTrue(Files.isDirectory(opener().directory().resolve("lost-1")));
     assertEquals(List.of("one"), machine.applied, "what it has is answered with meanwhile");
@@ -201,7 +201,7 @@ class LogSupervisorTest {
     Poll.throughout(
         LogSupervisor.REOPEN_DELAY_MIN.multipliedBy(3),
         "reopening does not restart the damaged log",
-        () -> !log.status().health().follows());
+        () -> !log.status().health().isRunning());
     assertEquals(List.of("one"), machine.applied);
     assertEquals(0, newIncarnations.get());
     assertFalse(Files.exists(opener().directory().resolve("lost-1")), "nothing is moved");
@@ -209,7 +209,7 @@ class LogSupervisorTest {
 
   /// Waits until the node has recorded that its log is synced. Damage after that mark counts as
   /// never acknowledged, and would be truncated.
-  private void awaitSyncMark(CurrentLog log) throws IOException {
+  private void awaitSyncMark(ReplaceableLog log) throws IOException {
     long committed = log.status().committedIndex();
     Poll.until("entry " + committed + " is marked as synced", () -> syncedIndex() >= committed);
   }

@@ -46,13 +46,13 @@ public interface ForwardingLog extends ReplicatedLog {
   }
 
   @Override
-  default CompletableFuture<Void> spreadCommit() {
-    return log().spreadCommit();
+  default CompletableFuture<Void> broadcastCommit() {
+    return log().broadcastCommit();
   }
 
   @Override
-  default void takeSnapshotSoon() {
-    log().takeSnapshotSoon();
+  default void requestSnapshot() {
+    log().requestSnapshot();
   }
 
   @Override
@@ -71,8 +71,8 @@ public interface ForwardingLog extends ReplicatedLog {
   }
 
   @Override
-  default void locate(String peerId, String host, int port) {
-    log().locate(peerId, host, port);
+  default void updateAddress(String peerId, String host, int port) {
+    log().updateAddress(peerId, host, port);
   }
 
   @Override

@@ -29,7 +29,7 @@ public record LogMember(String peerId, String host, int port, Vote vote)
     LISTENER;
 
     /// Whether it counts for majorities.
-    public boolean counts() {
+    public boolean isVoting() {
       return this != LISTENER;
     }
   }

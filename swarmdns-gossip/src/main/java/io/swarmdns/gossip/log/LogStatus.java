@@ -9,7 +9,7 @@ import java.util.Set;
 ///
 /// @param role what this node is
 /// @param leader the leader's peer id, if this node knows one
-/// @param leaderSilentMillis how long ago the leader was heard last, 0 where this node leads; empty
+/// @param leaderContactMillis how long ago the leader was heard last, 0 where this node leads; empty
 ///   while none is known
 /// @param term the highest term that this node has seen
 /// @param committedIndex up to which index entries are known here to be committed; -1 for none
@@ -21,23 +21,23 @@ import java.util.Set;
 public record LogStatus(
     LogRole role,
     Optional<String> leader,
-    OptionalLong leaderSilentMillis,
+    OptionalLong leaderContactMillis,
     long term,
     long committedIndex,
     long appliedIndex,
     long snapshotIndex,
     Set<LogMember> members,
-    Map<String, LogFollower> followers,
+    Map<String, FollowerProgress> followers,
     LogHealth health) {
 
   /// Whether this node leads.
-  public boolean leads() {
+  public boolean isLeader() {
     return role == LogRole.LEADER;
   }
 
   /// Whether a member has all that is committed but so many entries at most, and at least one, as
   /// far as this leader knows.
-  public boolean reaches(String peerId, long lagMax) {
+  public boolean isCaughtUp(String peerId, long lagMax) {
     var follower = followers.get(peerId);
     return follower != null
         && follower.matchIndex() >= 0

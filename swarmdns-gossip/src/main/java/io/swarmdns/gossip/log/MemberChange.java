@@ -68,14 +68,14 @@ public sealed interface MemberChange {
   }
 
   private static void requireVote(String peerId, LogMember.Vote vote) {
-    if (!vote.counts()) {
+    if (!vote.isVoting()) {
       throw new IllegalArgumentException(peerId + " cannot be promoted to " + vote);
     }
   }
 
   /// A voter becomes a witness, or the other way: who has a vote stays the same.
-  record Weigh(String peerId, LogMember.Vote vote) implements MemberChange {
-    public Weigh {
+  record SetVote(String peerId, LogMember.Vote vote) implements MemberChange {
+    public SetVote {
       requireVote(peerId, vote);
     }
   }
@@ -84,7 +84,7 @@ public sealed interface MemberChange {
   record Move(String peerId, String host, int port) implements MemberChange {}
 
   /// For the log.
-  default String sentence() {
+  default String describe() {
     return peerId()
         + switch (this) {
           case Add _ -> " is added, without a vote";
@@ -93,7 +93,7 @@ public sealed interface MemberChange {
           case Remove _ -> " is removed";
           case Replace replace -> " is removed, and " + replace.successor() + " gets its vote";
           case Swap swap -> " gives its vote to " + swap.successor();
-          case Weigh weigh ->
+          case SetVote weigh ->
               weigh.vote() == LogMember.Vote.WITNESS ? " votes, and is not to lead" : " may lead";
           case Move move -> " is reached at " + move.host() + " port " + move.port();
         };
@@ -114,32 +114,32 @@ public sealed interface MemberChange {
         byId.put(listener.peerId(), listener);
       }
       case Promote(var peerId, var vote) -> {
-        var listener = Members.require(byId, peerId, false);
+        var listener = MemberChecks.require(byId, peerId, false);
         byId.put(peerId, listener.with(vote));
       }
-      case Weigh(var peerId, var vote) -> {
-        var member = Members.require(byId, peerId, true);
+      case SetVote(var peerId, var vote) -> {
+        var member = MemberChecks.require(byId, peerId, true);
         byId.put(peerId, member.with(vote));
       }
       case Demote(var peerId) -> {
-        var voter = Members.requireOther(byId, peerId, leader);
+        var voter = MemberChecks.requireOtherVoter(byId, peerId, leader);
         byId.put(peerId, voter.with(LogMember.Vote.LISTENER));
       }
       case Remove(var peerId) -> {
-        Members.requireNotLeader(peerId, leader);
+        MemberChecks.requireNotLeader(peerId, leader);
         if (byId.remove(peerId) == null) {
           throw new MemberChangeRefusedException(peerId + " is not a member");
         }
       }
       case Replace(var peerId, var successor, var vote) -> {
-        Members.requireOther(byId, peerId, leader);
-        var listener = Members.require(byId, successor, false);
+        MemberChecks.requireOtherVoter(byId, peerId, leader);
+        var listener = MemberChecks.require(byId, successor, false);
         byId.remove(peerId);
         byId.put(successor, listener.with(vote));
       }
       case Swap(var peerId, var successor, var vote) -> {
-        var voter = Members.requireOther(byId, peerId, leader);
-        var listener = Members.require(byId, successor, false);
+        var voter = MemberChecks.requireOtherVoter(byId, peerId, leader);
+        var listener = MemberChecks.require(byId, successor, false);
         byId.put(peerId, voter.with(LogMember.Vote.LISTENER));
         byId.put(successor, listener.with(vote));
       }

@@ -55,11 +55,11 @@ public interface ReplicatedLog extends AutoCloseable {
 
   /// Makes the followers learn of what is committed now, instead of with the next entry or
   /// heartbeat; the leader only. Completes once a majority has heard it.
-  CompletableFuture<Void> spreadCommit();
+  CompletableFuture<Void> broadcastCommit();
 
   /// Asks for a snapshot of what is applied, though the configured number of entries has not passed
   /// yet. Taken in the background; [LogStatus#snapshotIndex()] tells when it is done.
-  void takeSnapshotSoon();
+  void requestSnapshot();
 
   /// The newest snapshot; empty where none is kept. To be closed by the caller.
   default Optional<SavedSnapshot> openSnapshot() throws IOException {
@@ -80,7 +80,7 @@ public interface ReplicatedLog extends AutoCloseable {
   }
 
   /// Connects to a peer at this address from now on, whatever the log's configuration says.
-  default void locate(String peerId, String host, int port) {}
+  default void updateAddress(String peerId, String host, int port) {}
 
   /// The log's members, with their votes, as far as this node knows.
   default Set<LogMember> members() {

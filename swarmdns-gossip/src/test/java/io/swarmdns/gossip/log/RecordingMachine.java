@@ -33,7 +33,7 @@ public final class RecordingMachine implements LogStateMachine {
 
   @Override
   public void apply(long term, long index, byte[] entry) {
-    alone(() -> {
+    exclusively(() -> {
       if (index <= lastIndex) {
         violations.add("index " + index + " after " + lastIndex);
       }
@@ -48,7 +48,7 @@ public final class RecordingMachine implements LogStateMachine {
 
   @Override
   public Optional<LogSnapshot> snapshot() {
-    alone(() -> snapshots++);
+    exclusively(() -> snapshots++);
     List<Applied> frozen;
     synchronized (this) {
       frozen = List.copyOf(entries);
@@ -89,7 +89,7 @@ public final class RecordingMachine implements LogStateMachine {
     if (data.read() >= 0) {
       throw new IOException("the snapshot has more bytes than entries");
     }
-    alone(() -> {
+    exclusively(() -> {
       entries.clear();
       entries.addAll(restored);
       lastIndex = index;
@@ -99,7 +99,7 @@ public final class RecordingMachine implements LogStateMachine {
 
   @Override
   public void clear() {
-    alone(() -> {
+    exclusively(() -> {
       entries.clear();
       lastIndex = -1;
     });
@@ -107,10 +107,10 @@ public final class RecordingMachine implements LogStateMachine {
 
   @Override
   public void membersChanged(long index, Set<LogMember> newMembers) {
-    alone(() -> members = newMembers);
+    exclusively(() -> members = newMembers);
   }
 
-  private void alone(Runnable action) {
+  private void exclusively(Runnable action) {
     if (!inside.compareAndSet(false, true)) {
       violations.add("two calls at once");
     }

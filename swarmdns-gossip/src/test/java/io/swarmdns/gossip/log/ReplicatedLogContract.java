@@ -44,7 +44,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void oneNodeWorksAlone() throws Exception {
+  void aSingleNodeCommits() throws Exception {
     cluster.start(1);
     long first = propose("n0", "one");
     long second = propose("n0", "two");
@@ -78,7 +78,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void allNodesApplyTheSameInTheSameOrder() throws Exception {
+  void allNodesApplyTheSameEntriesInOrder() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     var futures = new ArrayList<CompletableFuture<Long>>();
@@ -96,7 +96,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void whatIsCommittedSurvivesTheRestartOfAll() throws Exception {
+  void committedEntriesSurviveARestartOfAllNodes() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     for (int i = 0; i < 20; i++) {
@@ -114,7 +114,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void whatIsCommittedSurvivesTheAbruptEndOfAll() throws Exception {
+  void committedEntriesSurviveACrashOfAllNodes() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     for (int i = 0; i < 20; i++) {
@@ -130,7 +130,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void theOthersGoOnWhenTheLeaderEnds() throws Exception {
+  void theClusterContinuesWhenTheLeaderStops() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     propose(leader, "before");
@@ -186,7 +186,7 @@ public abstract class ReplicatedLogContract {
     var notLeader = assertInstanceOf(NotLeaderException.class, failure.orElseThrow());
     assertEquals(Optional.of(leader), notLeader.leader());
     var log = cluster.log(follower);
-    assertInstanceOf(NotLeaderException.class, failureOf(log.spreadCommit()).orElseThrow());
+    assertInstanceOf(NotLeaderException.class, failureOf(log.broadcastCommit()).orElseThrow());
     assertInstanceOf(
         NotLeaderException.class, failureOf(log.transferLeadership(follower)).orElseThrow());
     assertInstanceOf(
@@ -219,45 +219,45 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void silenceIsCountedWithoutALeaderAndEndsWithOne() throws Exception {
+  void timeSinceLeaderContactGrowsUntilALeaderIsElected() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
-    assertEquals(OptionalLong.of(0), cluster.log(leader).status().leaderSilentMillis());
+    assertEquals(OptionalLong.of(0), cluster.log(leader).status().leaderContactMillis());
     for (var id : without(ids, leader)) {
-      cluster.await(id + " hears its leader", () -> silentMillis(id) < 1_500);
+      cluster.await(id + " hears its leader", () -> leaderContactMillis(id) < 1_500);
       cluster.stop(id);
     }
-    cluster.await("the leader leads no more", () -> silentMillis(leader) > 1_500);
+    cluster.await("the leader leads no more", () -> leaderContactMillis(leader) > 1_500);
     var late = without(ids, leader).getFirst();
     cluster.restart(late);
-    cluster.await("a leader is heard again", () -> silentMillis(leader) < 1_500);
-    cluster.await("by both", () -> silentMillis(late) < 1_500);
+    cluster.await("a leader is heard again", () -> leaderContactMillis(leader) < 1_500);
+    cluster.await("by both", () -> leaderContactMillis(late) < 1_500);
   }
 
   @Test
-  void aListenerWithoutALeaderCountsItsSilence() throws Exception {
+  void aListenerTracksTheTimeSinceLeaderContact() throws Exception {
     var ids = cluster.start(1);
     var listener = cluster.join("late");
     cluster
         .log("n0")
         .changeMembers(new MemberChange.Add(listener))
         .get(LONG_SECONDS, TimeUnit.SECONDS);
-    cluster.await("it hears the leader", () -> silentMillis("late") < 1_500);
+    cluster.await("it hears the leader", () -> leaderContactMillis("late") < 1_500);
     cluster.stop(ids.getFirst());
-    cluster.await("it does no more", () -> silentMillis("late") > 3_000);
+    cluster.await("it does no more", () -> leaderContactMillis("late") > 3_000);
   }
 
-  private long silentMillis(String id) {
-    return cluster.log(id).status().leaderSilentMillis().orElse(Long.MAX_VALUE);
+  private long leaderContactMillis(String id) {
+    return cluster.log(id).status().leaderContactMillis().orElse(Long.MAX_VALUE);
   }
 
   @Test
-  void aVoterThatIsWeighedAsAWitnessHandsOverAndIsNotElectedAgain() throws Exception {
+  void aLeaderMadeWitnessTransfersLeadershipForGood() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     cluster
         .log(leader)
-        .changeMembers(new MemberChange.Weigh(leader, Vote.WITNESS))
+        .changeMembers(new MemberChange.SetVote(leader, Vote.WITNESS))
         .get(LONG_SECONDS, TimeUnit.SECONDS);
     cluster.await("another leads", () -> !leader(ids).equals(leader));
     String next = leader(ids);
@@ -267,14 +267,14 @@ public abstract class ReplicatedLogContract {
     cluster.restart(next);
     cluster
         .log(last)
-        .changeMembers(new MemberChange.Weigh(leader, Vote.VOTER))
+        .changeMembers(new MemberChange.SetVote(leader, Vote.VOTER))
         .get(LONG_SECONDS, TimeUnit.SECONDS);
     cluster.log(last).transferLeadership(leader).get(LONG_SECONDS, TimeUnit.SECONDS);
     cluster.await("it may lead again", () -> leader(ids).equals(leader));
   }
 
   @Test
-  void leadershipIsHandedOver() throws Exception {
+  void leadershipIsTransferred() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     propose(leader, "before");
@@ -286,7 +286,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void aListenerIsToldOfLeadershipAfterEverythingBeforeItIsApplied() throws Exception {
+  void leadershipIsReportedAfterEarlierEntriesAreApplied() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     String next = without(ids, leader).getFirst();
@@ -329,11 +329,11 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void followersHearOfCommitsWhenTold() throws Exception {
+  void followersLearnOfABroadcastCommit() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     long index = propose(leader, "entry");
-    cluster.log(leader).spreadCommit().get(LONG_SECONDS, TimeUnit.SECONDS);
+    cluster.log(leader).broadcastCommit().get(LONG_SECONDS, TimeUnit.SECONDS);
     for (var id : ids) {
       cluster.await("commit", () -> cluster.log(id).status().committedIndex() >= index);
     }
@@ -341,25 +341,25 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void whoHearsThatACommitIsSpreadMayAskAgainAtOnce() throws Exception {
+  void aCommitBroadcastCanBeRepeatedFromItsCallback() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     var log = cluster.log(leader);
-    var spread = List.of(spreadAgainAndAgain(log, 200), spreadAgainAndAgain(log, 200));
+    var spread = List.of(broadcastRepeatedly(log, 200), broadcastRepeatedly(log, 200));
     for (int i = 0; i < 100; i++) {
       propose(leader, "entry " + i);
     }
     cluster.await("all is told", () -> spread.stream().allMatch(CompletableFuture::isDone));
   }
 
-  private static CompletableFuture<Void> spreadAgainAndAgain(ReplicatedLog log, int times) {
+  private static CompletableFuture<Void> broadcastRepeatedly(ReplicatedLog log, int times) {
     return times == 0
         ? CompletableFuture.completedFuture(null)
-        : log.spreadCommit().thenCompose(_ -> spreadAgainAndAgain(log, times - 1));
+        : log.broadcastCommit().thenCompose(_ -> broadcastRepeatedly(log, times - 1));
   }
 
   @Test
-  void aNewMemberGetsWhatWasBeforeIt() throws Exception {
+  void aNewMemberReceivesEarlierEntries() throws Exception {
     var ids = new ArrayList<>(cluster.start(1));
     for (int i = 0; i < 50; i++) {
       propose("n0", "entry " + i);
@@ -375,7 +375,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void aNewMemberGetsASnapshotWhereTheLogIsGone() throws Exception {
+  void aNewMemberReceivesASnapshotIfTheLogIsPurged() throws Exception {
     var ids = new ArrayList<>(cluster.start(1));
     // Two snapshots: the log is kept from the older one on.
     for (int round = 0; round < 2; round++) {
@@ -397,7 +397,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void aMemberThatWasAwayIsTheSameAfterwards() throws Exception {
+  void aReturningMemberCatchesUp() throws Exception {
     var ids = cluster.start(3);
     String away = without(ids, leader(ids)).getFirst();
     propose(leader(ids), "first");
@@ -433,7 +433,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void whatIsCommittedCanBeReadAnywhere() throws Exception {
+  void committedEntriesAreReadableOnEveryNode() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     for (int i = 0; i < 20; i++) {
@@ -473,7 +473,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void whatSnapshotsHaveIsDeletedAndThatIsSaid() throws Exception {
+  void purgedEntriesAreReportedAsUnavailable() throws Exception {
     cluster.start(1);
     propose("n0", "first");
     cluster.stop("n0");
@@ -520,7 +520,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void changesThatMakeNoSenseAreRefused() throws Exception {
+  void invalidMemberChangesAreRefused() throws Exception {
     var ids = cluster.start(3);
     String leader = leader(ids);
     String other = without(ids, leader).getFirst();
@@ -545,7 +545,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void aListenerNeitherLeadsNorCounts() throws Exception {
+  void aListenerNeitherLeadsNorVotes() throws Exception {
     var ids = cluster.start(2);
     String leader = leader(ids);
     change(leader, new MemberChange.Add(cluster.join("listener")));
@@ -564,7 +564,7 @@ public abstract class ReplicatedLogContract {
   }
 
   @Test
-  void aClosedLogSaysSo() throws Exception {
+  void aClosedLogRejectsRequests() throws Exception {
     cluster.start(1);
     var log = cluster.log("n0");
     cluster.stop("n0");
@@ -573,7 +573,7 @@ public abstract class ReplicatedLogContract {
         LogUnavailableException.Reason.STOPPED,
         assertInstanceOf(LogUnavailableException.class, failure).reason());
     assertEquals(LogRole.NONE, log.status().role());
-    log.takeSnapshotSoon();
+    log.requestSnapshot();
     log.close();
   }
 
@@ -604,7 +604,7 @@ public abstract class ReplicatedLogContract {
 
   private void snapshot(String id) throws Exception {
     long applied = cluster.log(id).status().appliedIndex();
-    cluster.log(id).takeSnapshotSoon();
+    cluster.log(id).requestSnapshot();
     cluster.await("a snapshot at " + id, () -> cluster.log(id).status().snapshotIndex() >= applied);
   }
 

@@ -43,7 +43,7 @@ public final class Troubles {
                   "repaired",
                   "the log was repaired (" + quoted(what) + ")",
                   "Check the disk; this is told until the node is restarted"));
-      case LogHealth.NoRoom disk ->
+      case LogHealth.DiskShortage disk ->
           Optional.of(
               new NodeWarning(
                   "full",

@@ -23,7 +23,7 @@ final class DiskGuard {
   private final RatisLogOptions.DiskReserve reserve;
   private final LongSupplier nanoTime;
   private long checkedAtNanos;
-  private Optional<LogHealth.NoRoom> state = Optional.empty();
+  private Optional<LogHealth.DiskShortage> state = Optional.empty();
 
   DiskGuard(Path directory, RatisLogOptions.DiskReserve reserve, LongSupplier nanoTime) {
     this.directory = directory;
@@ -33,7 +33,7 @@ final class DiskGuard {
   }
 
   /// What is wrong, or empty when there is room.
-  synchronized Optional<LogHealth.NoRoom> check() {
+  synchronized Optional<LogHealth.DiskShortage> check() {
     long now = nanoTime.getAsLong();
     if (now - checkedAtNanos >= CHECK_INTERVAL_NANOS) {
       checkedAtNanos = now;
@@ -42,7 +42,7 @@ final class DiskGuard {
     return state;
   }
 
-  private Optional<LogHealth.NoRoom> measure() {
+  private Optional<LogHealth.DiskShortage> measure() {
     var full = full(directory, RUN_BYTES);
     if (full.isPresent()) {
       return full;
@@ -53,7 +53,7 @@ final class DiskGuard {
   }
 
   /// Says whether there is less than this.
-  static Optional<LogHealth.NoRoom> full(Path directory, long neededBytes) {
+  static Optional<LogHealth.DiskShortage> full(Path directory, long neededBytes) {
     // Not by a FileStore: that reads the list of all mounts each time. One that does not even
     // answer has 0 here, and takes no entries.
     long free = directory.toFile().getUsableSpace();

@@ -119,7 +119,7 @@ final class GroupAccess {
     }
     boolean votes =
         standing.members().stream()
-            .anyMatch(member -> member.vote().counts() && member.peerId().equals(leader.get()));
+            .anyMatch(member -> member.vote().isVoting() && member.peerId().equals(leader.get()));
     return votes ? Optional.empty() : Optional.of("the caller has no vote in the log");
   }
 

@@ -223,7 +223,7 @@ final class LogExamination {
 
   private static boolean isAlone(String peerId, Set<LogMember> members) {
     return members.stream()
-        .filter(member -> member.vote().counts())
+        .filter(member -> member.vote().isVoting())
         .allMatch(member -> member.peerId().equals(peerId));
   }
 
@@ -303,6 +303,6 @@ final class LogExamination {
   private static boolean isAloneOrListens(String peerId, Set<LogMember> members) {
     return isAlone(peerId, members)
         || members.stream()
-            .noneMatch(member -> member.peerId().equals(peerId) && member.vote().counts());
+            .noneMatch(member -> member.peerId().equals(peerId) && member.vote().isVoting());
   }
 }

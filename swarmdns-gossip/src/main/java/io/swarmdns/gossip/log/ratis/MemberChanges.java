@@ -128,11 +128,11 @@ final class MemberChanges {
     var heard = RatisPeers.followers(here);
     var successors =
         before.stream()
-            .filter(member -> member.vote().counts())
+            .filter(member -> member.vote().isVoting())
             .map(LogMember::peerId)
-            .filter(peer -> heard.containsKey(peer) && heard.get(peer).silentMillis() < SILENT_MAX)
+            .filter(peer -> heard.containsKey(peer) && heard.get(peer).lastContactMillis() < SILENT_MAX)
             .toList();
-    long voters = before.stream().filter(member -> member.vote().counts()).count();
+    long voters = before.stream().filter(member -> member.vote().isVoting()).count();
     if (successors.size() > voters / 2) {
       await(
           server,

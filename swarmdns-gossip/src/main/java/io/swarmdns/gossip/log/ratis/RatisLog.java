@@ -202,7 +202,7 @@ public final class RatisLog implements ReplicatedLog {
                   Reason.NOT_READY, "this node leads since a moment, and still catches up"));
       case NONE ->
           CompletableFuture.failedFuture(
-              now.health() instanceof LogHealth.NoRoom disk
+              now.health() instanceof LogHealth.DiskShortage disk
                   ? RatisSession.noRoom(disk)
                   : new LogUnavailableException(
                       Reason.STOPPED, "the log does not run on this node: " + now.health()));

@@ -1,6 +1,6 @@
 package io.swarmdns.gossip.log.ratis;
 
-import io.swarmdns.gossip.log.LogFollower;
+import io.swarmdns.gossip.log.FollowerProgress;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ final class RatisPeers {
         .setId(member.peerId())
         .setAddress(address(member.host(), member.port()))
         .setPriority(member.vote() == Vote.VOTER ? VOTER_PRIORITY : WITNESS_PRIORITY)
-        .setStartupRole(member.vote().counts() ? RaftPeerRole.FOLLOWER : RaftPeerRole.LISTENER)
+        .setStartupRole(member.vote().isVoting() ? RaftPeerRole.FOLLOWER : RaftPeerRole.LISTENER)
         .build();
   }
 
@@ -49,7 +49,7 @@ final class RatisPeers {
   /// The peers that have votes, or those that have none.
   static List<RaftPeer> peers(Collection<LogMember> members, boolean withVote) {
     return members.stream()
-        .filter(member -> member.vote().counts() == withVote)
+        .filter(member -> member.vote().isVoting() == withVote)
         .map(RatisPeers::peer)
         .toList();
   }
@@ -122,8 +122,8 @@ final class RatisPeers {
   }
 
   /// What a leader knows of the others, by peer id.
-  static Map<String, LogFollower> followers(RaftServer.Division here) {
-    var followers = new TreeMap<String, LogFollower>();
+  static Map<String, FollowerProgress> followers(RaftServer.Division here) {
+    var followers = new TreeMap<String, FollowerProgress>();
     long[] matches = here.getInfo().getFollowerMatchIndices();
     var heard = here.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
     // Both come from the same list, but not at the same moment.
@@ -131,7 +131,7 @@ final class RatisPeers {
       for (int i = 0; i < matches.length; i++) {
         followers.put(
             heard.get(i).getId().getId().toStringUtf8(),
-            new LogFollower(matches[i], heard.get(i).getLastRpcElapsedTimeMs()));
+            new FollowerProgress(matches[i], heard.get(i).getLastRpcElapsedTimeMs()));
       }
     }
     return followers;

@@ -106,7 +106,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     Cleaning.deleteLeftovers(directory);
     var full =
         fresh
-            ? Optional.<LogHealth.NoRoom>empty()
+            ? Optional.<LogHealth.DiskShortage>empty()
             : DiskGuard.full(directory.storage(), DiskGuard.OPEN_BYTES);
     var found = LogExamination.Result.NONE;
     if (!fresh) {
@@ -136,7 +136,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       LogExamination.Result found,
       List<LogMember> initial,
       Beginning beginning,
-      Optional<LogHealth.NoRoom> full)
+      Optional<LogHealth.DiskShortage> full)
       throws IOException {
     this.options = options;
     this.directory = directory;
@@ -230,7 +230,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
         return;
       }
       leadership.reconcile(here.getInfo().isLeader(), here.getInfo().getCurrentTerm());
-      if (health.follows() && here.getInfo().getLifeCycleState().isClosingOrClosed()) {
+      if (health.isRunning() && here.getInfo().getLifeCycleState().isClosingOrClosed()) {
         closed();
       }
       if (health instanceof LogHealth.Stopped || health instanceof LogHealth.DiskFull) {
@@ -257,14 +257,14 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   private void lookAtDisk() {
-    if (health.follows()) {
+    if (health.isRunning()) {
       var now = disk.check().<LogHealth>map(full -> full).orElseGet(this::healthy);
-      if (!now.follows()) {
+      if (!now.isRunning()) {
         stopped(now);
         return;
       }
       boolean changed = !now.getClass().equals(health.getClass());
-      boolean freed = health instanceof LogHealth.NoRoom && !(now instanceof LogHealth.NoRoom);
+      boolean freed = health instanceof LogHealth.DiskShortage && !(now instanceof LogHealth.DiskShortage);
       if (freed && role() == LogRole.CANDIDATE) {
         // Ratis ends an election for good when it cannot write its term, and begins none after it.
         failed("its election ended when the disk was full", null);
@@ -297,7 +297,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   public LogRole role() {
     var here = division;
     if (here == null
-        || !health.follows()
+        || !health.isRunning()
         || here.getInfo().getLifeCycleState().isClosingOrClosed()) {
       return LogRole.NONE;
     }
@@ -371,7 +371,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   /// What a node says that takes no entries for want of room.
-  static LogUnavailableException noRoom(LogHealth.NoRoom disk) {
+  static LogUnavailableException noRoom(LogHealth.DiskShortage disk) {
     return new LogUnavailableException(
         Reason.DISK_FULL,
         "the disk of the log is nearly full: "
@@ -447,7 +447,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   @Override
   public Optional<CommittedEntries> committedAfter(long index, long bytesMax) throws IOException {
     var here = division;
-    if (here == null || !health.follows()) {
+    if (here == null || !health.isRunning()) {
       throw new IOException("the log does not run on this node: " + health);
     }
     try {
@@ -558,7 +558,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public void failed(String reason, @Nullable Throwable cause) {
-    if (health.follows()) { // else it is known: a log that cannot be written fails again and again
+    if (health.isRunning()) { // else it is known: a log that cannot be written fails again and again
       LOG.error("the log of {} has stopped: {}", options.peerId(), reason, cause);
     }
     stopped(new LogHealth.Stopped(cause == null ? reason : reason + ": " + cause.getMessage()));
@@ -568,7 +568,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   /// failure.
   @Override
   public void closed() {
-    if (closing || !health.follows()) {
+    if (closing || !health.isRunning()) {
       return;
     }
     if (engine().serves()) {
@@ -586,7 +586,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   private void stopped(LogHealth why) {
     synchronized (this) {
-      boolean known = !health.follows() && !(why instanceof LogHealth.Removed);
+      boolean known = !health.isRunning() && !(why instanceof LogHealth.Removed);
       if (closing || known || health.equals(why)) {
         return;
       }
@@ -605,14 +605,14 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
         return;
       }
       closing = true;
-      if (health.follows()) {
+      if (health.isRunning()) {
         health = new LogHealth.Stopped("it was closed");
       }
     }
     watch.shutdownNow();
     var here = division;
     try (promises) {
-      if (here != null && health.follows()) {
+      if (here != null && health.isRunning()) {
         promise(here);
       }
     } catch (IOException | RuntimeException e) {

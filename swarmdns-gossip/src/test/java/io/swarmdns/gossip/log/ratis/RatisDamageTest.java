@@ -386,7 +386,7 @@ final class RatisDamageTest {
 
   private void snapshot(String id) throws Exception {
     long applied = cluster.log(id).status().appliedIndex();
-    cluster.log(id).takeSnapshotSoon();
+    cluster.log(id).requestSnapshot();
     cluster.await("a snapshot", () -> cluster.log(id).status().snapshotIndex() >= applied);
   }
 

@@ -118,7 +118,7 @@ final class RatisFullDiskTest {
             }
           });
       filling.join();
-      cluster.await("it stops", () -> !cluster.log("n0").status().health().follows());
+      cluster.await("it stops", () -> !cluster.log("n0").status().health().isRunning());
       cluster.stop("n0");
       Files.delete(ballast);
       cluster.restart("n0");

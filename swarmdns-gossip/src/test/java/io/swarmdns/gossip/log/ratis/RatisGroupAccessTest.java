@@ -132,7 +132,7 @@ final class RatisGroupAccessTest {
     for (var id : ids) {
       cluster.await("all entries", () -> cluster.machine(id).size() == entries.size());
       assertEquals(entries, cluster.machine(id).texts());
-      assertTrue(cluster.log(id).status().health().follows(), id);
+      assertTrue(cluster.log(id).status().health().isRunning(), id);
     }
   }
 

@@ -32,7 +32,7 @@ final class RatisHeldStateTest {
     cluster.start(1);
     for (int i = 0; i < 10; i++) {
       if (i == 5) {
-        cluster.log("n0").takeSnapshotSoon();
+        cluster.log("n0").requestSnapshot();
         cluster.await("snapshot", () -> cluster.log("n0").status().snapshotIndex() >= 0);
       }
       byte[] entry = ("entry " + i).getBytes(StandardCharsets.UTF_8);

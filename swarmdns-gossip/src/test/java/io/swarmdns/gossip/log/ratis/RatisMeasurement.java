@@ -78,7 +78,7 @@ final class RatisMeasurement {
         long index = log.propose(new byte[] {'x'}).get();
         long committed = System.nanoTime();
         if (spread) {
-          var unused = log.spreadCommit(); // What counts is when it is applied.
+          var unused = log.broadcastCommit(); // What counts is when it is applied.
         }
         for (var id : new String[] {"n0", "n1", "n2"}) {
           while (cluster.log(id).status().appliedIndex() < index) {

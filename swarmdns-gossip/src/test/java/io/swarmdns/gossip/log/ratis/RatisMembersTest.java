@@ -98,7 +98,7 @@ final class RatisMembersTest {
     cluster.propose("before");
     cluster.stop("n1");
     int port = cluster.restartElsewhere("n1");
-    cluster.log("n0").locate("n1", "127.0.0.1", port);
+    cluster.log("n0").updateAddress("n1", "127.0.0.1", port);
     cluster.propose("after");
     cluster.await(
         "n1 has both", () -> cluster.machine("n1").texts().containsAll(List.of("before", "after")));
@@ -146,7 +146,7 @@ final class RatisMembersTest {
 
   private Set<String> voters(String id) {
     return cluster.log(id).members().stream()
-        .filter(member -> member.vote().counts())
+        .filter(member -> member.vote().isVoting())
         .map(LogMember::peerId)
         .collect(Collectors.toSet());
   }

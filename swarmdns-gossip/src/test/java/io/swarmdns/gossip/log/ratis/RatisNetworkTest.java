@@ -226,7 +226,7 @@ final class RatisNetworkTest {
         if (!id.equals(away)) {
           long applied = cluster.log(leader).status().appliedIndex();
           cluster.await("applied", () -> cluster.log(id).status().appliedIndex() >= applied);
-          cluster.log(id).takeSnapshotSoon();
+          cluster.log(id).requestSnapshot();
           cluster.await("snapshot", () -> cluster.log(id).status().snapshotIndex() >= applied);
         }
       }

@@ -119,7 +119,7 @@ final class RatisRejoinTest {
       cluster.await("it has the third", () -> machine.given.size() == 3);
       assertEquals(List.of("one", "two", "three"), machine.given.texts());
       assertEquals(1, machine.clears.get(), "it has answered all the while");
-      assertTrue(log.status().health().follows());
+      assertTrue(log.status().health().isRunning());
     }
   }
 
@@ -141,7 +141,7 @@ final class RatisRejoinTest {
       log.reopen();
       cluster.await("it is added", () -> isAdded(second));
       cluster.await("it has all", () -> machine.given.size() == 2);
-      assertTrue(log.status().health().follows());
+      assertTrue(log.status().health().isRunning());
     }
   }
 
@@ -161,7 +161,7 @@ final class RatisRejoinTest {
 
   @Test
   void theNewestSnapshotOfALogAsideIsRestored() throws Exception {
-    cluster.log("n0").takeSnapshotSoon();
+    cluster.log("n0").requestSnapshot();
     cluster.await("snapshot", () -> cluster.log("n0").status().snapshotIndex() >= 0);
     cluster.stop("n0");
     var aside = RatisLog.moveAside(cluster.node("n0").options);

@@ -3,8 +3,8 @@ package io.swarmdns.gossip.log;
 import java.util.Map;
 
 /// Checks that changes of members have in common.
-final class Members {
-  private Members() {}
+final class MemberChecks {
+  private MemberChecks() {}
 
   /// The member, which must or must not have a vote.
   static LogMember require(Map<String, LogMember> members, String peerId, boolean withVote) {
@@ -12,7 +12,7 @@ final class Members {
     if (member == null) {
       throw new MemberChangeRefusedException(peerId + " is not a member");
     }
-    if (member.vote().counts() != withVote) {
+    if (member.vote().isVoting() != withVote) {
       throw new MemberChangeRefusedException(
           peerId + " is a " + member.vote() + (withVote ? ": it has no vote" : " already"));
     }
@@ -20,7 +20,7 @@ final class Members {
   }
 
   /// The member, which must have a vote and not lead.
-  static LogMember requireOther(Map<String, LogMember> members, String peerId, String leader) {
+  static LogMember requireOtherVoter(Map<String, LogMember> members, String peerId, String leader) {
     requireNotLeader(peerId, leader);
     return require(members, peerId, true);
   }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A log of which a test needs some methods: the others must not be called.
-public abstract class UnaskedLog implements ReplicatedLog {
+public abstract class StubLog implements ReplicatedLog {
   @Override
   public CompletableFuture<Long> propose(byte[] entry) {
     throw new UnsupportedOperationException();
@@ -36,12 +36,12 @@ public abstract class UnaskedLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Void> spreadCommit() {
+  public CompletableFuture<Void> broadcastCommit() {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public void takeSnapshotSoon() {
+  public void requestSnapshot() {
     throw new UnsupportedOperationException();
   }
 

@@ -5,11 +5,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The log that a node has now: another one takes its place when the one before was lost, and those
 /// who use the log need not know. Thread-safe.
-public final class CurrentLog implements ForwardingLog {
+public final class ReplaceableLog implements ForwardingLog {
   private final List<LogListener> listeners = new CopyOnWriteArrayList<>();
   private volatile ReplicatedLog log;
 
-  public CurrentLog(ReplicatedLog first) {
+  public ReplaceableLog(ReplicatedLog first) {
     log = first;
   }
 
