@@ -8,7 +8,7 @@ import io.swarmdns.backup.seal.SealingStream;
 import io.swarmdns.backup.vault.DirectoryVault;
 import io.swarmdns.backup.vault.ObjectName;
 import io.swarmdns.gossip.log.LogMember;
-import io.swarmdns.gossip.log.ratis.RatisPlanting;
+import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.cluster.backup.ClusterRestore;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -147,7 +147,7 @@ enum ArchiveStage {
       return () -> {
         try (var backup =
             ClusterRestore.open(material.vault(), identity, Long.MAX_VALUE, 1, new ArrayList<>())) {
-          RatisPlanting.plant(fresh(scratch), UUID.randomUUID(), self, backup);
+          LogSeeder.seed(fresh(scratch), UUID.randomUUID(), self, backup);
           return backup.bytes();
         }
       };

@@ -11,7 +11,7 @@ import io.swarmdns.backup.archive.Points;
 import io.swarmdns.backup.keys.BackupIdentity;
 import io.swarmdns.backup.vault.Vault;
 import io.swarmdns.gossip.log.LogSnapshot;
-import io.swarmdns.gossip.log.ratis.RatisPlanting;
+import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.proto.BackupPoint;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -361,7 +361,7 @@ public final class ClusterRestore implements LogSnapshot {
     var renewal =
         new RestoreOptions(serials, nowMillis, AUTHOR, "came out of a backup", successions, settings);
     try (var deleted = deletions()) {
-      signedZones = SnapshotStreams.merge(sources, deleted, newest, renewal, RatisPlanting.INDEX, out);
+      signedZones = SnapshotStreams.merge(sources, deleted, newest, renewal, LogSeeder.INDEX, out);
     }
   }
 

@@ -14,7 +14,7 @@ import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogSnapshot;
-import io.swarmdns.gossip.log.ratis.RatisPlanting;
+import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.proto.Role;
 import io.swarmdns.proto.Setting;
 import io.swarmdns.proto.SettingKey.Kind;
@@ -193,7 +193,7 @@ public final class ClusterFounder {
     int incarnation = new IncarnationFile(files.incarnation(), files.log(), group).next(0);
     var self =
         new LogMember(PeerIds.of(node, incarnation), options.host(), options.logPort(0), Vote.VOTER);
-    RatisPlanting.plant(files.log(), group, self, initialState.state().of(authority));
+    LogSeeder.seed(files.log(), group, self, initialState.state().of(authority));
   }
 
   private static CertifiedSubject subject(

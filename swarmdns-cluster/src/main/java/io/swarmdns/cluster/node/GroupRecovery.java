@@ -9,7 +9,7 @@ import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.gossip.log.LogMember;
 import io.swarmdns.gossip.log.LogMember.Vote;
 import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.log.ratis.RatisPlanting;
+import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.gossip.log.ratis.RatisRecovery;
 import io.swarmdns.proto.PlacedGroup;
 import java.io.IOException;
@@ -120,7 +120,7 @@ final class GroupRecovery {
       var self =
           new LogMember(
               PeerIds.of(node, incarnation), context.options().host(), place.port(), Vote.VOTER);
-      RatisPlanting.plant(
+      LogSeeder.seed(
           log,
           place.id(),
           self,

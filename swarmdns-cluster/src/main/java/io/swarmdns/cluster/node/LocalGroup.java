@@ -12,7 +12,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.Admission;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
-import io.swarmdns.gossip.log.ratis.RatisPlanting;
+import io.swarmdns.gossip.log.ratis.LogSeeder;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.GroupPart;
 import io.swarmdns.proto.PeerGrpc;
@@ -122,7 +122,7 @@ final class LocalGroup implements AutoCloseable {
   /// Whether queries can be taken while [#open] reads: each zone is answered for as soon as it is
   /// there. So it is where a backup was restored, and no edit has come after it.
   boolean serveDuringRestore() throws IOException {
-    if (!RatisPlanting.isUntouched(location.directory(), location.id())) {
+    if (!LogSeeder.isUntouched(location.directory(), location.id())) {
       return false;
     }
     servesDuringRestore = true;
@@ -138,8 +138,8 @@ final class LocalGroup implements AutoCloseable {
   void open() throws IOException {
     Files.createDirectories(location.incarnationFile().getParent());
     boolean hasBegun = location.incarnation().read() > 0;
-    if (RatisPlanting.isUntouched(location.directory(), location.id())) {
-      RatisPlanting.restore(location.directory(), location.id(), group.state());
+    if (LogSeeder.isUntouched(location.directory(), location.id())) {
+      LogSeeder.restore(location.directory(), location.id(), group.state());
     }
     group.open(
         new LogOpener(

@@ -14,13 +14,13 @@ import java.security.cert.X509Certificate;
 /// @param trust knows who was revoked
 record RaftPeerAccess(ClusterTrust trust) implements PeerAccess {
   @Override
-  public Speaker principal(X509Certificate certificate) throws CertificateException {
+  public PeerPrincipal principal(X509Certificate certificate) throws CertificateException {
     var certified = CertifiedKey.of(certificate);
     var subject = certified.subject();
     if (subject.kind() != CertifiedSubject.Kind.NODE) {
       throw new CertificateException(subject.name() + " is not a node");
     }
-    return new Speaker() {
+    return new PeerPrincipal() {
       @Override
       public boolean isTrusted() {
         return !trust.isRevoked(certified);

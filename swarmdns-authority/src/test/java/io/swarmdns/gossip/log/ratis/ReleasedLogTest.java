@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ReleasedLogTest {
   private static final String RELEASED = "/released/0.1.0/log";
-  private static final UUID SWARM = UUID.fromString("83df3e33-7ce4-5cb1-0f51-ce1b3e5bcbe5");
+  private static final UUID CLUSTER = UUID.fromString("83df3e33-7ce4-5cb1-0f51-ce1b3e5bcbe5");
 
   /// Of `www.plain.test`'s first edit, and of the last edit that was made.
   private static final String FIRST_REQUEST = "0400b2b91253d4d25a7a5e5b73cbf083";
@@ -88,7 +88,7 @@ class ReleasedLogTest {
             "n1.1",
             "127.0.0.1",
             FreePort.choose(),
-            SWARM,
+            CLUSTER,
             certificates.node("n1.1"),
             certificates.trust(),
             certificates);

@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// Who may make this node join the log, and who may make it leave.
 ///
-/// Both are calls of a client inside the leader ([MemberChanges]), and name no peer that they are
+/// Both are calls of a client inside the leader ([MemberChanger]), and name no peer that they are
 /// from: only the certificate says it. Taken are the two calls that our leaders make, to the
 /// letter, from a caller who can be one:
 ///
@@ -46,10 +46,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 final class GroupAccess {
   private final ByteString self;
   private final ByteString group;
-  private final Standing standing;
+  private final LogView logView;
 
   /// What this node knows of its log at the moment. Any thread.
-  interface Standing {
+  interface LogView {
     /// The leader heard last; empty if there was none since the start.
     Optional<String> lastLeader();
 
@@ -57,38 +57,38 @@ final class GroupAccess {
     Collection<LogMember> members();
   }
 
-  GroupAccess(RatisLogOptions options, Standing standing) {
+  GroupAccess(RatisLogOptions options, LogView logView) {
     this.self = ByteString.copyFrom(options.peerId(), StandardCharsets.UTF_8);
     this.group = RaftGroupId.valueOf(options.group()).toByteString();
-    this.standing = standing;
+    this.logView = logView;
   }
 
   /// Why the request is not to be heard; empty if it is.
-  Optional<String> objection(GroupManagementRequestProto request, PeerAccess.Speaker caller) {
+  Optional<String> denial(GroupManagementRequestProto request, PeerAccess.PeerPrincipal caller) {
     var envelope = request.getRpcRequest();
-    if (!isOurs(envelope.getRaftGroupId())) {
+    if (!isOwnGroup(envelope.getRaftGroupId())) {
       return Optional.of("it is about another log than this node's");
     }
-    if (isForAnother(envelope)) {
+    if (isMisaddressed(envelope)) {
       return Optional.of("it is for another peer than this node");
     }
     return switch (request.getOpCase()) {
-      case GROUPADD -> objectionToJoin(request.getGroupAdd(), caller);
-      case GROUPREMOVE -> objectionToLeave(request.getGroupRemove(), caller);
+      case GROUPADD -> joinDenial(request.getGroupAdd(), caller);
+      case GROUPREMOVE -> leaveDenial(request.getGroupRemove(), caller);
       case OP_NOT_SET -> Optional.of("it asks neither to join nor to leave");
     };
   }
 
   /// Whether a request is for a peer that had this address before: this node under its previous
   /// peer ID, or a node that has moved.
-  boolean isForAnother(RaftRpcRequestProto request) {
+  boolean isMisaddressed(RaftRpcRequestProto request) {
     return !request.getReplyId().equals(self);
   }
 
-  private Optional<String> objectionToJoin(GroupAddRequestProto add, PeerAccess.Speaker caller) {
+  private Optional<String> joinDenial(GroupAddRequestProto add, PeerAccess.PeerPrincipal caller) {
     var peers = add.getGroup().getPeersList();
     var here = peers.stream().filter(peer -> peer.getId().equals(self)).toList();
-    if (!isOurs(add.getGroup().getGroupId())) {
+    if (!isOwnGroup(add.getGroup().getGroupId())) {
       return Optional.of("this node does not join another log than its own");
     }
     if (add.getFormat()) {
@@ -98,32 +98,32 @@ final class GroupAccess {
       return Optional.of("this node joins only as a listener");
     }
     boolean votes =
-        peers.stream().anyMatch(peer -> has(peer, RaftPeerRole.FOLLOWER) && caller.is(id(peer)));
+        peers.stream().anyMatch(peer -> has(peer, RaftPeerRole.FOLLOWER) && caller.isPeer(id(peer)));
     return votes ? Optional.empty() : Optional.of("the caller has no vote in what is to be joined");
   }
 
-  private Optional<String> objectionToLeave(
-      GroupRemoveRequestProto remove, PeerAccess.Speaker caller) {
-    if (!isOurs(remove.getGroupId())) {
+  private Optional<String> leaveDenial(
+      GroupRemoveRequestProto remove, PeerAccess.PeerPrincipal caller) {
+    if (!isOwnGroup(remove.getGroupId())) {
       return Optional.of("this node does not leave another log than its own");
     }
     if (!remove.getDeleteDirectory() || remove.getRenameDirectory()) {
       return Optional.of("who leaves the log deletes it");
     }
-    var leader = standing.lastLeader();
+    var leader = logView.lastLeader();
     if (leader.isEmpty()) {
       return Optional.of("this node has heard no leader yet that could make it leave");
     }
-    if (!caller.is(leader.get())) {
+    if (!caller.isPeer(leader.get())) {
       return Optional.of("only the leader makes a node leave, which is " + leader.get());
     }
     boolean votes =
-        standing.members().stream()
+        logView.members().stream()
             .anyMatch(member -> member.vote().isVoting() && member.peerId().equals(leader.get()));
     return votes ? Optional.empty() : Optional.of("the caller has no vote in the log");
   }
 
-  private boolean isOurs(RaftGroupIdProto id) {
+  private boolean isOwnGroup(RaftGroupIdProto id) {
     return id.getId().equals(group);
   }
 

@@ -37,8 +37,8 @@ record LogDirectory(Path root, UUID group) {
     return current().resolve("raft-meta.conf");
   }
 
-  /// What [#meta] holds, should it be damaged, and more that others count on: [Promises].
-  Path metaCopy() {
+  /// What [#meta] holds, should it be damaged, and more that others count on: [HardState].
+  Path hardState() {
     return log().resolve("raft-meta.copy");
   }
 
@@ -75,14 +75,14 @@ record LogDirectory(Path root, UUID group) {
   ///
   /// @return where it is now
   Path moveAside() throws IOException {
-    return Files.move(log(), aside());
+    return Files.move(log(), nextAsidePath());
   }
 
   /// Copies the log, or what is left of it.
   ///
   /// @return where the copy is
   Path copyAside() throws IOException {
-    var target = aside();
+    var target = nextAsidePath();
     try (var paths = Files.walk(log())) {
       for (var path : (Iterable<Path>) paths::iterator) {
         Files.copy(path, target.resolve(log().relativize(path).toString()));
@@ -100,7 +100,7 @@ record LogDirectory(Path root, UUID group) {
     return last;
   }
 
-  private Path aside() {
+  private Path nextAsidePath() {
     for (int number = 1; ; number++) {
       var target = root.resolve("lost-" + number);
       if (!Files.exists(target)) {

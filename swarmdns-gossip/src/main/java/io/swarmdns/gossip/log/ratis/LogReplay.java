@@ -26,7 +26,7 @@ final class LogReplay {
       LogStateMachine machine,
       LogDirectory directory,
       SnapshotStore snapshots,
-      LogExamination.Result found)
+      LogValidator.Result found)
       throws IOException {
     var replay = new LogReplay(machine);
     replay.restore(snapshots);

@@ -24,7 +24,7 @@ interface LogSession extends AutoCloseable {
   LogStatus status();
 
   /// Whether it is closed for want of room on the disk, and there is none yet.
-  boolean waitsForRoom();
+  boolean waitsForFreeSpace();
 
   CompletableFuture<Long> propose(byte[] entry);
 
@@ -32,9 +32,9 @@ interface LogSession extends AutoCloseable {
 
   CompletableFuture<Void> transferLeadership(String peerId);
 
-  CompletableFuture<Void> spreadCommit();
+  CompletableFuture<Void> broadcastCommit();
 
-  void takeSnapshotSoon();
+  void requestSnapshot();
 
   Optional<SavedSnapshot> openSnapshot() throws IOException;
 
@@ -44,7 +44,7 @@ interface LogSession extends AutoCloseable {
     return OptionalLong.empty();
   }
 
-  default void locate(String peerId, String host, int port) {}
+  default void updateAddress(String peerId, String host, int port) {}
 
   @Override
   void close();

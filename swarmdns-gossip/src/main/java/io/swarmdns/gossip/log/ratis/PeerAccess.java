@@ -10,15 +10,15 @@ public interface PeerAccess {
   /// The owner of a certificate that TLS has accepted, asked once for each call.
   ///
   /// @throws CertificateException when nobody can be told from it
-  Speaker speaker(X509Certificate certificate) throws CertificateException;
+  PeerPrincipal principal(X509Certificate certificate) throws CertificateException;
 
   /// One that calls. Any thread.
-  interface Speaker {
+  interface PeerPrincipal {
     /// Whether its certificate is still good: it may have been revoked since the handshake, or the
     /// session may have been resumed without one. Asked for each message.
     boolean isTrusted();
 
     /// Whether it is the peer that it says it is.
-    boolean is(String peerId);
+    boolean isPeer(String peerId);
   }
 }

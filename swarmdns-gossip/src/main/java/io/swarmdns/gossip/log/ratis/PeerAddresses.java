@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class PeerAddresses {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
 
-  private final Map<String, LogMember> located = new ConcurrentHashMap<>();
+  private final Map<String, LogMember> addresses = new ConcurrentHashMap<>();
   private volatile @Nullable Supplier<PeerProxyMap<?>> connections;
 
   /// Makes this object known to the server that gets these parameters.
@@ -38,10 +38,10 @@ final class PeerAddresses {
   }
 
   /// Does not block, and is cheap if the address has not changed.
-  void locate(String peerId, String host, int port) {
+  void update(String peerId, String host, int port) {
     var table = connections;
     var member = new LogMember(peerId, host, port, LogMember.Vote.VOTER);
-    if (table != null && !member.equals(located.put(peerId, member))) {
+    if (table != null && !member.equals(addresses.put(peerId, member))) {
       // Closing the old connection can take seconds.
       Thread.startVirtualThread(() -> redirect(table.get(), peerId));
     }
@@ -49,12 +49,12 @@ final class PeerAddresses {
 
   /// The member at its current address.
   LogMember current(LogMember member) {
-    var known = located.get(member.peerId());
+    var known = addresses.get(member.peerId());
     return known == null ? member : member.at(known.host(), known.port());
   }
 
   private synchronized void redirect(PeerProxyMap<?> table, String peerId) {
-    var peer = RatisPeers.peer(Objects.requireNonNull(located.get(peerId)));
+    var peer = RatisPeers.peer(Objects.requireNonNull(addresses.get(peerId)));
     try {
       var entries = (Map<?, ?>) field(table, "peers");
       var entry = entries.get(peer.getId());

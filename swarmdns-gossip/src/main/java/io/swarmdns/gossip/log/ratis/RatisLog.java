@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// The replicated log on Apache Ratis.
 ///
 /// A node creates a log as its only member, or waits to be added to one, or opens the one that it
-/// has. What runs is a [RatisSession], or a [SoleSession] where the node is alone; after it
+/// has. What runs is a [RatisSession], or a [StandaloneSession] where the node is alone; after it
 /// stopped, because the disk was full or an entry could not be applied, [#reopen] starts another
 /// one in place. Thread-safe.
 public final class RatisLog implements ReplicatedLog {
@@ -39,8 +39,8 @@ public final class RatisLog implements ReplicatedLog {
   private final RatisLogOptions options;
   private final LogStateMachine machine;
   private final LogDirectory directory;
-  private final Events events;
-  private final Leadership leadership;
+  private final LogEvents events;
+  private final LeadershipTracker leadership;
   private volatile LogSession session;
   private volatile boolean closed;
 
@@ -48,9 +48,9 @@ public final class RatisLog implements ReplicatedLog {
       RatisLogOptions options,
       LogStateMachine machine,
       List<LogMember> initial,
-      RatisSession.Beginning beginning)
+      RatisSession.StartMode mode)
       throws IOException {
-    boolean fresh = beginning != RatisSession.Beginning.LOG;
+    boolean fresh = mode != RatisSession.StartMode.EXISTING_LOG;
     this.options = options;
     this.machine = machine;
     this.directory = new LogDirectory(options.directory(), options.group());
@@ -62,40 +62,40 @@ public final class RatisLog implements ReplicatedLog {
       throw new LogLostException(directory.log(), "there is none");
     }
     Files.createDirectories(directory.storage());
-    this.events = new Events(options.peerId());
-    this.leadership = new Leadership(events);
+    this.events = new LogEvents(options.peerId());
+    this.leadership = new LeadershipTracker(events);
     try {
-      this.session = open(initial, beginning);
+      this.session = open(initial, mode);
     } catch (IOException | RuntimeException e) {
       events.close();
       throw e;
     }
   }
 
-  private LogSession open(List<LogMember> initial, RatisSession.Beginning beginning)
+  private LogSession open(List<LogMember> initial, RatisSession.StartMode mode)
       throws IOException {
-    return options.isAlone()
-        ? SoleSession.open(options, machine, leadership)
-        : RatisSession.open(options, machine, initial, leadership, beginning);
+    return options.isStandalone()
+        ? StandaloneSession.open(options, machine, leadership)
+        : RatisSession.open(options, machine, initial, leadership, mode);
   }
 
   /// Creates a log whose only member is this node, a voter. The directory must hold none.
   public static RatisLog create(RatisLogOptions options, LogStateMachine machine)
       throws IOException {
-    return new RatisLog(options, machine, List.of(options.self()), RatisSession.Beginning.NOTHING);
+    return new RatisLog(options, machine, List.of(options.self()), RatisSession.StartMode.EMPTY);
   }
 
   /// Waits to be added by a leader. The directory must hold no log. Until then, status shows no
   /// members; the state machine is not called. What it holds is replaced by what the log leads to.
   public static RatisLog join(RatisLogOptions options, LogStateMachine machine) throws IOException {
-    return new RatisLog(options, machine, List.of(), RatisSession.Beginning.NOTHING);
+    return new RatisLog(options, machine, List.of(), RatisSession.StartMode.EMPTY);
   }
 
   /// The same for a node that lost its log, under another peer id: what the state machine holds of
   /// it is kept, and not applied again. The directory must hold no log.
   public static RatisLog rejoin(RatisLogOptions options, LogStateMachine machine)
       throws IOException {
-    return new RatisLog(options, machine, List.of(), RatisSession.Beginning.STATE);
+    return new RatisLog(options, machine, List.of(), RatisSession.StartMode.STATE_ONLY);
   }
 
   /// Restores the state machine from the newest undamaged snapshot of a log that was moved aside.
@@ -121,7 +121,7 @@ public final class RatisLog implements ReplicatedLog {
   /// @throws LogLostException when it is damaged beyond what can be repaired safely
   public static RatisLog restart(RatisLogOptions options, LogStateMachine machine)
       throws IOException {
-    return new RatisLog(options, machine, List.of(), RatisSession.Beginning.LOG);
+    return new RatisLog(options, machine, List.of(), RatisSession.StartMode.EXISTING_LOG);
   }
 
   /// Whether the directory holds a log, so that it must be restarted, not created or joined.
@@ -133,7 +133,7 @@ public final class RatisLog implements ReplicatedLog {
   /// older version has written to it.
   public static Optional<String> peerId(Path directory, UUID group) throws IOException {
     var log = new LogDirectory(directory, group);
-    return log.exists() ? Promises.read(log).map(Promises::peerId) : Optional.empty();
+    return log.exists() ? HardState.read(log).map(HardState::peerId) : Optional.empty();
   }
 
   /// Moves a lost log out of the way. Nothing is deleted. The log must not be open.
@@ -152,14 +152,14 @@ public final class RatisLog implements ReplicatedLog {
     if (closed) {
       throw new IOException("the log in " + directory.log() + " was closed");
     }
-    if (session.waitsForRoom()) {
+    if (session.waitsForFreeSpace()) {
       return;
     }
     session.close();
-    var beginning = directory.exists() ? RatisSession.Beginning.LOG : RatisSession.Beginning.STATE;
-    session = open(List.of(), beginning);
+    var mode = directory.exists() ? RatisSession.StartMode.EXISTING_LOG : RatisSession.StartMode.STATE_ONLY;
+    session = open(List.of(), mode);
     var health = session.health();
-    events.tell(listener -> listener.healthChanged(health));
+    events.publish(listener -> listener.healthChanged(health));
   }
 
   @Override
@@ -173,26 +173,26 @@ public final class RatisLog implements ReplicatedLog {
       throw new IllegalArgumentException(
           "an entry has 1 to " + entryBytesMax() + " bytes, this one " + entry.length);
     }
-    return leading(session -> session.propose(entry));
+    return asLeader(session -> session.propose(entry));
   }
 
   @Override
   public CompletableFuture<Void> changeMembers(MemberChange change) {
-    return leading(session -> session.changeMembers(change));
+    return asLeader(session -> session.changeMembers(change));
   }
 
   @Override
   public CompletableFuture<Void> transferLeadership(String peerId) {
-    return leading(session -> session.transferLeadership(peerId));
+    return asLeader(session -> session.transferLeadership(peerId));
   }
 
   @Override
-  public CompletableFuture<Void> spreadCommit() {
-    return leading(LogSession::spreadCommit);
+  public CompletableFuture<Void> broadcastCommit() {
+    return asLeader(LogSession::broadcastCommit);
   }
 
   /// Runs what only the leader can do, or says why it cannot.
-  private <T> CompletableFuture<T> leading(Function<LogSession, CompletableFuture<T>> action) {
+  private <T> CompletableFuture<T> asLeader(Function<LogSession, CompletableFuture<T>> action) {
     var now = session;
     return switch (closed ? LogRole.NONE : now.role()) {
       case LEADER -> action.apply(now);
@@ -203,7 +203,7 @@ public final class RatisLog implements ReplicatedLog {
       case NONE ->
           CompletableFuture.failedFuture(
               now.health() instanceof LogHealth.DiskShortage disk
-                  ? RatisSession.noRoom(disk)
+                  ? RatisSession.diskFullError(disk)
                   : new LogUnavailableException(
                       Reason.STOPPED, "the log does not run on this node: " + now.health()));
       case LISTENER, FOLLOWER, CANDIDATE ->
@@ -227,8 +227,8 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public void takeSnapshotSoon() {
-    session.takeSnapshotSoon();
+  public void requestSnapshot() {
+    session.requestSnapshot();
   }
 
   @Override
@@ -247,8 +247,8 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public void locate(String peerId, String host, int port) {
-    session.locate(peerId, host, port);
+  public void updateAddress(String peerId, String host, int port) {
+    session.updateAddress(peerId, host, port);
   }
 
   @Override
@@ -263,7 +263,7 @@ public final class RatisLog implements ReplicatedLog {
 
   /// What a successful reply says of an entry: its index.
   static long index(RaftClientReply reply) {
-    return Failures.success(reply).getLogIndex();
+    return RatisErrors.requireSuccess(reply).getLogIndex();
   }
 
   /// The leader that a session knows, as a hint.

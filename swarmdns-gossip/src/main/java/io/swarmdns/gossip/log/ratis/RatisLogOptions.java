@@ -130,7 +130,7 @@ public record RatisLogOptions(
   }
 
   /// Whether this node is alone: no other can be a member of its log.
-  boolean isAlone() {
+  boolean isStandalone() {
     return port == 0;
   }
 
@@ -167,30 +167,30 @@ public record RatisLogOptions(
 
   /// The same with other timing.
   public RatisLogOptions with(Timing newTiming) {
-    return tuned(bindHost, newTiming, snapshots, bounds, diskReserve);
+    return copy(bindHost, newTiming, snapshots, bounds, diskReserve);
   }
 
   /// The same with another rhythm of snapshots.
   public RatisLogOptions with(Snapshots newSnapshots) {
-    return tuned(bindHost, timing, newSnapshots, bounds, diskReserve);
+    return copy(bindHost, timing, newSnapshots, bounds, diskReserve);
   }
 
   /// The same with other bounds.
   public RatisLogOptions with(Bounds newBounds) {
-    return tuned(bindHost, timing, snapshots, newBounds, diskReserve);
+    return copy(bindHost, timing, snapshots, newBounds, diskReserve);
   }
 
   /// The same with another reserve of disk space.
   public RatisLogOptions with(DiskReserve newReserve) {
-    return tuned(bindHost, timing, snapshots, bounds, newReserve);
+    return copy(bindHost, timing, snapshots, bounds, newReserve);
   }
 
   /// The same, listening on another address than the one that other members use.
   public RatisLogOptions boundTo(String newBindHost) {
-    return tuned(newBindHost, timing, snapshots, bounds, diskReserve);
+    return copy(newBindHost, timing, snapshots, bounds, diskReserve);
   }
 
-  private RatisLogOptions tuned(
+  private RatisLogOptions copy(
       String newBindHost,
       Timing newTiming,
       Snapshots newSnapshots,

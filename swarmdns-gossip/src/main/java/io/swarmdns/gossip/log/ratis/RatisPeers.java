@@ -110,8 +110,8 @@ final class RatisPeers {
 
   /// A candidate knows no leader; a follower that has become one anew knows none either until it
   /// has heard it. A listener keeps the name of its last one, and counts on.
-  static OptionalLong leaderSilentMillis(RaftServer.Division here) {
-    var info = here.getInfo();
+  static OptionalLong leaderContactMillis(RaftServer.Division division) {
+    var info = division.getInfo();
     if (info.isLeader()) {
       return OptionalLong.of(0);
     }
@@ -122,10 +122,10 @@ final class RatisPeers {
   }
 
   /// What a leader knows of the others, by peer id.
-  static Map<String, FollowerProgress> followers(RaftServer.Division here) {
+  static Map<String, FollowerProgress> followers(RaftServer.Division division) {
     var followers = new TreeMap<String, FollowerProgress>();
-    long[] matches = here.getInfo().getFollowerMatchIndices();
-    var heard = here.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+    long[] matches = division.getInfo().getFollowerMatchIndices();
+    var heard = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
     // Both come from the same list, but not at the same moment.
     if (matches != null && matches.length == heard.size()) {
       for (int i = 0; i < matches.length; i++) {

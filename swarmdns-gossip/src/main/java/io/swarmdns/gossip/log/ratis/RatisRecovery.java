@@ -73,7 +73,7 @@ public final class RatisRecovery {
   public static void replay(Path root, UUID group, LogStateMachine machine) throws IOException {
     var directory = usable(root, group, Damage.REFUSED);
     var snapshots = new SnapshotStore(directory);
-    var found = new LogExamination(directory, snapshots).examineForRecovery();
+    var found = new LogValidator(directory, snapshots).validateForRecovery();
     LogReplay.into(machine, directory, snapshots, found.allCommitted());
   }
 
@@ -103,14 +103,14 @@ public final class RatisRecovery {
       throws IOException {
     var snapshots = new SnapshotStore(directory);
     try {
-      var _ = new LogExamination(directory, snapshots).examineForRecovery();
+      var _ = new LogValidator(directory, snapshots).validateForRecovery();
       return Optional.empty();
     } catch (LogLostException e) {
       if (damage == Damage.REFUSED) {
         throw e;
       }
       var copy = directory.copyAside();
-      LogCut.cut(directory, snapshots);
+      LogTruncation.cut(directory, snapshots);
       return Optional.of(copy);
     }
   }
@@ -129,7 +129,7 @@ public final class RatisRecovery {
   private static Outcome rewrite(LogDirectory directory, LogMember survivor, Damage damage)
       throws IOException {
     var copy = cutDamage(directory, damage);
-    var found = new LogExamination(directory, new SnapshotStore(directory)).examineForRecovery();
+    var found = new LogValidator(directory, new SnapshotStore(directory)).validateForRecovery();
     var before = new TreeSet<>(found.members());
     // Where the list of members is damaged, the survivor's own word counts.
     if (before.isEmpty() || before.removeIf(member -> member.peerId().equals(survivor.peerId()))) {
@@ -138,7 +138,7 @@ public final class RatisRecovery {
           directory.configuration(), entry(found.lastTerm(), index, survivor).toByteArray());
       // A term that no other node has been in, and in which nobody was voted for.
       if (MetaFile.read(directory.meta()).isEmpty()) {
-        long copied = MetaFile.term(directory.metaCopy());
+        long copied = MetaFile.term(directory.hardState());
         MetaFile.write(directory.meta(), Math.max(found.lastTerm(), copied) + 1);
       }
       return new Outcome(before, found.lastIndex(), copy);

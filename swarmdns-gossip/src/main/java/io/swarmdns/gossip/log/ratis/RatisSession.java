@@ -35,12 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A running Ratis server with our group in it, from its start until it stops for whatever reason.
-final class RatisSession implements LogSession, RatisStateMachine.Observer, GroupAccess.Standing {
+final class RatisSession implements LogSession, RatisStateMachine.Observer, GroupAccess.LogView {
   private static final Logger LOG = LoggerFactory.getLogger(RatisSession.class);
-  private static final Rounds.Pace PACE =
+  private static final Rounds.Pace POLL_INTERVALS =
       new Rounds.Pace(Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(1));
-  private static final Duration SNAPSHOT_WAIT = Duration.ofSeconds(10);
-  private static final Duration SNAPSHOT_AGAIN = Duration.ofSeconds(2);
+  private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration SNAPSHOT_RETRY = Duration.ofSeconds(2);
 
   static {
     // Ratis ends the whole process when its port is taken. Our process has answers to give.
@@ -50,24 +50,24 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private final RatisLogOptions options;
   private final LogDirectory directory;
   private final LogStateMachine machine;
-  private final Leadership leadership;
+  private final LeadershipTracker leadership;
   private final RatisSettings settings;
   private final RaftProperties properties;
-  private volatile long snapshotAskedNanos;
+  private volatile long snapshotTriggerNanos;
   private final RatisRequests requests;
   private final PeerAddresses addresses = new PeerAddresses();
-  private final MemberChanges memberChanges;
+  private final MemberChanger memberChanger;
   private final Proposals proposals;
   private final SnapshotStore snapshots;
-  private final SnapshotRhythm rhythm;
-  private final PromisesFile promises;
-  private final DiskGuard disk;
+  private final SnapshotScheduler snapshotScheduler;
+  private final HardStateFile hardState;
+  private final DiskSpaceCheck disk;
 
   /// None where the disk is too full for it.
-  private final @Nullable Engine engine;
+  private final @Nullable RatisEngine engine;
 
-  private final ScheduledExecutorService watch;
-  private final Rounds rounds;
+  private final ScheduledExecutorService timer;
+  private final Rounds poller;
   private final RatisStateMachine.Start start;
   private final String repairs;
 
@@ -79,46 +79,46 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private volatile @Nullable String lastLeader;
 
   /// What a session begins with.
-  enum Beginning {
+  enum StartMode {
     /// Neither a log nor a state.
-    NOTHING,
+    EMPTY,
     /// No log, but perhaps a state of the log that is joined.
-    STATE,
+    STATE_ONLY,
     /// A log.
-    LOG
+    EXISTING_LOG
   }
 
   /// Examines the log and starts Ratis on it. Where the disk is too full for that the log is only
   /// read, and the session is one that has stopped.
   ///
   /// @param initial the group's members if it is created here; empty else
-  /// @param beginning what there is
+  /// @param mode what there is
   static RatisSession open(
       RatisLogOptions options,
       LogStateMachine machine,
       List<LogMember> initial,
-      Leadership leadership,
-      Beginning beginning)
+      LeadershipTracker leadership,
+      StartMode mode)
       throws IOException {
-    boolean fresh = beginning != Beginning.LOG;
+    boolean fresh = mode != StartMode.EXISTING_LOG;
     var directory = new LogDirectory(options.directory(), options.group());
     var snapshots = new SnapshotStore(directory);
-    Cleaning.deleteLeftovers(directory);
+    SnapshotCleanup.deleteLeftovers(directory);
     var full =
         fresh
             ? Optional.<LogHealth.DiskShortage>empty()
-            : DiskGuard.full(directory.storage(), DiskGuard.OPEN_BYTES);
-    var found = LogExamination.Result.NONE;
+            : DiskSpaceCheck.checkFull(directory.storage(), DiskSpaceCheck.OPEN_BYTES);
+    var found = LogValidator.Result.NONE;
     if (!fresh) {
-      var examination = new LogExamination(directory, snapshots);
+      var examination = new LogValidator(directory, snapshots);
       found =
           full.isPresent()
-              ? examination.examineToRead(options.peerId())
-              : examination.examine(options.peerId());
+              ? examination.validateReadOnly(options.peerId())
+              : examination.validate(options.peerId());
     }
     var session =
         new RatisSession(
-            options, directory, machine, leadership, snapshots, found, initial, beginning, full);
+            options, directory, machine, leadership, snapshots, found, initial, mode, full);
     if (full.isPresent()) {
       LogReplay.into(machine, directory, snapshots, found);
     } else {
@@ -131,11 +131,11 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       RatisLogOptions options,
       LogDirectory directory,
       LogStateMachine machine,
-      Leadership leadership,
+      LeadershipTracker leadership,
       SnapshotStore snapshots,
-      LogExamination.Result found,
+      LogValidator.Result found,
       List<LogMember> initial,
-      Beginning beginning,
+      StartMode mode,
       Optional<LogHealth.DiskShortage> full)
       throws IOException {
     this.options = options;
@@ -149,19 +149,19 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     this.settings = new RatisSettings(options);
     this.properties = settings.server(directory.storage());
     this.requests = new RatisRequests(options.peerId(), options.group());
-    this.memberChanges = new MemberChanges(options, settings, requests, addresses);
+    this.memberChanger = new MemberChanger(options, settings, requests, addresses);
     this.proposals = new Proposals(options.bounds().entries(), options.bounds().bytes());
-    this.rhythm = new SnapshotRhythm(machine, snapshots, options.snapshots());
-    this.promises = new PromisesFile(directory, options.peerId(), found.lostEnd());
-    this.disk = new DiskGuard(directory.storage(), options.diskReserve(), System::nanoTime);
-    long held = beginning == Beginning.NOTHING ? -1 : machine.heldIndex();
+    this.snapshotScheduler = new SnapshotScheduler(machine, snapshots, options.snapshots());
+    this.hardState = new HardStateFile(directory, options.peerId(), found.lostTail());
+    this.disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);
+    long held = mode == StartMode.EMPTY ? -1 : machine.heldIndex();
     long reach =
         Math.max(
             found.lastIndex(),
             snapshots.scan().stream().findFirst().map(SnapshotFile::index).orElse(-1L));
     // What reaches further than the log is of another history. A log that is yet to come cannot be
     // compared here, but its terms will.
-    boolean ours = held <= reach || beginning == Beginning.STATE;
+    boolean ours = held <= reach || mode == StartMode.STATE_ONLY;
     this.start =
         new RatisStateMachine.Start(
             ours ? held : -1, ours && held >= 0 ? machine.heldTerm() : -1, found.firstIndex());
@@ -172,25 +172,25 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
             .setParameters(
                 settings.parameters(
                     new GroupAccess(options, this),
-                    new Voting(new LostEnd(found.lostEnd()), promises, () -> division),
+                    new ElectionGuard(new LostLogTail(found.lostTail()), hardState, () -> division),
                     addresses))
             .setStateMachineRegistry(this::stateMachine);
     if (!initial.isEmpty()) {
       builder.setGroup(RatisPeers.group(options.group(), initial));
     }
-    this.engine = full.isPresent() ? null : new Engine(options, builder.build());
-    this.watch =
+    this.engine = full.isPresent() ? null : new RatisEngine(options, builder.build());
+    this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name(options.peerId() + "-log-watch").factory());
-    this.rounds = new Rounds(watch, PACE);
+    this.poller = new Rounds(timer, POLL_INTERVALS);
   }
 
   private StateMachine stateMachine(RaftGroupId group) {
     if (!group.equals(requests.group())) {
       throw new IllegalArgumentException("this node keeps no log of group " + group);
     }
-    settings.standingAgain(properties); // the server has read its own by now, the group has not
-    return new RatisStateMachine(machine, snapshots, rhythm, proposals, this, start);
+    settings.setStepDownWait(properties); // the server has read its own by now, the group has not
+    return new RatisStateMachine(machine, snapshots, snapshotScheduler, proposals, this, start);
   }
 
   private void start(long logBytes) throws IOException {
@@ -201,10 +201,10 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       close();
       throw e;
     }
-    rounds.start(this::look);
+    poller.start(this::poll);
   }
 
-  private Engine engine() {
+  private RatisEngine engine() {
     return Objects.requireNonNull(engine, "there is no engine");
   }
 
@@ -214,32 +214,32 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   /// Where entries are handed in. The server would wake a thread to hand them to the division, and
   /// wait for it.
-  private RaftClientAsynchronousProtocol door() {
+  private RaftClientAsynchronousProtocol submitter() {
     return division instanceof RaftClientAsynchronousProtocol direct ? direct : server();
   }
 
   /// What is not told must be looked for.
-  private void look() {
+  private void poll() {
     try {
       if (division == null) {
         division = engine().division().orElse(null);
       }
-      var here = division;
-      if (here == null || closing) {
-        rounds.happened(); // it may be added to the log at any time
+      var current = division;
+      if (current == null || closing) {
+        poller.happened(); // it may be added to the log at any time
         return;
       }
-      leadership.reconcile(here.getInfo().isLeader(), here.getInfo().getCurrentTerm());
-      if (health.isRunning() && here.getInfo().getLifeCycleState().isClosingOrClosed()) {
+      leadership.reconcile(current.getInfo().isLeader(), current.getInfo().getCurrentTerm());
+      if (health.isRunning() && current.getInfo().getLifeCycleState().isClosingOrClosed()) {
         closed();
       }
       if (health instanceof LogHealth.Stopped || health instanceof LogHealth.DiskFull) {
-        engine().end(); // so that another node leads
+        engine().shutdown(); // so that another node leads
         return;
       }
-      lookAtDisk();
-      lookForSnapshot();
-      promise(here);
+      checkDisk();
+      retrySnapshot();
+      persistHardState(current);
       failing = false;
     } catch (IOException | RuntimeException e) {
       if (!failing) { // ten times a second, perhaps
@@ -249,14 +249,14 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     }
   }
 
-  private void promise(RaftServer.Division here) throws IOException {
-    if (here.getInfo().getLifeCycleState().isRunning()) { // else there may be no log yet
-      var log = here.getRaftLog();
-      promises.synced(log.getTermIndex(log.getFlushIndex()), here.getInfo().getCurrentTerm());
+  private void persistHardState(RaftServer.Division current) throws IOException {
+    if (current.getInfo().getLifeCycleState().isRunning()) { // else there may be no log yet
+      var log = current.getRaftLog();
+      hardState.synced(log.getTermIndex(log.getFlushIndex()), current.getInfo().getCurrentTerm());
     }
   }
 
-  private void lookAtDisk() {
+  private void checkDisk() {
     if (health.isRunning()) {
       var now = disk.check().<LogHealth>map(full -> full).orElseGet(this::healthy);
       if (!now.isRunning()) {
@@ -278,10 +278,10 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   @Override
-  public boolean waitsForRoom() {
+  public boolean waitsForFreeSpace() {
     return closing
         && health instanceof LogHealth.DiskFull
-        && DiskGuard.full(directory.storage(), DiskGuard.OPEN_BYTES).isPresent();
+        && DiskSpaceCheck.checkFull(directory.storage(), DiskSpaceCheck.OPEN_BYTES).isPresent();
   }
 
   private LogHealth healthy() {
@@ -295,14 +295,14 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public LogRole role() {
-    var here = division;
-    if (here == null
+    var current = division;
+    if (current == null
         || !health.isRunning()
-        || here.getInfo().getLifeCycleState().isClosingOrClosed()) {
+        || current.getInfo().getLifeCycleState().isClosingOrClosed()) {
       return LogRole.NONE;
     }
-    return switch (here.getInfo().getCurrentRole()) {
-      case LEADER -> here.getInfo().isLeaderReady() ? LogRole.LEADER : LogRole.NEW_LEADER;
+    return switch (current.getInfo().getCurrentRole()) {
+      case LEADER -> current.getInfo().isLeaderReady() ? LogRole.LEADER : LogRole.NEW_LEADER;
       case CANDIDATE -> LogRole.CANDIDATE;
       case FOLLOWER -> LogRole.FOLLOWER;
       case LISTENER -> LogRole.LISTENER;
@@ -312,8 +312,8 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public Optional<String> leader() {
-    var here = division;
-    return here == null ? Optional.empty() : RatisLog.name(here.getInfo().getLeaderId());
+    var current = division;
+    return current == null ? Optional.empty() : RatisLog.name(current.getInfo().getLeaderId());
   }
 
   @Override
@@ -323,19 +323,19 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public Set<LogMember> members() {
-    var here = division;
-    return here == null ? Set.of() : RatisPeers.members(here.getRaftConf());
+    var current = division;
+    return current == null ? Set.of() : RatisPeers.members(current.getRaftConf());
   }
 
   @Override
   public LogStatus status() {
-    var here = division;
+    var current = division;
     var latest = snapshots.getLatestSnapshot();
     long snapshotIndex = latest == null ? -1 : latest.getIndex();
     // A division has no role until it is started, and throws when it is asked for what it does.
-    if (here != null && here.getInfo().getCurrentRole() != null) {
+    if (current != null && current.getInfo().getCurrentRole() != null) {
       try {
-        return status(here, snapshotIndex);
+        return status(current, snapshotIndex);
       } catch (IllegalStateException e) {
         // Ratis makes a division known before it has opened its log and its state machine, and
         // throws as long as it has not.
@@ -355,23 +355,23 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
         health);
   }
 
-  private LogStatus status(RaftServer.Division here, long snapshotIndex) {
-    var info = here.getInfo();
+  private LogStatus status(RaftServer.Division current, long snapshotIndex) {
+    var info = current.getInfo();
     return new LogStatus(
         role(),
         leader(),
-        RatisPeers.leaderSilentMillis(here),
+        RatisPeers.leaderContactMillis(current),
         info.getCurrentTerm(),
-        here.getRaftLog().getLastCommittedIndex(),
+        current.getRaftLog().getLastCommittedIndex(),
         info.getLastAppliedIndex(),
         snapshotIndex,
-        RatisPeers.members(here.getRaftConf()),
-        RatisPeers.followers(here),
+        RatisPeers.members(current.getRaftConf()),
+        RatisPeers.followers(current),
         health);
   }
 
   /// What a node says that takes no entries for want of room.
-  static LogUnavailableException noRoom(LogHealth.DiskShortage disk) {
+  static LogUnavailableException diskFullError(LogHealth.DiskShortage disk) {
     return new LogUnavailableException(
         Reason.DISK_FULL,
         "the disk of the log is nearly full: "
@@ -386,7 +386,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   public CompletableFuture<Long> propose(byte[] entry) {
     var low = disk.check();
     if (low.isPresent()) {
-      return CompletableFuture.failedFuture(noRoom(low.get()));
+      return CompletableFuture.failedFuture(diskFullError(low.get()));
     }
     Proposals.Proposal proposal;
     try {
@@ -395,28 +395,28 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       return CompletableFuture.failedFuture(e);
     }
     try {
-      door()
+      submitter()
           .submitClientRequestAsync(requests.append(proposal.callId, entry))
           .thenApply(RatisLog::index)
           .whenComplete((index, failure) -> {
             if (failure == null) {
               proposals.committed(proposal, index);
             } else {
-              proposals.failed(proposal, Failures.unwrap(failure), Failures::translate);
+              proposals.failed(proposal, RatisErrors.unwrap(failure), RatisErrors::translate);
             }
           });
     } catch (IOException | RuntimeException e) {
-      proposals.failed(proposal, Failures.unwrap(e), Failures::translate);
+      proposals.failed(proposal, RatisErrors.unwrap(e), RatisErrors::translate);
     }
     return proposal.future;
   }
 
   @Override
   public CompletableFuture<Void> changeMembers(MemberChange change) {
-    var here = division;
-    return here == null
-        ? CompletableFuture.failedFuture(Failures.translate(null))
-        : memberChanges.begin(server(), here, change);
+    var current = division;
+    return current == null
+        ? CompletableFuture.failedFuture(RatisErrors.translate(null))
+        : memberChanger.begin(server(), current, change);
   }
 
   @Override
@@ -435,7 +435,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   @Override
-  public CompletableFuture<Void> spreadCommit() {
+  public CompletableFuture<Void> broadcastCommit() {
     return async(() -> server().submitClientRequestAsync(requests.read()));
   }
 
@@ -446,12 +446,12 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public Optional<CommittedEntries> committedAfter(long index, long bytesMax) throws IOException {
-    var here = division;
-    if (here == null || !health.isRunning()) {
+    var current = division;
+    if (current == null || !health.isRunning()) {
       throw new IOException("the log does not run on this node: " + health);
     }
     try {
-      return LogReading.committedAfter(here.getRaftLog(), index, bytesMax);
+      return CommittedLogReader.committedAfter(current.getRaftLog(), index, bytesMax);
     } catch (IllegalStateException e) {
       throw new IOException("the log is being opened, or closed", e);
     }
@@ -459,9 +459,9 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public OptionalLong termAt(long index) {
-    var here = division;
+    var current = division;
     try {
-      var entry = here == null ? null : here.getRaftLog().getTermIndex(index);
+      var entry = current == null ? null : current.getRaftLog().getTermIndex(index);
       return entry == null ? OptionalLong.empty() : OptionalLong.of(entry.getTerm());
     } catch (IllegalStateException e) {
       return OptionalLong.empty(); // the log is being opened or closed
@@ -469,16 +469,16 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   @Override
-  public void locate(String peerId, String host, int port) {
-    addresses.locate(peerId, host, port);
+  public void updateAddress(String peerId, String host, int port) {
+    addresses.update(peerId, host, port);
   }
 
   @Override
-  public void takeSnapshotSoon() {
+  public void requestSnapshot() {
     if (!role().equals(LogRole.NONE)) {
-      rhythm.ask();
+      snapshotScheduler.request();
       var _ =
-          askForSnapshot()
+          triggerSnapshot()
               .exceptionally(failure -> {
                 LOG.warn("no snapshot was taken: {}", failure.getMessage());
                 return null;
@@ -488,15 +488,15 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   /// The engine looks for snapshots only when it applies entries, or is asked. What was asked for
   /// while another one was written, or while none could be taken, is asked for again.
-  private void lookForSnapshot() {
-    if (rhythm.isOwed() && System.nanoTime() - snapshotAskedNanos > SNAPSHOT_AGAIN.toNanos()) {
-      var _ = askForSnapshot();
+  private void retrySnapshot() {
+    if (snapshotScheduler.isPending() && System.nanoTime() - snapshotTriggerNanos > SNAPSHOT_RETRY.toNanos()) {
+      var _ = triggerSnapshot();
     }
   }
 
-  private CompletableFuture<Void> askForSnapshot() {
-    snapshotAskedNanos = System.nanoTime();
-    return async(() -> server().snapshotManagementAsync(requests.snapshot(SNAPSHOT_WAIT)));
+  private CompletableFuture<Void> triggerSnapshot() {
+    snapshotTriggerNanos = System.nanoTime();
+    return async(() -> server().snapshotManagementAsync(requests.snapshot(SNAPSHOT_TIMEOUT)));
   }
 
   private interface Request {
@@ -513,19 +513,19 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
             if (failure != null) {
               throw new CompletionException(failure);
             }
-            Failures.success(reply);
+            RatisErrors.requireSuccess(reply);
             return null;
           })
           .exceptionallyCompose(
-              failure -> CompletableFuture.failedFuture(Failures.translate(failure)));
+              failure -> CompletableFuture.failedFuture(RatisErrors.translate(failure)));
     } catch (IOException | RuntimeException e) {
-      return CompletableFuture.failedFuture(Failures.translate(e));
+      return CompletableFuture.failedFuture(RatisErrors.translate(e));
     }
   }
 
   @Override
   public void applied() {
-    rounds.happened();
+    poller.happened();
   }
 
   @Override
@@ -539,9 +539,9 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   }
 
   @Override
-  public void leaderHeard(String peerId) {
+  public void leaderChanged(String peerId) {
     lastLeader = peerId;
-    rounds.happened();
+    poller.happened();
     leadership.leaderChanged();
   }
 
@@ -571,7 +571,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     if (closing || !health.isRunning()) {
       return;
     }
-    if (engine().serves()) {
+    if (engine().hasGroup()) {
       failed("its engine has closed it", null);
     } else {
       removed();
@@ -592,7 +592,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       }
       health = why;
     }
-    rounds.happened();
+    poller.happened();
     leadership.lost();
     proposals.failAll("the log has stopped on this node: " + why);
     leadership.healthChanged(why);
@@ -609,11 +609,11 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
         health = new LogHealth.Stopped("it was closed");
       }
     }
-    watch.shutdownNow();
-    var here = division;
-    try (promises) {
-      if (here != null && health.isRunning()) {
-        promise(here);
+    timer.shutdownNow();
+    var current = division;
+    try (hardState) {
+      if (current != null && health.isRunning()) {
+        persistHardState(current);
       }
     } catch (IOException | RuntimeException e) {
       LOG.debug("what the log promises is older than it could be", e);

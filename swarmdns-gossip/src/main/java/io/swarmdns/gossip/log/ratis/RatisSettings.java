@@ -53,7 +53,7 @@ final class RatisSettings {
   /// The server's settings. The logs' directory is the one given.
   RaftProperties server(Path storage) {
     var properties = new RaftProperties();
-    RaftConfigKeys.Rpc.setType(properties, new SoleAppenders.Type());
+    RaftConfigKeys.Rpc.setType(properties, new UniqueAppenders.Type());
     network(properties);
     elections(properties);
     log(properties, storage);
@@ -79,7 +79,7 @@ final class RatisSettings {
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(timing.electionMax()));
     // A node that was cut off must not depose the leader when it is back (Ongaro 2014, §9.6).
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-    leavingAfterPause(properties);
+    setPauseThreshold(properties);
     // A follower that is silent for this long is treated as slow: calls to it are spaced out
     // instead
     // of repeated at once, which keeps the processor idle while a member is dead.
@@ -92,7 +92,7 @@ final class RatisSettings {
   /// Ratis has one setting for two things. The server reads it for how long a pause of the whole
   /// process may be before a leader steps down: for as long as the server lives at all. Who was
   /// replaced meanwhile hears it from the others, and where nobody replaced it nothing is won.
-  private static void leavingAfterPause(RaftProperties properties) {
+  private static void setPauseThreshold(RaftProperties properties) {
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties, RaftServerConfigKeys.closeThreshold(properties));
   }
@@ -100,7 +100,7 @@ final class RatisSettings {
   /// Each group reads it, when it is made, for how long a leader waits before it stands again after
   /// it stepped down for want of a majority. The default of 10 s makes an outage of 20 s out of a
   /// hiccup.
-  void standingAgain(RaftProperties properties) {
+  void setStepDownWait(RaftProperties properties) {
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties, time(options.timing().stepDownWait()));
   }
@@ -204,13 +204,13 @@ final class RatisSettings {
   }
 
   /// The same, and for the server what of its services other nodes may call, and how it votes.
-  Parameters parameters(GroupAccess groups, Voting votes, PeerAddresses addresses) {
+  Parameters parameters(GroupAccess groups, ElectionGuard votes, PeerAddresses addresses) {
     var parameters = parameters();
     votes.putInto(parameters);
     addresses.putInto(parameters);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        (builder, _) -> builder.intercept(new ServiceAccess(options.access(), groups, votes)));
+        (builder, _) -> builder.intercept(new RaftRpcInterceptor(options.access(), groups, votes)));
     return parameters;
   }
 

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class RatisStateMachine extends BaseStateMachine {
   private final LogStateMachine machine;
   private final SnapshotStore store;
-  private final SnapshotRhythm rhythm;
+  private final SnapshotScheduler scheduler;
   private final Proposals proposals;
   private final Observer observer;
   private final Start start;
 
   /// Whether what the state machine has is none of this log's: it is emptied when the first entry
   /// comes. Before, a snapshot may come, and take its place at once.
-  private boolean foreign;
+  private boolean needsClear;
 
   /// Entries up to this one are in the state machine already. Written before the first is applied.
   private long skipUpTo = -1;
@@ -49,7 +49,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private volatile RaftServer.@Nullable Division division;
 
   /// Calls to the state machine come from Ratis' applying thread, and a few from others.
-  private final Object oneAtATime = new Object();
+  private final Object lock = new Object();
 
   /// What Ratis tells us; calls come from its threads and must return at once.
   interface Observer {
@@ -59,7 +59,7 @@ final class RatisStateMachine extends BaseStateMachine {
     void notLeader();
 
     /// This node follows another leader than before, or leads.
-    void leaderHeard(String peerId);
+    void leaderChanged(String peerId);
 
     void membersChanged(Set<LogMember> members);
 
@@ -86,13 +86,13 @@ final class RatisStateMachine extends BaseStateMachine {
   RatisStateMachine(
       LogStateMachine machine,
       SnapshotStore store,
-      SnapshotRhythm rhythm,
+      SnapshotScheduler scheduler,
       Proposals proposals,
       Observer observer,
       Start start) {
     this.machine = machine;
     this.store = store;
-    this.rhythm = rhythm;
+    this.scheduler = scheduler;
     this.proposals = proposals;
     this.observer = observer;
     this.start = start;
@@ -109,7 +109,7 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   private void load(long heldIndex, long firstIndex) throws IOException {
-    synchronized (oneAtATime) {
+    synchronized (lock) {
       loadNewest(heldIndex, firstIndex);
     }
   }
@@ -126,14 +126,14 @@ final class RatisStateMachine extends BaseStateMachine {
       if (heldIndex >= snapshot.index() || restore(snapshot)) {
         skipUpTo = Math.max(heldIndex, -1);
         setLastAppliedTermIndex(TermIndex.valueOf(snapshot.term(), snapshot.index()));
-        rhythm.loaded(snapshot.index());
+        scheduler.loaded(snapshot.index());
         return;
       }
     }
     if (firstIndex > 0) {
       throw new IOException("the log begins at " + firstIndex + " and there is no usable snapshot");
     }
-    foreign = heldIndex < 0;
+    needsClear = heldIndex < 0;
     skipUpTo = heldIndex;
     setLastAppliedTermIndex(TermIndex.INITIAL_VALUE);
   }
@@ -161,7 +161,7 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   private void loadInstalled() throws IOException {
-    synchronized (oneAtATime) {
+    synchronized (lock) {
       loadNewestInstalled();
     }
   }
@@ -174,9 +174,9 @@ final class RatisStateMachine extends BaseStateMachine {
     }
     var snapshot = snapshots.getFirst();
     skipUpTo = -1;
-    foreign = false;
+    needsClear = false;
     setLastAppliedTermIndex(TermIndex.valueOf(snapshot.term(), snapshot.index()));
-    rhythm.loaded(snapshot.index());
+    scheduler.loaded(snapshot.index());
   }
 
   @Override
@@ -187,8 +187,8 @@ final class RatisStateMachine extends BaseStateMachine {
   /// Called by the applying thread after a few entries, or when a snapshot was asked for.
   @Override
   public long takeSnapshot() {
-    synchronized (oneAtATime) {
-      return abandoned || foreign ? -1 : rhythm.poll(getLastAppliedTermIndex());
+    synchronized (lock) {
+      return abandoned || needsClear ? -1 : scheduler.poll(getLastAppliedTermIndex());
     }
   }
 
@@ -203,7 +203,7 @@ final class RatisStateMachine extends BaseStateMachine {
     LogEntryProto entry = transaction.getLogEntry();
     var data = entry.getStateMachineLogEntry().getLogData();
     var at = TermIndex.valueOf(entry.getTerm(), entry.getIndex());
-    synchronized (oneAtATime) {
+    synchronized (lock) {
       if (at.getIndex() > skipUpTo && !abandoned) {
         apply(at, data.toByteArray());
       }
@@ -216,9 +216,9 @@ final class RatisStateMachine extends BaseStateMachine {
 
   private void apply(TermIndex at, byte[] entry) {
     try {
-      if (foreign) {
+      if (needsClear) {
         machine.clear();
-        foreign = false;
+        needsClear = false;
       }
       machine.apply(at.getTerm(), at.getIndex(), entry);
     } catch (RuntimeException e) {
@@ -237,7 +237,7 @@ final class RatisStateMachine extends BaseStateMachine {
     updateLastAppliedTermIndex(at);
     observer.applied();
     if (!abandoned) {
-      rhythm.applied(at, bytes);
+      scheduler.applied(at, bytes);
     }
   }
 
@@ -251,7 +251,7 @@ final class RatisStateMachine extends BaseStateMachine {
   /// An entry of Ratis' own was applied.
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    synchronized (oneAtATime) {
+    synchronized (lock) {
       applied(TermIndex.valueOf(term, index), 0);
     }
   }
@@ -264,7 +264,7 @@ final class RatisStateMachine extends BaseStateMachine {
       return; // Under way; the final one follows.
     }
     var members = RatisPeers.members(configuration);
-    synchronized (oneAtATime) {
+    synchronized (lock) {
       machine.membersChanged(index, members);
     }
     observer.membersChanged(members);
@@ -278,7 +278,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId here, RaftPeerId leader) {
-    observer.leaderHeard(leader.toString());
+    observer.leaderChanged(leader.toString());
   }
 
   @Override
@@ -311,9 +311,9 @@ final class RatisStateMachine extends BaseStateMachine {
     if (closing != null) {
       CacheEviction.stop(closing.getRaftLog());
     }
-    synchronized (oneAtATime) {
-      if (!abandoned && !foreign && !failed) {
-        rhythm.finish(getLastAppliedTermIndex());
+    synchronized (lock) {
+      if (!abandoned && !needsClear && !failed) {
+        scheduler.finish(getLastAppliedTermIndex());
       }
     }
     observer.closed();

@@ -71,7 +71,7 @@ final class SegmentFileWriter implements AutoCloseable {
   }
 
   /// Takes back what was appended since the last [#sync]: it never was there.
-  void undo() throws IOException {
+  void rollback() throws IOException {
     file.setLength(syncedEnd);
     file.getFD().sync();
     file.seek(syncedEnd);

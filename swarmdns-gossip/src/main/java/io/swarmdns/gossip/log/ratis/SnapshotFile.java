@@ -46,11 +46,11 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
-      var sums = new Sums(Channels.newOutputStream(channel));
+      var sums = new ChecksumStream(Channels.newOutputStream(channel));
       var out = new BufferedOutputStream(sums, BUFFER_BYTES);
       out.write(header(term, index));
       // Whoever writes the content must not close the file.
-      content.writeTo(new Unclosable(out));
+      content.writeTo(new NonClosingStream(out));
       out.flush();
       long payloadBytes = sums.count - HEADER_BYTES;
       out.write(ByteBuffer.allocate(8).putLong(payloadBytes).array());
@@ -79,7 +79,7 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
     if (size < HEADER_BYTES + TRAILER_BYTES) {
       throw new IOException(path + " is no snapshot: it has " + size + " bytes only");
     }
-    var sums = new Sums(OutputStream.nullOutputStream());
+    var sums = new ChecksumStream(OutputStream.nullOutputStream());
     try (var in = new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES)) {
       var header = ByteBuffer.wrap(in.readNBytes(HEADER_BYTES));
       if (header.remaining() < HEADER_BYTES || header.getLong() != MAGIC) {
@@ -135,7 +135,7 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
       in.close();
       throw e;
     }
-    return new Limited(in, payloadBytes);
+    return new PayloadStream(in, payloadBytes);
   }
 
   SnapshotFile at(Path newPath) {
@@ -149,12 +149,12 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
   }
 
   /// Counts and sums what passes through.
-  private static final class Sums extends FilterOutputStream {
+  private static final class ChecksumStream extends FilterOutputStream {
     private final CRC32C crc = new CRC32C();
     private final MessageDigest digest;
     private long count;
 
-    Sums(OutputStream out) {
+    ChecksumStream(OutputStream out) {
       super(out);
       try {
         digest = MessageDigest.getInstance("MD5");
@@ -181,8 +181,8 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
     }
   }
 
-  private static final class Unclosable extends FilterOutputStream {
-    Unclosable(OutputStream out) {
+  private static final class NonClosingStream extends FilterOutputStream {
+    NonClosingStream(OutputStream out) {
       super(out);
     }
 
@@ -198,10 +198,10 @@ record SnapshotFile(Path path, long term, long index, long payloadBytes, MD5Hash
   }
 
   /// Ends where the payload ends.
-  private static final class Limited extends FilterInputStream {
+  private static final class PayloadStream extends FilterInputStream {
     private long left;
 
-    Limited(InputStream in, long bytes) {
+    PayloadStream(InputStream in, long bytes) {
       super(in);
       left = bytes;
     }

@@ -195,8 +195,8 @@ final class RatisCluster implements LogCluster, AutoCloseable {
     return node(id).machine;
   }
 
-  Engine engine(String id) throws ReflectiveOperationException {
-    return (Engine) field(field(node(id).log, "session"), "engine");
+  RatisEngine engine(String id) throws ReflectiveOperationException {
+    return (RatisEngine) field(field(node(id).log, "session"), "engine");
   }
 
   /// Reads a private field.
@@ -236,7 +236,7 @@ final class RatisCluster implements LogCluster, AutoCloseable {
   }
 
   /// Restarts a stopped node on another port, which is returned.
-  int restartElsewhere(String id) throws Exception {
+  int restartOnNewPort(String id) throws Exception {
     var options = options(id);
     var machine = new RecordingMachine();
     nodes.put(id, new Node(options, RatisLog.restart(options, machine), machine));
@@ -255,11 +255,11 @@ final class RatisCluster implements LogCluster, AutoCloseable {
   }
 
   /// Waits until the node has kept how far its log is synced: it does so a few times a second.
-  void awaitPromised(String id) throws Exception {
+  void awaitHardStateSynced(String id) throws Exception {
     await(
         "promises of " + id,
         () ->
-            Promises.read(directory(id)).map(known -> known.synced().getIndex()).orElse(-1L)
+            HardState.read(directory(id)).map(known -> known.synced().getIndex()).orElse(-1L)
                 >= log(id).status().committedIndex());
   }
 

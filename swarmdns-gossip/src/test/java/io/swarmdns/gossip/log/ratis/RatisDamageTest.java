@@ -134,7 +134,7 @@ final class RatisDamageTest {
     for (int i = 0; i < 20; i++) {
       propose("n0", "entry " + i);
     }
-    cluster.awaitPromised("n0");
+    cluster.awaitHardStateSynced("n0");
     cluster.kill("n0");
     var path = openSegment("n0");
     byte[] bytes = Files.readAllBytes(path);
@@ -151,7 +151,7 @@ final class RatisDamageTest {
   void aFlippedBitInTheLastEntryLosesTheLogToo() throws Exception {
     cluster.start(1);
     propose("n0", "acknowledged");
-    cluster.awaitPromised("n0");
+    cluster.awaitHardStateSynced("n0");
     cluster.kill("n0");
     var path = openSegment("n0");
     flip(path, used(Files.readAllBytes(path)) - 8);
@@ -162,7 +162,7 @@ final class RatisDamageTest {
   void aDamagedHeaderLosesTheLog() throws Exception {
     cluster.start(1);
     propose("n0", "one");
-    cluster.awaitPromised("n0");
+    cluster.awaitHardStateSynced("n0");
     cluster.kill("n0");
     flip(openSegment("n0"), SEGMENT_HEADER_BYTES / 2);
     assertThrows(LogLostException.class, () -> cluster.restart("n0"));
@@ -193,7 +193,7 @@ final class RatisDamageTest {
     }
     String broken = ids.stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
     cluster.await("applied", () -> cluster.machine(broken).size() == 20);
-    cluster.awaitPromised(broken);
+    cluster.awaitHardStateSynced(broken);
     cluster.kill(broken);
     var path = openSegment(broken);
     flip(path, used(Files.readAllBytes(path)) / 2);
@@ -209,7 +209,7 @@ final class RatisDamageTest {
 
   /// Its leader goes on looking for who it was, and finds it: with a snapshot, too.
   @Test
-  void aNodeThatLostALargeLogGetsItAgainWhereItWas() throws Exception {
+  void aNodeThatLostALargeLogCatchesUpAtTheSameAddress() throws Exception {
     // The log is purged once it is twice this size.
     var snapshots = new RatisLogOptions.Snapshots(20_000, 16L << 20);
     cluster = new RatisCluster(directory, options -> options.with(snapshots));
@@ -234,7 +234,7 @@ final class RatisDamageTest {
   }
 
   @Test
-  void aLoneNodeSurvivesAnEmptyMetaFile() throws Exception {
+  void aSoleVoterSurvivesAnEmptyMetaFile() throws Exception {
     cluster.start(1);
     propose("n0", "one");
     long term = cluster.log("n0").status().term();
@@ -253,12 +253,12 @@ final class RatisDamageTest {
     cluster.start(3);
     cluster.stop("n1");
     Files.write(cluster.directory("n1").meta(), new byte[0]);
-    Files.delete(cluster.directory("n1").metaCopy());
+    Files.delete(cluster.directory("n1").hardState());
     assertThrows(LogLostException.class, () -> cluster.restart("n1"));
   }
 
   @Test
-  void aDamagedListOfMembersIsTakenFromTheLog() throws Exception {
+  void aDamagedConfigurationIsRestoredFromTheLog() throws Exception {
     cluster.start(3);
     cluster.propose("one");
     cluster.stop("n1");
@@ -271,7 +271,7 @@ final class RatisDamageTest {
 
   /// It can be read then, and names a node that there is not.
   @Test
-  void aFlippedBitInTheListOfMembersIsFound() throws Exception {
+  void aFlippedBitInTheConfigurationIsDetected() throws Exception {
     cluster.start(3);
     cluster.propose("one");
     cluster.stop("n1");
@@ -284,7 +284,7 @@ final class RatisDamageTest {
   }
 
   @Test
-  void aListOfMembersIsRepairedAsOftenAsItIsDamaged() throws Exception {
+  void theConfigurationCanBeRepairedRepeatedly() throws Exception {
     cluster.start(1);
     for (int round = 1; round <= 3; round++) {
       cluster.stop("n0");
@@ -298,11 +298,11 @@ final class RatisDamageTest {
   }
 
   @Test
-  void aLoneNodeIsRecoveredWhereNothingNamesTheMembers() throws Exception {
+  void aSoleVoterIsRecoveredWithoutAConfiguration() throws Exception {
     var options = cluster.options("n0");
     var self = new LogMember("n0", "127.0.0.1", options.port(), Vote.VOTER);
     var machine = new RecordingMachine();
-    RatisPlanting.plant(
+    LogSeeder.seed(
         options.directory(), options.group(), self, machine.snapshot().orElseThrow());
     var log = new LogDirectory(options.directory(), options.group());
     Files.write(log.configuration(), new byte[0]);
@@ -316,7 +316,7 @@ final class RatisDamageTest {
   }
 
   @Test
-  void ofADamagedSnapshotTheOneBeforeIsTaken() throws Exception {
+  void aDamagedSnapshotFallsBackToThePreviousOne() throws Exception {
     cluster.start(1);
     for (int round = 0; round < 2; round++) {
       for (int i = 0; i < 30; i++) {
@@ -344,7 +344,7 @@ final class RatisDamageTest {
 
   /// Up to the older snapshot the log may be deleted; Ratis knows already that of the newer one.
   @Test
-  void aLogWithTwoSnapshotsGoesOnAfterARestart() throws Exception {
+  void aLogWithTwoSnapshotsContinuesAfterARestart() throws Exception {
     cluster.start(1);
     for (int round = 0; round < 2; round++) {
       for (int i = 0; i < 10; i++) {
@@ -364,7 +364,7 @@ final class RatisDamageTest {
 
   /// What is left of the file ends before the snapshot does.
   @Test
-  void aLogThatIsCutOffBeforeItsSnapshotEndsGoesOnBehindIt() throws Exception {
+  void aLogShorterThanItsSnapshotContinuesAfterTheSnapshot() throws Exception {
     cluster.start(1);
     for (int i = 0; i < 10; i++) {
       propose("n0", "entry " + i);
@@ -440,7 +440,7 @@ final class RatisDamageTest {
   }
 
   @Test
-  void aTakenPortIsAnErrorAndNotTheEndOfTheProcess() throws Exception {
+  void aPortInUseFailsWithoutExitingTheProcess() throws Exception {
     cluster.start(1);
     var options = cluster.options("other");
     var taken =
@@ -536,14 +536,14 @@ final class RatisDamageTest {
   }
 
   @Test
-  void aLoneNodeGoesOnWithWhatIsBeforeTheDamage() throws Exception {
+  void aSoleVoterKeepsTheEntriesBeforeTheDamage() throws Exception {
     cluster.start(1);
     var texts = new ArrayList<String>();
     for (int i = 0; i < 20; i++) {
       texts.add("entry " + i);
       propose("n0", texts.getLast());
     }
-    cluster.awaitPromised("n0");
+    cluster.awaitHardStateSynced("n0");
     cluster.kill("n0");
     var path = openSegment("n0");
     flip(path, used(Files.readAllBytes(path)) / 2);
@@ -579,7 +579,7 @@ final class RatisDamageTest {
   }
 
   @Test
-  void ofSeveralSegmentsThoseBeforeTheDamageAreKept() throws Exception {
+  void segmentsBeforeTheDamageAreKept() throws Exception {
     cluster.start(1);
     for (int i = 0; i < 40; i++) {
       propose("n0", i + " " + "x".repeat(1_000_000));
@@ -601,7 +601,7 @@ final class RatisDamageTest {
   }
 
   @Test
-  void ofDamageThatASnapshotCoversTheSnapshotIsKept() throws Exception {
+  void aSnapshotThatCoversTheDamageIsKept() throws Exception {
     cluster.start(1);
     for (int i = 0; i < 30; i++) {
       propose("n0", "entry " + i);
@@ -610,7 +610,7 @@ final class RatisDamageTest {
     for (int i = 30; i < 33; i++) {
       propose("n0", "entry " + i);
     }
-    cluster.awaitPromised("n0");
+    cluster.awaitHardStateSynced("n0");
     cluster.kill("n0");
     // A snapshot does not close the segment: what comes behind the damage in it is lost.
     flip(openSegment("n0"), SEGMENT_HEADER_BYTES + 20);
@@ -623,10 +623,10 @@ final class RatisDamageTest {
   }
 
   @Test
-  void ofALogWithoutABeginningNothingIsMade() throws Exception {
+  void aLogWithoutItsFirstEntriesCannotBeRecovered() throws Exception {
     cluster.start(1);
     propose("n0", "one");
-    cluster.awaitPromised("n0");
+    cluster.awaitHardStateSynced("n0");
     cluster.kill("n0");
     var path = openSegment("n0");
     flip(path, SEGMENT_HEADER_BYTES / 2);

@@ -80,7 +80,7 @@ final class RatisFullDiskTest {
   }
 
   @Test
-  void aNodeIsStartedOnAFullDiskAsOftenAsOneLikes() throws Exception {
+  void aNodeRestartsRepeatedlyOnAFullDisk() throws Exception {
     propose("one");
     propose("two");
     cluster.stop("n0");
@@ -104,7 +104,7 @@ final class RatisFullDiskTest {
   }
 
   @Test
-  void whatWasAcknowledgedBeforeTheDiskWasFullIsThere() throws Exception {
+  void acknowledgedEntriesSurviveAFullDisk() throws Exception {
     var acknowledged = new ArrayList<String>();
     for (int round = 0; round < 3; round++) {
       var filling = Thread.ofPlatform().start(this::fillOrFail);

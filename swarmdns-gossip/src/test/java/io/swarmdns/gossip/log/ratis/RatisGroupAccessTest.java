@@ -137,7 +137,7 @@ final class RatisGroupAccessTest {
   }
 
   @Test
-  void nobodyButTheLeaderMakesANodeLeave() throws Exception {
+  void onlyTheLeaderCanRemoveANode() throws Exception {
     var ids = new ArrayList<>(cluster.start(2));
     cluster.change(new MemberChange.Add(cluster.join("listener")));
     ids.add("listener");
@@ -155,7 +155,7 @@ final class RatisGroupAccessTest {
   }
 
   @Test
-  void theLeaderMakesANodeLeaveInOneWay() throws Exception {
+  void onlyOneFormOfLeaveRequestIsAccepted() throws Exception {
     cluster.start(2);
     String leader = cluster.leader();
     String follower = leader.equals("n0") ? "n1" : "n0";
@@ -171,7 +171,7 @@ final class RatisGroupAccessTest {
   }
 
   @Test
-  void whoHeardTheLeaderLastLeavesForItThoughItIsSilentNow() throws Exception {
+  void theLastKnownLeaderCanStillRemoveANode() throws Exception {
     cluster.start(2);
     String leader = cluster.leader();
     String follower = leader.equals("n0") ? "n1" : "n0";
@@ -186,7 +186,7 @@ final class RatisGroupAccessTest {
   }
 
   @Test
-  void whoHasHeardNoLeaderLeavesForNobody() throws Exception {
+  void aNodeWithoutAKnownLeaderRefusesToLeave() throws Exception {
     cluster.start(2);
     cluster.stop("n0");
     cluster.stop("n1");
@@ -200,7 +200,7 @@ final class RatisGroupAccessTest {
   }
 
   @Test
-  void aNodeThatWaitsJoinsOnlyWhatItsLeaderLeads() throws Exception {
+  void aWaitingNodeAcceptsOnlyAValidJoinRequest() throws Exception {
     cluster.start(1);
     cluster.propose("one");
     var spare = cluster.join("spare");
@@ -247,7 +247,7 @@ final class RatisGroupAccessTest {
   }
 
   @Test
-  void whatNoNodeAsksOfAnotherIsRefused() throws Exception {
+  void unusedRatisCallsAreRefused() throws Exception {
     cluster.start(2);
     String leader = cluster.leader();
     String follower = leader.equals("n0") ? "n1" : "n0";

@@ -47,13 +47,13 @@ final class RatisHeldStateTest {
   }
 
   /// Says that it holds the state up to an index, and records what it is given nevertheless.
-  private static final class Holding implements LogStateMachine {
+  private static final class PersistentMachine implements LogStateMachine {
     private final RecordingMachine given = new RecordingMachine();
     private final long held;
     private volatile boolean cleared;
     private final AtomicInteger applied = new AtomicInteger();
 
-    Holding(long held) {
+    PersistentMachine(long held) {
       this.held = held;
     }
 
@@ -84,8 +84,8 @@ final class RatisHeldStateTest {
     }
   }
 
-  private Holding restart(long held) throws Exception {
-    var machine = new Holding(held);
+  private PersistentMachine restart(long held) throws Exception {
+    var machine = new PersistentMachine(held);
     try (var log = RatisLog.restart(cluster.node("n0").options, machine)) {
       cluster.await("applied", () -> log.status().appliedIndex() > indexes.getLast());
       cluster.await("leads", () -> log.status().role().name().equals("LEADER"));
@@ -95,7 +95,7 @@ final class RatisHeldStateTest {
   }
 
   @Test
-  void entriesThatItHoldsAreNotAppliedAgain() throws Exception {
+  void heldEntriesAreNotAppliedAgain() throws Exception {
     var machine = restart(indexes.get(7));
     assertEquals(0, machine.given.restores());
     assertEquals(List.of("entry 8", "entry 9", "last"), machine.given.texts());
@@ -103,25 +103,25 @@ final class RatisHeldStateTest {
   }
 
   @Test
-  void whatIsOlderThanTheSnapshotIsReplacedByIt() throws Exception {
+  void stateOlderThanTheSnapshotIsReplaced() throws Exception {
     var machine = restart(indexes.get(2));
     assertEquals(1, machine.given.restores());
     assertEquals(11, machine.given.size());
   }
 
   @Test
-  void whatReachesBeyondTheLogIsOfAnotherHistory() throws Exception {
+  void stateBeyondTheEndOfTheLogIsDiscarded() throws Exception {
     var machine = restart(indexes.getLast() + 1000);
     assertEquals(1, machine.given.restores());
     assertEquals(11, machine.given.size());
   }
 
   @Test
-  void aLogThatWasClosedInOrderHasNothingToApplyAgain() throws Exception {
+  void aCleanlyClosedLogReplaysNothing() throws Exception {
     cluster.restart("n0");
     cluster.await("applied", () -> cluster.log("n0").status().appliedIndex() >= indexes.getLast());
     cluster.stop("n0");
-    var machine = new Holding(-1);
+    var machine = new PersistentMachine(-1);
     try (var log = RatisLog.restart(cluster.node("n0").options, machine)) {
       assertTrue(log.status().snapshotIndex() >= indexes.getLast());
       assertEquals(1, machine.given.restores());

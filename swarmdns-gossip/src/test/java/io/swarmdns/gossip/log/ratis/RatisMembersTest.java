@@ -50,7 +50,7 @@ final class RatisMembersTest {
   private RatisCluster cluster;
 
   /// How many lists of members each of these nodes still hears before it hears nothing any more.
-  private final Map<String, AtomicInteger> hears = new ConcurrentHashMap<>();
+  private final Map<String, AtomicInteger> configurationsLeft = new ConcurrentHashMap<>();
 
   @BeforeEach
   void make() throws Exception {
@@ -69,7 +69,7 @@ final class RatisMembersTest {
   ///   members and the new ones, the second the new ones alone
   private void loseLeader(MemberChange change, int heard, String... others) throws Exception {
     for (String other : others) {
-      hears.put(other, new AtomicInteger(heard));
+      configurationsLeft.put(other, new AtomicInteger(heard));
     }
     cutOff();
     var _ = cluster.log("n0").changeMembers(change);
@@ -97,7 +97,7 @@ final class RatisMembersTest {
     cluster.start(2);
     cluster.propose("before");
     cluster.stop("n1");
-    int port = cluster.restartElsewhere("n1");
+    int port = cluster.restartOnNewPort("n1");
     cluster.log("n0").updateAddress("n1", "127.0.0.1", port);
     cluster.propose("after");
     cluster.await(
@@ -108,8 +108,8 @@ final class RatisMembersTest {
     CodeInjectionForTesting.put(
         APPEND_ENTRIES,
         (local, _, arguments) -> {
-          var left = hears.get(local.toString());
-          if (left != null && (left.get() < 0 || left.addAndGet(-lists(arguments)) < 0)) {
+          var left = configurationsLeft.get(local.toString());
+          if (left != null && (left.get() < 0 || left.addAndGet(-configurationCount(arguments)) < 0)) {
             throw new IllegalStateException(local + " is cut off");
           }
           return true;
@@ -117,12 +117,12 @@ final class RatisMembersTest {
   }
 
   private boolean isCutOff(String id) {
-    var left = hears.get(id);
+    var left = configurationsLeft.get(id);
     return left != null && left.get() < 0;
   }
 
   /// How many lists of members a request has: on a busy machine several come at once.
-  private static int lists(Object... arguments) {
+  private static int configurationCount(Object... arguments) {
     return (int)
         Stream.of(arguments)
             .filter(AppendEntriesRequestProto.class::isInstance)
@@ -153,14 +153,14 @@ final class RatisMembersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void aListenerElectsThatDoesNotKnowOfItsVote(int heard) throws Exception {
+  void aListenerUnawareOfItsPromotionVotes(int heard) throws Exception {
     losePromotion(heard);
     CodeInjectionForTesting.remove(APPEND_ENTRIES);
     assertBothVote();
   }
 
   @Test
-  void soItDoesAfterARestartOfBoth() throws Exception {
+  void aListenerUnawareOfItsPromotionVotesAfterARestart() throws Exception {
     losePromotion(1);
     cluster.kill("n0");
     cluster.kill("n1");
@@ -171,7 +171,7 @@ final class RatisMembersTest {
   }
 
   @Test
-  void aListenerGoesOnWhoseTimerWakesWhileItIsPromoted() throws Exception {
+  void anElectionTimeoutDuringPromotionDoesNotDeadlock() throws Exception {
     cluster.start(3);
     follow("n3");
     var slow = new SlowPromotion("n3");
@@ -222,7 +222,7 @@ final class RatisMembersTest {
 
   @ParameterizedTest
   @MethodSource("changes")
-  void anotherLeadsInTheMiddleOfAChange(MemberChange change) throws Exception {
+  void theLeaderCanChangeDuringAMemberChange(MemberChange change) throws Exception {
     cluster.start(3);
     follow("n3");
     loseLeader(change, 1, "n1", "n2", "n3");
@@ -241,7 +241,7 @@ final class RatisMembersTest {
     cluster.start(1);
     follow("n1");
     follow("n2");
-    hears.put("n3", new AtomicInteger(-1));
+    configurationsLeft.put("n3", new AtomicInteger(-1));
     cutOff();
     var adding = cluster.log("n0").changeMembers(new MemberChange.Add(cluster.join("n3")));
     assertThrows(ExecutionException.class, () -> adding.get(90, TimeUnit.SECONDS));
@@ -252,7 +252,7 @@ final class RatisMembersTest {
   }
 
   @Test
-  void aListenerThatIsDownDoesNotKeepAnotherOut() throws Exception {
+  void aDownListenerDoesNotBlockAddingAnother() throws Exception {
     cluster.start(1);
     follow("n1");
     cluster.kill("n1");

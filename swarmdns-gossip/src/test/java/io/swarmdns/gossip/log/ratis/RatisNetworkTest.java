@@ -127,7 +127,7 @@ final class RatisNetworkTest {
   }
 
   @Test
-  void aMemberOfAnotherSwarmIsNotAdded() throws Exception {
+  void aMemberOfAnotherClusterIsNotAdded() throws Exception {
     cluster.start(1);
     try (var foreign = new ForeignNode(directory.resolve("foreign"))) {
       var failure =
@@ -242,7 +242,7 @@ final class RatisNetworkTest {
   }
 
   @Test
-  void whatIsInFlightIsBounded() throws Exception {
+  void entriesInFlightAreBounded() throws Exception {
     var small =
         new RatisCluster(
             directory.resolve("small"),

@@ -17,7 +17,7 @@ final class RatisPauseTest {
 
   /// Tells Ratis of a pause, as it would notice it itself.
   @SuppressWarnings("unchecked")
-  private static void pause(Engine engine, TimeDuration pause) throws Exception {
+  private static void pause(RatisEngine engine, TimeDuration pause) throws Exception {
 
     var monitor = RatisCluster.field(engine.server, "pauseMonitor");
     ((CheckedConsumer<TimeDuration, Exception>) RatisCluster.field(monitor, "handler"))
@@ -25,7 +25,7 @@ final class RatisPauseTest {
   }
 
   @Test
-  void aLeaderGoesOnAfterAPause() throws Exception {
+  void aLeaderKeepsLeadershipAfterAPause() throws Exception {
     var cluster = new RatisCluster(directory, options -> options);
     try {
       cluster.start(1);

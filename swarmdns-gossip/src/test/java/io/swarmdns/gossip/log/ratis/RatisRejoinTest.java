@@ -49,7 +49,7 @@ final class RatisRejoinTest {
   private static final long OTHER_TERM = 1_000_000;
 
   /// Keeps its state when its log is gone.
-  private static final class Surviving implements LogStateMachine {
+  private static final class PersistentMachine implements LogStateMachine {
     private final RecordingMachine given = new RecordingMachine();
     private final AtomicInteger clears = new AtomicInteger();
     private volatile long index = -1;
@@ -103,8 +103,8 @@ final class RatisRejoinTest {
   }
 
   @Test
-  void whatItHoldsIsNeitherClearedNorAppliedAgain() throws Exception {
-    var machine = new Surviving();
+  void heldStateIsNeitherClearedNorAppliedAgain() throws Exception {
+    var machine = new PersistentMachine();
     var first = cluster.options("a.1");
     try (var _ = RatisLog.join(first, machine)) {
       add(first);
@@ -124,8 +124,8 @@ final class RatisRejoinTest {
   }
 
   @Test
-  void aStateOfAnotherHistoryIsGivenUp() throws Exception {
-    var machine = new Surviving();
+  void divergedStateIsDiscarded() throws Exception {
+    var machine = new PersistentMachine();
     var first = cluster.options("a.1");
     try (var _ = RatisLog.join(first, machine)) {
       add(first);

@@ -52,7 +52,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void whatWasWrittenIsRead() throws Exception {
+  void aSnapshotRoundTrips() throws Exception {
     String text = "state ".repeat(100_000);
     var written = write(text);
     var read = SnapshotFile.verify(written.path());
@@ -64,7 +64,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void anEmptyStateIsAState() throws Exception {
+  void anEmptySnapshotIsValid() throws Exception {
     try (var in = SnapshotFile.verify(write("").path()).open()) {
       assertEquals(-1, in.read());
     }

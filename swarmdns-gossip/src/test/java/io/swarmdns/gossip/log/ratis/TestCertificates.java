@@ -66,16 +66,16 @@ final class TestCertificates implements PeerAccess {
   }
 
   @Override
-  public Speaker speaker(X509Certificate certificate) {
+  public PeerPrincipal principal(X509Certificate certificate) {
     String name = certificate.getSubjectX500Principal().getName().replaceFirst("CN=", "");
-    return new Speaker() {
+    return new PeerPrincipal() {
       @Override
       public boolean isTrusted() {
         return !revoked.contains(name);
       }
 
       @Override
-      public boolean is(String peerId) {
+      public boolean isPeer(String peerId) {
         return peerId.equals(name);
       }
     };

@@ -18,27 +18,27 @@ import org.slf4j.LoggerFactory;
 /// there is one after so many entries; after a while, if that is little beside what it takes to
 /// write; and when the log is closed. The state is frozen between two entries by the thread that
 /// applies them; another thread writes it. One is written at a time.
-final class SnapshotRhythm {
+final class SnapshotScheduler {
   /// After so long there is another one, if there was any entry.
   static final Duration INTERVAL_MIN = Duration.ofMinutes(1);
 
   /// But writing them takes this share of the time at most: one of so many parts.
-  static final int WRITING_SHARE = 50;
+  static final int INTERVAL_FACTOR = 50;
 
   /// How long the one that ends a log may take. Service managers wait for 30 seconds in all.
-  private static final Duration LAST_MAX = Duration.ofSeconds(10);
+  private static final Duration FINAL_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Logger LOG = LoggerFactory.getLogger(SnapshotRhythm.class);
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
 
   private final LogStateMachine machine;
   private final SnapshotStore store;
-  private final RatisLogOptions.Snapshots rhythm;
+  private final RatisLogOptions.Snapshots thresholds;
   private final LongSupplier clock;
 
   // Touched by the applying thread only.
   private long entriesSince;
   private long bytesSince;
-  private long begunNanos;
+  private long startedNanos;
   private long reportedIndex = -1;
 
   /// The older snapshot when the log's size was looked at last, and whether it was too large.
@@ -46,35 +46,35 @@ final class SnapshotRhythm {
 
   private boolean isLarge;
 
-  private volatile boolean asked;
+  private volatile boolean requested;
   private volatile CountDownLatch written = new CountDownLatch(0);
-  private volatile long tookNanos;
+  private volatile long writeNanos;
 
-  SnapshotRhythm(LogStateMachine machine, SnapshotStore store, RatisLogOptions.Snapshots rhythm) {
-    this(machine, store, rhythm, System::nanoTime);
+  SnapshotScheduler(LogStateMachine machine, SnapshotStore store, RatisLogOptions.Snapshots thresholds) {
+    this(machine, store, thresholds, System::nanoTime);
   }
 
   /// @param clock nanoseconds that never go back
-  SnapshotRhythm(
+  SnapshotScheduler(
       LogStateMachine machine,
       SnapshotStore store,
-      RatisLogOptions.Snapshots rhythm,
+      RatisLogOptions.Snapshots thresholds,
       LongSupplier clock) {
     this.machine = machine;
     this.store = store;
-    this.rhythm = rhythm;
+    this.thresholds = thresholds;
     this.clock = clock;
-    begunNanos = clock.getAsLong();
+    startedNanos = clock.getAsLong();
   }
 
   /// A snapshot is wanted whatever has been applied since the last one. Any thread.
-  void ask() {
-    asked = true;
+  void request() {
+    requested = true;
   }
 
   /// Whether one was asked for that is neither there nor being written. Any thread.
-  boolean isOwed() {
-    return asked && !isWriting();
+  boolean isPending() {
+    return requested && !isWriting();
   }
 
   /// The state begins with a snapshot. Ratis takes its index for the last that was reported, and
@@ -90,17 +90,17 @@ final class SnapshotRhythm {
   void applied(TermIndex at, int bytes) {
     entriesSince++;
     bytesSince += bytes;
-    if ((asked || isDue()) && !isWriting()) {
+    if ((requested || isDue()) && !isWriting()) {
       begin(at);
     }
   }
 
   private boolean isDue() {
-    return entriesSince >= rhythm.afterEntries()
-        || bytesSince >= rhythm.afterBytes()
+    return entriesSince >= thresholds.afterEntries()
+        || bytesSince >= thresholds.afterBytes()
         || bytesSince > 0
-            && clock.getAsLong() - begunNanos
-                >= Math.max(INTERVAL_MIN.toNanos(), WRITING_SHARE * tookNanos);
+            && clock.getAsLong() - startedNanos
+                >= Math.max(INTERVAL_MIN.toNanos(), INTERVAL_FACTOR * writeNanos);
   }
 
   boolean isWriting() {
@@ -111,7 +111,7 @@ final class SnapshotRhythm {
   ///
   /// @return up to which index the log can be deleted, if that is news; -1 if not
   long poll(TermIndex at) {
-    if (asked && !isWriting() && at.getIndex() >= 0) {
+    if (requested && !isWriting() && at.getIndex() >= 0) {
       begin(at);
     }
     long purgeable = purgeableIndex(at.getIndex());
@@ -128,15 +128,15 @@ final class SnapshotRhythm {
     long covered = store.purgeableIndex();
     if (covered != sizedIndex) {
       sizedIndex = covered;
-      isLarge = store.logBytes() >= 2 * rhythm.afterBytes();
+      isLarge = store.logBytes() >= 2 * thresholds.afterBytes();
     }
-    return isLarge ? covered : Math.min(covered, applied - rhythm.afterEntries());
+    return isLarge ? covered : Math.min(covered, applied - thresholds.afterEntries());
   }
 
   /// The log is being closed, and no entry comes any more: what was applied since the last snapshot
   /// need not be applied again when it is opened.
   void finish(TermIndex at) {
-    long end = clock.getAsLong() + LAST_MAX.toNanos();
+    long end = clock.getAsLong() + FINAL_TIMEOUT.toNanos();
     if (bytesSince == 0 || !awaitWritten(end)) {
       return;
     }
@@ -145,7 +145,7 @@ final class SnapshotRhythm {
       LOG.warn(
           "the log's snapshot at index {} is not written after {} s: the next start takes longer",
           at.getIndex(),
-          LAST_MAX.toSeconds());
+          FINAL_TIMEOUT.toSeconds());
     }
   }
 
@@ -171,7 +171,7 @@ final class SnapshotRhythm {
   private void begin(TermIndex at, Writer writer) {
     var latest = store.getLatestSnapshot();
     if (latest != null && latest.getIndex() >= at.getIndex()) {
-      asked = false;
+      requested = false;
       return;
     }
     var content = machine.snapshot();
@@ -180,8 +180,8 @@ final class SnapshotRhythm {
     }
     entriesSince = 0;
     bytesSince = 0;
-    begunNanos = clock.getAsLong();
-    asked = false;
+    startedNanos = clock.getAsLong();
+    requested = false;
     var done = new CountDownLatch(1);
     written = done;
     writer.start(() -> {
@@ -203,7 +203,7 @@ final class SnapshotRhythm {
     } catch (RuntimeException e) {
       LOG.error("the log's snapshot at index {} could not be written", at.getIndex(), e);
     } finally {
-      tookNanos = clock.getAsLong() - begun;
+      writeNanos = clock.getAsLong() - begun;
     }
   }
 }

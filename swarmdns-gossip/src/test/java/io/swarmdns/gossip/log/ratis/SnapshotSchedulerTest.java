@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-final class SnapshotRhythmTest {
+final class SnapshotSchedulerTest {
   private static final RatisLogOptions.Snapshots LOTS = new RatisLogOptions.Snapshots(100, 10_000);
   private static final byte[] ENTRY = "entry".getBytes(StandardCharsets.UTF_8);
 
@@ -24,7 +24,7 @@ final class SnapshotRhythmTest {
   private final RecordingMachine machine = new RecordingMachine();
   private LogDirectory log = new LogDirectory(directory, new UUID(1, 2));
   private SnapshotStore store = new SnapshotStore(log);
-  private SnapshotRhythm rhythm = new SnapshotRhythm(machine, store, LOTS);
+  private SnapshotScheduler scheduler = new SnapshotScheduler(machine, store, LOTS);
   private long nanos = 42;
   private int index;
 
@@ -33,7 +33,7 @@ final class SnapshotRhythmTest {
     log = new LogDirectory(directory, new UUID(1, 2));
     Files.createDirectories(log.current());
     store = new SnapshotStore(log);
-    rhythm = new SnapshotRhythm(machine, store, LOTS, () -> nanos);
+    scheduler = new SnapshotScheduler(machine, store, LOTS, () -> nanos);
   }
 
   private TermIndex at() {
@@ -42,57 +42,57 @@ final class SnapshotRhythmTest {
 
   private void edit() {
     machine.apply(1, ++index, ENTRY);
-    rhythm.applied(at(), ENTRY.length);
+    scheduler.applied(at(), ENTRY.length);
   }
 
   private void awaitSnapshot(int expected) {
     Poll.until(
         "snapshot " + expected + " is written",
         () ->
-            !rhythm.isWriting() && store.newest().map(SnapshotFile::index).orElse(-1L) == expected);
+            !scheduler.isWriting() && store.newest().map(SnapshotFile::index).orElse(-1L) == expected);
   }
 
   @Test
-  void afterAWhileOneEntryIsEnough() throws Exception {
+  void oneEntryTriggersASnapshotAfterTheInterval() throws Exception {
     edit();
-    nanos += SnapshotRhythm.INTERVAL_MIN.toNanos() - 1;
+    nanos += SnapshotScheduler.INTERVAL_MIN.toNanos() - 1;
     edit();
     assertEquals(0, machine.snapshots());
     nanos++;
-    rhythm.applied(TermIndex.valueOf(1, ++index), 0);
+    scheduler.applied(TermIndex.valueOf(1, ++index), 0);
     awaitSnapshot(3);
     nanos += Duration.ofDays(1).toNanos();
-    rhythm.applied(TermIndex.valueOf(1, ++index), 0); // the log's own: nothing has changed
+    scheduler.applied(TermIndex.valueOf(1, ++index), 0); // the log's own: nothing has changed
     assertEquals(1, machine.snapshots());
     edit();
     awaitSnapshot(5);
   }
 
   @Test
-  void anEndSavesWhatWasAppliedSinceTheLastOne() {
+  void closingTakesAFinalSnapshot() {
     edit();
-    rhythm.finish(at());
+    scheduler.finish(at());
     assertEquals(1, store.newest().orElseThrow().index());
-    rhythm.finish(at());
+    scheduler.finish(at());
     assertEquals(1, machine.snapshots());
   }
 
   @Test
-  void theLogIsKeptForThoseWhoWereAwayUnlessItIsLarge() throws Exception {
+  void theLogIsKeptForLaggingMembersUnlessItIsLarge() throws Exception {
     for (int snapshot = 0; snapshot < 2; snapshot++) {
       edit();
-      rhythm.finish(at());
+      scheduler.finish(at());
     }
-    assertEquals(-1, rhythm.poll(at()));
+    assertEquals(-1, scheduler.poll(at()));
     for (int i = 0; i < LOTS.afterEntries(); i++) {
       edit();
     }
     awaitSnapshot(102);
-    assertEquals(2, rhythm.poll(at())); // what both snapshots cover
+    assertEquals(2, scheduler.poll(at())); // what both snapshots cover
     edit();
     edit();
     Files.write(log.current().resolve("log_inprogress_0"), new byte[20_000]);
-    rhythm.finish(at());
-    assertEquals(102, rhythm.poll(at()));
+    scheduler.finish(at());
+    assertEquals(102, scheduler.poll(at()));
   }
 }

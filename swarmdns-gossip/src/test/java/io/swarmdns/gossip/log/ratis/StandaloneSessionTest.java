@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The log of a node that is alone, which others can join later.
-final class SoleSessionTest {
+final class StandaloneSessionTest {
   private static final String SELF = "n0.1";
 
   @TempDir Path directory;
@@ -87,7 +87,7 @@ final class SoleSessionTest {
   }
 
   @Test
-  void itLeadsAtOnceAndKeepsWhatItHas() throws Exception {
+  void aStandaloneLogLeadsAtOnceAndIsDurable() throws Exception {
     var leads = new LinkedBlockingQueue<Long>();
     log.subscribe(
         new LogListener() {
@@ -111,7 +111,7 @@ final class SoleSessionTest {
   }
 
   @Test
-  void whatWasNotSyncedIsCutOff() throws Exception {
+  void unsyncedEntriesAreTruncated() throws Exception {
     fill(3);
     log.close();
     var segment = SegmentFile.all(new LogDirectory(directory, group).current()).getLast();
@@ -129,7 +129,7 @@ final class SoleSessionTest {
   }
 
   @Test
-  void snapshotsTakeThePlaceOfOldEntries() throws Exception {
+  void snapshotsReplaceOldEntries() throws Exception {
     for (int i = 0; i < 40; i++) {
       propose(i + "x".repeat(1_000_000)).get(60, TimeUnit.SECONDS);
     }

@@ -16,71 +16,71 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /// This node's part in elections, as far as Ratis alone would do it wrong. Thread-safe.
-final class Voting implements ServiceAccess.Votes, Candidacy {
-  private final LostEnd lostEnd;
-  private final PromisesFile promises;
+final class ElectionGuard implements RaftRpcInterceptor.VoteHandler, VoteRequester {
+  private final LostLogTail lostTail;
+  private final HardStateFile hardState;
   private final Supplier<RaftServer.@Nullable Division> division;
 
   /// @param division empty until the engine has our group
-  Voting(LostEnd lostEnd, PromisesFile promises, Supplier<RaftServer.@Nullable Division> division) {
-    this.lostEnd = lostEnd;
-    this.promises = promises;
+  ElectionGuard(LostLogTail lostTail, HardStateFile hardState, Supplier<RaftServer.@Nullable Division> division) {
+    this.lostTail = lostTail;
+    this.hardState = hardState;
     this.division = division;
   }
 
   @Override
   public Optional<RequestVoteReplyProto> answer(RequestVoteRequestProto request)
       throws IOException {
-    var here = division.get();
-    if (here == null) {
-      if (lostEnd.exists()) {
+    var current = division.get();
+    if (current == null) {
+      if (lostTail.exists()) {
         throw new IOException("this node is starting");
       }
       return Optional.empty();
     }
-    var refusal = lostEnd.refusal(request, end(here), here.getInfo().getCurrentTerm());
-    return refusal.isPresent() ? refusal : UnpromotedVotes.answer(here, request);
+    var refusal = lostTail.refusal(request, lastEntry(current), current.getInfo().getCurrentTerm());
+    return refusal.isPresent() ? refusal : UnpromotedVotes.answer(current, request);
   }
 
-  private static TermIndex end(RaftServer.Division here) {
-    var last = here.getRaftLog().getLastEntryTermIndex();
-    var snapshot = here.getStateMachine().getLatestSnapshot();
+  private static TermIndex lastEntry(RaftServer.Division current) {
+    var last = current.getRaftLog().getLastEntryTermIndex();
+    var snapshot = current.getStateMachine().getLatestSnapshot();
     return last != null
         ? last
         : snapshot != null ? snapshot.getTermIndex() : TermIndex.INITIAL_VALUE;
   }
 
   @Override
-  public void given() throws IOException {
-    promises.voted();
+  public void beforeGrant() throws IOException {
+    hardState.persistVote();
   }
 
   @Override
-  public void membersComing() {
-    var here = division.get();
-    if (here != null) {
-      ListenerTimer.end(here);
+  public void beforeConfiguration() {
+    var current = division.get();
+    if (current != null) {
+      ListenerTimer.end(current);
     }
   }
 
   @Override
-  public RequestVoteReplyProto ask(RequestVoteRequestProto request, Ballot ballot)
+  public RequestVoteReplyProto requestVote(RequestVoteRequestProto request, VoteRpc rpc)
       throws IOException {
     if (!request.getPreVote()) {
-      promises.voted(); // for itself
+      hardState.persistVote(); // for itself
     }
-    return lostEnd.ask(request, ballot, this::others);
+    return lostTail.requestVote(request, rpc, this::otherVoters);
   }
 
   /// Who has a vote beside this node.
-  private Set<RaftPeerId> others() {
+  private Set<RaftPeerId> otherVoters() {
     var others = new HashSet<RaftPeerId>();
-    var here = division.get();
-    if (here != null) {
-      var members = here.getRaftConf();
+    var current = division.get();
+    if (current != null) {
+      var members = current.getRaftConf();
       members.getCurrentPeers(RaftPeerRole.FOLLOWER).forEach(peer -> others.add(peer.getId()));
       members.getPreviousPeers(RaftPeerRole.FOLLOWER).forEach(peer -> others.add(peer.getId()));
-      others.remove(here.getId());
+      others.remove(current.getId());
     }
     return others;
   }

@@ -18,22 +18,22 @@ import org.slf4j.LoggerFactory;
 
 /// Looks at a log's directory before Ratis does, because Ratis hangs or dies of damage.
 ///
-/// Only what was never acknowledged is cut: the [Promises] say up to where the log was synced. What
-/// is missing before that is missed: see [LostEnd]. Only what can be derived safely is made anew;
+/// Only what was never acknowledged is cut: the [HardState] say up to where the log was synced. What
+/// is missing before that is missed: see [LostLogTail]. Only what can be derived safely is made anew;
 /// everything else makes the log lost. The files are Ratis' formats, of version 3.3.
-final class LogExamination {
-  private static final Logger LOG = LoggerFactory.getLogger(LogExamination.class);
+final class LogValidator {
+  private static final Logger LOG = LoggerFactory.getLogger(LogValidator.class);
   private static final int CONFIGURATION_BYTES_MAX = 1 << 20;
 
   private final LogDirectory directory;
   private final SnapshotStore snapshots;
   private final List<String> repairs = new ArrayList<>();
 
-  private Optional<Promises> promises = Optional.empty();
+  private Optional<HardState> hardState = Optional.empty();
   private long firstIndex;
   private long lastIndex = -1;
   private long committedIndex = -1;
-  private TermIndex lastEntry = LostEnd.NOTHING;
+  private TermIndex lastEntry = LostLogTail.NONE;
   private long lastTerm;
   private Optional<LogEntryProto> configuration = Optional.empty();
 
@@ -44,8 +44,8 @@ final class LogExamination {
   /// @param lastTerm the highest term in entries and snapshots
   /// @param committedIndex up to which index all is known to be committed; -1 if it is not
   /// @param members at the last change that the log or its metadata holds; empty if neither tells
-  /// @param lostEnd the entry up to which the log was synced, if it ends before; else
-  ///   [LostEnd#NOTHING]
+  /// @param lostTail the entry up to which the log was synced, if it ends before; else
+  ///   [LostLogTail#NONE]
   /// @param repairs what was repaired; empty if nothing was
   /// @param bytes of the log that were read
   record Result(
@@ -54,25 +54,25 @@ final class LogExamination {
       long lastTerm,
       long committedIndex,
       Set<LogMember> members,
-      TermIndex lostEnd,
+      TermIndex lostTail,
       String repairs,
       long bytes) {
     /// There is no log yet.
-    static final Result NONE = new Result(0, -1, 0, -1, Set.of(), LostEnd.NOTHING, "", 0);
+    static final Result NONE = new Result(0, -1, 0, -1, Set.of(), LostLogTail.NONE, "", 0);
 
     private Result with(String newRepairs) {
       return new Result(
-          firstIndex, lastIndex, lastTerm, committedIndex, members, lostEnd, newRepairs, bytes);
+          firstIndex, lastIndex, lastTerm, committedIndex, members, lostTail, newRepairs, bytes);
     }
 
     /// As it is where one node decides alone.
     Result allCommitted() {
       return new Result(
-          firstIndex, lastIndex, lastTerm, lastIndex, members, lostEnd, repairs, bytes);
+          firstIndex, lastIndex, lastTerm, lastIndex, members, lostTail, repairs, bytes);
     }
   }
 
-  LogExamination(LogDirectory directory, SnapshotStore snapshots) {
+  LogValidator(LogDirectory directory, SnapshotStore snapshots) {
     this.directory = directory;
     this.snapshots = snapshots;
   }
@@ -80,31 +80,31 @@ final class LogExamination {
   /// Examines and repairs the log for the node of this peer id. The log must not be open.
   ///
   /// @throws LogLostException when it cannot be used
-  Result examine(String peerId) throws IOException {
-    var result = examineToRead(peerId);
-    meta(peerId, result.members());
-    lostEnd(peerId, result.members(), result.lostEnd());
+  Result validate(String peerId) throws IOException {
+    var result = validateReadOnly(peerId);
+    repairMetaFile(peerId, result.members());
+    reportLostTail(peerId, result.members(), result.lostTail());
     repairs.forEach(repair -> LOG.warn("log in {}: {}", directory.log(), repair));
     return result.with(String.join("; ", repairs));
   }
 
   /// The same for a log that nobody writes to: the term and vote do not matter.
-  Result examineToRead(String peerId) throws IOException {
-    var result = examineForRecovery();
+  Result validateReadOnly(String peerId) throws IOException {
+    var result = validateForRecovery();
     if (configuration.isEmpty() && Files.exists(directory.configuration())) {
       throw lost(directory.configuration() + ", which names the members, is damaged");
     }
-    return isAlone(peerId, result.members()) ? result.allCommitted() : result;
+    return isSoleVoter(peerId, result.members()) ? result.allCommitted() : result;
   }
 
   /// The same, but whatever the term and vote are, and whoever the members.
-  Result examineForRecovery() throws IOException {
-    promises = Promises.read(directory);
+  Result validateForRecovery() throws IOException {
+    hardState = HardState.read(directory);
     long bytes;
     // Verifying a large snapshot takes as long as reading the log. What is verified stays known.
     try (var beside = Executors.newSingleThreadExecutor()) {
       var _ = beside.submit(snapshots::scan);
-      bytes = segments();
+      bytes = checkSegments();
     }
     configuration();
     var newest = snapshots.scan().stream().findFirst();
@@ -113,7 +113,7 @@ final class LogExamination {
       throw lost("it begins at index " + firstIndex + ", its snapshots end at " + covered);
     }
     if (covered > lastIndex) {
-      beginBehind(covered);
+      dropCoveredSegments(covered);
     }
     if (covered > lastEntry.getIndex()) {
       lastEntry = TermIndex.valueOf(newest.get().term(), covered);
@@ -124,14 +124,14 @@ final class LogExamination {
         configuration
             .map(entry -> RatisPeers.members(entry.getConfigurationEntry()))
             .orElse(Set.of());
-    var synced = promises.map(Promises::synced).orElse(LostEnd.NOTHING);
-    var lostEnd = lastEntry.compareTo(synced) < 0 ? synced : LostEnd.NOTHING;
-    return new Result(firstIndex, lastIndex, lastTerm, committedIndex, members, lostEnd, "", bytes);
+    var synced = hardState.map(HardState::synced).orElse(LostLogTail.NONE);
+    var lostTail = lastEntry.compareTo(synced) < 0 ? synced : LostLogTail.NONE;
+    return new Result(firstIndex, lastIndex, lastTerm, committedIndex, members, lostTail, "", bytes);
   }
 
   /// Ratis goes on behind the snapshot, and takes no entry there as long as it finds older ones
   /// that end before: those that were cut off. The snapshot has all of them.
-  private void beginBehind(long covered) throws IOException {
+  private void dropCoveredSegments(long covered) throws IOException {
     var files = SegmentFile.all(directory.current());
     for (var file : files) {
       Files.delete(file.path());
@@ -146,17 +146,17 @@ final class LogExamination {
     return new LogLostException(directory.log(), why);
   }
 
-  private long segments() throws IOException {
+  private long checkSegments() throws IOException {
     var files = SegmentFile.all(directory.current());
     long bytes = 0;
     for (int i = 0; i < files.size(); i++) {
       bytes += Files.size(files.get(i).path());
-      segment(files.get(i), i == 0, i == files.size() - 1);
+      checkSegment(files.get(i), i == 0, i == files.size() - 1);
     }
     return bytes;
   }
 
-  private void segment(SegmentFile file, boolean isFirst, boolean isLast) throws IOException {
+  private void checkSegment(SegmentFile file, boolean isFirst, boolean isLast) throws IOException {
     if (isFirst) {
       firstIndex = file.first();
       lastIndex = file.first() - 1;
@@ -183,7 +183,7 @@ final class LogExamination {
       }
       case OTHER -> {
         // Of what was not synced any page may be missing after a power cut, not only the last.
-        if (!open || !isLast || !isBehindSynced(content.lastIndex() + 1)) {
+        if (!open || !isLast || !isAfterSynced(content.lastIndex() + 1)) {
           throw lost(file.path() + " is damaged at offset " + content.end());
         }
         file.truncate(content.end());
@@ -204,24 +204,24 @@ final class LogExamination {
     configuration = content.configuration().or(() -> configuration);
   }
 
-  private boolean isBehindSynced(long index) {
-    return promises.map(known -> index > known.synced().getIndex()).orElse(false);
+  private boolean isAfterSynced(long index) {
+    return hardState.map(known -> index > known.synced().getIndex()).orElse(false);
   }
 
-  private void lostEnd(String peerId, Set<LogMember> members, TermIndex lostEnd) {
-    if (!lostEnd.equals(LostEnd.NOTHING)) {
+  private void reportLostTail(String peerId, Set<LogMember> members, TermIndex lostTail) {
+    if (!lostTail.equals(LostLogTail.NONE)) {
       repairs.add(
           "the disk has lost the log's end: it ends at index "
               + lastIndex
               + ", and was once written up to "
-              + lostEnd.getIndex()
-              + (isAlone(peerId, members)
+              + lostTail.getIndex()
+              + (isSoleVoter(peerId, members)
                   ? ". The edits in there are lost"
                   : ". This node votes for nobody who lacks that, too, until it has it again"));
     }
   }
 
-  private static boolean isAlone(String peerId, Set<LogMember> members) {
+  private static boolean isSoleVoter(String peerId, Set<LogMember> members) {
     return members.stream()
         .filter(member -> member.vote().isVoting())
         .allMatch(member -> member.peerId().equals(peerId));
@@ -234,7 +234,7 @@ final class LogExamination {
     if (!Files.exists(path)) {
       return;
     }
-    var stored = readConfiguration(path).filter(this::isAsInLog);
+    var stored = readConfiguration(path).filter(this::matchesLog);
     if (stored.isEmpty()) {
       if (configuration.isPresent()) {
         Files.move(
@@ -252,7 +252,7 @@ final class LogExamination {
   }
 
   /// The file has no checksum, the log's entries have one.
-  private boolean isAsInLog(LogEntryProto stored) {
+  private boolean matchesLog(LogEntryProto stored) {
     return configuration
         .filter(entry -> entry.getIndex() == stored.getIndex())
         .map(entry -> entry.getConfigurationEntry().equals(stored.getConfigurationEntry()))
@@ -279,29 +279,29 @@ final class LogExamination {
   /// A voter that forgets its vote could vote twice in a term. Whoever is alone, or has no vote,
   /// can go on in a term that is new to everybody. Ratis leaves the file empty where it wants to
   /// change it and the disk is full: nobody has heard of that vote then.
-  private void meta(String peerId, Set<LogMember> members) throws IOException {
+  private void repairMetaFile(String peerId, Set<LogMember> members) throws IOException {
     if (MetaFile.read(directory.meta()).isPresent()) {
       return;
     }
-    MetaFile.Meta anew;
-    if (promises.isPresent()) {
-      var known = promises.get();
-      anew =
+    MetaFile.Meta repaired;
+    if (hardState.isPresent()) {
+      var known = hardState.get();
+      repaired =
           lastTerm > known.term()
               ? new MetaFile.Meta(lastTerm, "")
               : new MetaFile.Meta(known.term(), known.votedFor());
-    } else if (!members.isEmpty() && isAloneOrListens(peerId, members)) {
-      anew = new MetaFile.Meta(Math.max(lastTerm, MetaFile.term(directory.metaCopy())) + 1, "");
+    } else if (!members.isEmpty() && isSoleVoterOrListener(peerId, members)) {
+      repaired = new MetaFile.Meta(Math.max(lastTerm, MetaFile.term(directory.hardState())) + 1, "");
     } else {
       throw lost(directory.meta() + ", which holds this node's term and vote, is damaged");
     }
     Files.createDirectories(directory.current());
-    MetaFile.write(directory.meta(), anew);
-    repairs.add("the damaged term and vote were replaced by the term " + anew.term());
+    MetaFile.write(directory.meta(), repaired);
+    repairs.add("the damaged term and vote were replaced by the term " + repaired.term());
   }
 
-  private static boolean isAloneOrListens(String peerId, Set<LogMember> members) {
-    return isAlone(peerId, members)
+  private static boolean isSoleVoterOrListener(String peerId, Set<LogMember> members) {
+    return isSoleVoter(peerId, members)
         || members.stream()
             .noneMatch(member -> member.peerId().equals(peerId) && member.vote().isVoting());
   }

@@ -9,21 +9,21 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /// Makes a log that begins with a state, as if entries had led to it.
-public final class RatisPlanting {
+public final class LogSeeder {
   /// The last of these entries.
   public static final long INDEX = 1;
 
   private static final long TERM = 1;
 
-  private RatisPlanting() {}
+  private LogSeeder() {}
 
   /// Whether the log has nothing yet but the state that it began with.
   public static boolean isUntouched(Path root, UUID group) throws IOException {
     var directory = new LogDirectory(root, group);
-    return Files.exists(planted(directory)) && SegmentFile.all(directory.current()).isEmpty();
+    return Files.exists(seedSnapshot(directory)) && SegmentFile.all(directory.current()).isEmpty();
   }
 
-  private static Path planted(LogDirectory directory) {
+  private static Path seedSnapshot(LogDirectory directory) {
     return directory.snapshots().resolve(SnapshotStore.name(TERM, INDEX));
   }
 
@@ -33,7 +33,7 @@ public final class RatisPlanting {
   /// @param machine finds damage by itself
   /// @throws IOException when the state is damaged: without it the log would begin with nothing
   public static void restore(Path root, UUID group, LogStateMachine machine) throws IOException {
-    var file = planted(new LogDirectory(root, group));
+    var file = seedSnapshot(new LogDirectory(root, group));
     try (var in = SnapshotFile.openUnverified(file)) {
       machine.restore(in, INDEX, TERM);
     } catch (IOException | RuntimeException e) {
@@ -50,13 +50,13 @@ public final class RatisPlanting {
   ///
   /// @param self a voter
   /// @throws IOException when there is a log, or it cannot be written
-  public static void plant(Path root, UUID group, LogMember self, LogSnapshot state)
+  public static void seed(Path root, UUID group, LogMember self, LogSnapshot state)
       throws IOException {
-    plant(root, group, self, state, INDEX);
+    seed(root, group, self, state, INDEX);
   }
 
   /// The same, for a log that continues after the given index.
-  public static void plant(Path root, UUID group, LogMember self, LogSnapshot state, long index)
+  public static void seed(Path root, UUID group, LogMember self, LogSnapshot state, long index)
       throws IOException {
     if (Files.exists(root)) {
       throw new IOException(

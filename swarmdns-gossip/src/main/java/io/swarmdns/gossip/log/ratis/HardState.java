@@ -21,7 +21,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 /// @param peerId who this node is in the log
 /// @param votedFor in that term; empty for nobody
 /// @param synced up to which entry the log was on the disk for certain
-record Promises(String peerId, long term, String votedFor, TermIndex synced) {
+record HardState(String peerId, long term, String votedFor, TermIndex synced) {
   /// Written in place as a whole: one sector of any disk.
   static final int BYTES = 512;
 
@@ -29,8 +29,8 @@ record Promises(String peerId, long term, String votedFor, TermIndex synced) {
   private static final String CHECK = "check=";
 
   /// Reads what a node has promised about its log; empty when it is not known.
-  static Optional<Promises> read(LogDirectory directory) throws IOException {
-    var path = directory.metaCopy();
+  static Optional<HardState> read(LogDirectory directory) throws IOException {
+    var path = directory.hardState();
     if (!Files.isRegularFile(path) || Files.size(path) != BYTES) {
       return Optional.empty();
     }
@@ -44,7 +44,7 @@ record Promises(String peerId, long term, String votedFor, TermIndex synced) {
     var synced = SYNCED.matcher(properties.getProperty("synced", ""));
     return synced.matches()
         ? Optional.of(
-            new Promises(
+            new HardState(
                 properties.getProperty("peer"),
                 Long.parseLong(properties.getProperty("term")),
                 properties.getProperty("votedFor"),

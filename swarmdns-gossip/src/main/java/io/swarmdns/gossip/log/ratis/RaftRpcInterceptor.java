@@ -33,11 +33,11 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /// would be a way around our own checks: a client could append entries that no editor has seen, an
 /// administrator could change the members. A message of Raft counts only when the certificate of
 /// whoever sent it is that of the peer it names; a call with one that does not is ended.
-final class ServiceAccess implements ServerInterceptor {
+final class RaftRpcInterceptor implements ServerInterceptor {
   /// Not `readIndex`: it is for reads at followers, which we have none of. A read is how a leader
-  /// makes sure that it still leads ([RatisLog#spreadCommit]). One that is deposed meanwhile would
+  /// makes sure that it still leads ([RatisLog#broadcastCommit]). One that is deposed meanwhile would
   /// ask its successor, and take its answer for a yes.
-  private static final Set<String> OPEN =
+  private static final Set<String> ALLOWED_METHODS =
       Set.of(
           RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName(),
           RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod().getFullMethodName(),
@@ -47,24 +47,24 @@ final class ServiceAccess implements ServerInterceptor {
 
   private final PeerAccess access;
   private final GroupAccess groups;
-  private final Votes votes;
-  private final RefusedCalls refused = new RefusedCalls();
+  private final VoteHandler votes;
+  private final DeniedCallLogger refused = new DeniedCallLogger();
 
   /// This node's votes for others.
-  interface Votes {
+  interface VoteHandler {
     /// Answers the requests that Ratis would answer wrong; empty for all others.
     Optional<RequestVoteReplyProto> answer(RequestVoteRequestProto request) throws IOException;
 
     /// Called before another node hears that it has this one's vote.
     ///
     /// @throws IOException when it must not hear that
-    void given() throws IOException;
+    void beforeGrant() throws IOException;
 
     /// Called before Ratis is given a list of members, in which this node may get a vote.
-    void membersComing();
+    void beforeConfiguration();
   }
 
-  ServiceAccess(PeerAccess access, GroupAccess groups, Votes votes) {
+  RaftRpcInterceptor(PeerAccess access, GroupAccess groups, VoteHandler votes) {
     this.access = access;
     this.groups = groups;
     this.votes = votes;
@@ -73,20 +73,20 @@ final class ServiceAccess implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    if (!OPEN.contains(call.getMethodDescriptor().getFullMethodName())) {
+    if (!ALLOWED_METHODS.contains(call.getMethodDescriptor().getFullMethodName())) {
       return refuse(call, "this call is not open to other nodes");
     }
-    PeerAccess.Speaker speaker;
+    PeerAccess.PeerPrincipal principal;
     try {
-      speaker = access.speaker(certificate(call));
+      principal = access.principal(certificate(call));
     } catch (CertificateException | SSLPeerUnverifiedException e) {
       return refuse(call, "nobody can be told from the certificate: " + e.getMessage());
     }
-    if (!speaker.isTrusted()) {
+    if (!principal.isTrusted()) {
       return refuse(call, "the certificate was revoked");
     }
-    var guarded = new EndableCall<>(call);
-    return new Checked<>(guarded, speaker, next.startCall(guarded, headers));
+    var guarded = new AbortableCall<>(call);
+    return new CheckingListener<>(guarded, principal, next.startCall(guarded, headers));
   }
 
   private static X509Certificate certificate(ServerCall<?, ?> call)
@@ -105,7 +105,7 @@ final class ServiceAccess implements ServerInterceptor {
   }
 
   private void end(ServerCall<?, ?> call, String why) {
-    refused.tell(
+    refused.log(
         call.getMethodDescriptor().getFullMethodName(),
         String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
         why);
@@ -113,41 +113,41 @@ final class ServiceAccess implements ServerInterceptor {
   }
 
   /// Hands on what the caller may say.
-  private final class Checked<Q, A> extends SimpleForwardingServerCallListener<Q> {
-    private final EndableCall<Q, A> call;
-    private final PeerAccess.Speaker speaker;
+  private final class CheckingListener<Q, A> extends SimpleForwardingServerCallListener<Q> {
+    private final AbortableCall<Q, A> call;
+    private final PeerAccess.PeerPrincipal principal;
 
-    Checked(EndableCall<Q, A> call, PeerAccess.Speaker speaker, ServerCall.Listener<Q> next) {
+    CheckingListener(AbortableCall<Q, A> call, PeerAccess.PeerPrincipal principal, ServerCall.Listener<Q> next) {
       super(next);
       this.call = call;
-      this.speaker = speaker;
+      this.principal = principal;
     }
 
     @Override
     public void onMessage(Q message) {
-      if (!call.hasEnded()) {
-        objection(message).ifPresent(why -> end(call, why));
+      if (!call.isClosed()) {
+        denial(message).ifPresent(why -> end(call, why));
       }
       // Ratis would process it. The sender would count the answer for the wrong peer, and two
       // streams
       // of entries or snapshots would be mixed up.
-      if (request(message).filter(groups::isForAnother).isPresent()) {
+      if (request(message).filter(groups::isMisaddressed).isPresent()) {
         call.close(
             Status.NOT_FOUND.withDescription("another peer has this address"), new Metadata());
       }
-      if (message instanceof RequestVoteRequestProto request && !call.hasEnded()) {
+      if (message instanceof RequestVoteRequestProto request && !call.isClosed()) {
         vote(request);
       }
 
-      if (!call.hasEnded()) {
-        if (hasMembers(message)) {
-          votes.membersComing();
+      if (!call.isClosed()) {
+        if (hasConfiguration(message)) {
+          votes.beforeConfiguration();
         }
         super.onMessage(message);
       }
     }
 
-    private static boolean hasMembers(Object message) {
+    private static boolean hasConfiguration(Object message) {
       return message instanceof AppendEntriesRequestProto append
           && append.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry);
     }
@@ -161,12 +161,12 @@ final class ServiceAccess implements ServerInterceptor {
       }
     }
 
-    private Optional<String> objection(Object message) {
-      if (!speaker.isTrusted()) {
+    private Optional<String> denial(Object message) {
+      if (!principal.isTrusted()) {
         return Optional.of("the certificate was revoked");
       }
       if (message instanceof GroupManagementRequestProto request) {
-        return groups.objection(request, speaker);
+        return groups.denial(request, principal);
       }
       var peer =
           request(message)
@@ -174,7 +174,7 @@ final class ServiceAccess implements ServerInterceptor {
       if (peer.isEmpty()) {
         return Optional.of("a message that is not known here");
       }
-      return speaker.is(peer.get())
+      return principal.isPeer(peer.get())
           ? Optional.empty()
           : Optional.of("the certificate is not that of the peer it speaks as");
     }
@@ -192,22 +192,22 @@ final class ServiceAccess implements ServerInterceptor {
 
     @Override
     public void onHalfClose() {
-      if (!call.hasEnded()) {
+      if (!call.isClosed()) {
         super.onHalfClose();
       }
     }
   }
 
   /// A call that can be ended while the service answers it.
-  private final class EndableCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    private boolean ended;
+  private final class AbortableCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    private boolean closed;
 
-    EndableCall(ServerCall<Q, A> call) {
+    AbortableCall(ServerCall<Q, A> call) {
       super(call);
     }
 
-    synchronized boolean hasEnded() {
-      return ended;
+    synchronized boolean isClosed() {
+      return closed;
     }
 
     /// The one answer of a call that the service is not asked for.
@@ -219,29 +219,29 @@ final class ServiceAccess implements ServerInterceptor {
 
     @Override
     public synchronized void request(int count) {
-      if (!ended) {
+      if (!closed) {
         super.request(count);
       }
     }
 
     @Override
     public synchronized void sendHeaders(Metadata headers) {
-      if (!ended) {
+      if (!closed) {
         super.sendHeaders(headers);
       }
     }
 
     @Override
     public synchronized void sendMessage(A message) {
-      if (!ended && isKept(message)) {
+      if (!closed && persistVote(message)) {
         super.sendMessage(message);
       }
     }
 
-    private boolean isKept(A message) {
+    private boolean persistVote(A message) {
       if (message instanceof RequestVoteReplyProto reply && reply.getServerReply().getSuccess()) {
         try {
-          votes.given();
+          votes.beforeGrant();
         } catch (IOException e) {
           close(Status.INTERNAL.withDescription(e.getMessage()), new Metadata());
           return false;
@@ -252,8 +252,8 @@ final class ServiceAccess implements ServerInterceptor {
 
     @Override
     public synchronized void close(Status status, Metadata trailers) {
-      if (!ended) {
-        ended = true;
+      if (!closed) {
+        closed = true;
         super.close(status, trailers);
       }
     }

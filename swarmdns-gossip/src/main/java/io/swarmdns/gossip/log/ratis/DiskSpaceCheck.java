@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 /// A Raft log that meets a full disk is dead until the node restarts, and loses what it wanted to
 /// replace. So entries are refused before that, and the engine is closed before the last bytes are
 /// gone. The file system is asked at most every 250 ms. Thread-safe.
-final class DiskGuard {
+final class DiskSpaceCheck {
   /// What the engine writes when it starts, generously: a segment of 4 MiB, and small files.
   static final long OPEN_BYTES = 16 << 20;
 
@@ -25,7 +25,7 @@ final class DiskGuard {
   private long checkedAtNanos;
   private Optional<LogHealth.DiskShortage> state = Optional.empty();
 
-  DiskGuard(Path directory, RatisLogOptions.DiskReserve reserve, LongSupplier nanoTime) {
+  DiskSpaceCheck(Path directory, RatisLogOptions.DiskReserve reserve, LongSupplier nanoTime) {
     this.directory = directory;
     this.reserve = reserve;
     this.nanoTime = nanoTime;
@@ -43,7 +43,7 @@ final class DiskGuard {
   }
 
   private Optional<LogHealth.DiskShortage> measure() {
-    var full = full(directory, RUN_BYTES);
+    var full = checkFull(directory, RUN_BYTES);
     if (full.isPresent()) {
       return full;
     }
@@ -53,7 +53,7 @@ final class DiskGuard {
   }
 
   /// Says whether there is less than this.
-  static Optional<LogHealth.DiskShortage> full(Path directory, long neededBytes) {
+  static Optional<LogHealth.DiskShortage> checkFull(Path directory, long neededBytes) {
     // Not by a FileStore: that reads the list of all mounts each time. One that does not even
     // answer has 0 here, and takes no entries.
     long free = directory.toFile().getUsableSpace();

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 
 /// Deletes what an interrupted write or installation of a snapshot left behind.
-final class Cleaning {
-  private Cleaning() {}
+final class SnapshotCleanup {
+  private SnapshotCleanup() {}
 
   /// The log must not be open.
   static void deleteLeftovers(LogDirectory directory) throws IOException {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// and ends the election that was won: the node says that it leads, does not, and keeps everybody
 /// else from it, for ever. Here the appender that was made first steps aside, under another id, for
 /// the one whose progress Ratis counts; it goes when the change is through.
-public final class SoleAppenders extends GrpcFactory {
+public final class UniqueAppenders extends GrpcFactory {
   /// How Ratis finds this class: by the type's name, which is the type's class.
   public static final class Type implements RpcType {
     @Override
@@ -42,7 +42,7 @@ public final class SoleAppenders extends GrpcFactory {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
-      return new SoleAppenders(parameters);
+      return new UniqueAppenders(parameters);
     }
   }
 
@@ -59,7 +59,7 @@ public final class SoleAppenders extends GrpcFactory {
 
   private record Follower(RaftGroupId group, RaftPeerId id) {}
 
-  private SoleAppenders(Parameters parameters) {
+  private UniqueAppenders(Parameters parameters) {
     super(parameters);
     this.parameters = parameters;
   }
@@ -69,7 +69,7 @@ public final class SoleAppenders extends GrpcFactory {
     var own = super.newRaftServerRpc(server);
     services = (GrpcServicesImpl) own;
     PeerAddresses.attach(parameters, ((GrpcServicesImpl) own)::getProxies);
-    return Candidacy.of(parameters, own);
+    return VoteRequester.of(parameters, own);
   }
 
   @Override
@@ -79,7 +79,7 @@ public final class SoleAppenders extends GrpcFactory {
     var appender = new Appender(server, state, follower);
     var first = waiting.put(appender.key(), appender);
     if (first != null && first.getLeaderState() == state) {
-      first.stepAside();
+      first.supersede();
     }
     return appender;
   }
@@ -88,8 +88,8 @@ public final class SoleAppenders extends GrpcFactory {
     waiting.remove(appender.key(), appender);
   }
 
-  private final class Appender extends SparingAppender {
-    private volatile boolean aside;
+  private final class Appender extends CoalescingAppender {
+    private volatile boolean superseded;
     private long snapshotNanos = System.nanoTime() - SNAPSHOT_PAUSE.toNanos();
 
     Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
@@ -105,15 +105,15 @@ public final class SoleAppenders extends GrpcFactory {
       return new Follower(getServer().getMemberId().getGroupId(), getFollower().getId());
     }
 
-    void stepAside() {
-      aside = true;
+    void supersede() {
+      superseded = true;
     }
 
     /// Of a member that there is none of, so that this appender goes with the next list of members.
     @Override
     public RaftPeerId getFollowerId() {
       var id = super.getFollowerId();
-      return aside ? RaftPeerId.valueOf(id + " twice") : id;
+      return superseded ? RaftPeerId.valueOf(id + " twice") : id;
     }
 
     /// A follower that has lost the end of its log says so to a heartbeat. Ratis sends it nothing
@@ -139,13 +139,13 @@ public final class SoleAppenders extends GrpcFactory {
       snapshotNanos = System.nanoTime();
       var chunks = super.newInstallSnapshotRequests(requestId, snapshot);
       return () ->
-          StreamSupport.stream(chunks.spliterator(), false).map(SoleAppenders::paced).iterator();
+          StreamSupport.stream(chunks.spliterator(), false).map(UniqueAppenders::throttle).iterator();
     }
 
     @Override
     public void start() {
       started(this);
-      if (!aside) {
+      if (!superseded) {
         super.start();
       }
     }
@@ -153,7 +153,7 @@ public final class SoleAppenders extends GrpcFactory {
 
   /// Ratis keeps each chunk of a snapshot until its timeout is over, answered or not. At this pace
   /// they take a third of the heap that is free.
-  private static InstallSnapshotRequestProto paced(InstallSnapshotRequestProto chunk) {
+  private static InstallSnapshotRequestProto throttle(InstallSnapshotRequestProto chunk) {
     var jvm = Runtime.getRuntime();
     long free =
         Math.max(jvm.maxMemory() / 16, jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory());

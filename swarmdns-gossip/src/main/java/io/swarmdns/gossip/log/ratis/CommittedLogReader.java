@@ -9,8 +9,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what is committed from Ratis' log while it runs.
-final class LogReading {
-  private LogReading() {}
+final class CommittedLogReader {
+  private CommittedLogReader() {}
 
   /// See [io.swarmdns.gossip.log.ReplicatedLog#committedAfter].
   static Optional<CommittedEntries> committedAfter(RaftLog log, long index, long bytesMax)

@@ -13,50 +13,50 @@ import org.slf4j.LoggerFactory;
 
 /// Tells listeners what happens, in order, from a thread of its own: they may take their time
 /// without holding up the log.
-final class Events implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Events.class);
-  private static final int WAITING_MAX = 1024;
+final class LogEvents implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LogEvents.class);
+  private static final int QUEUE_MAX = 1024;
 
   private final List<LogListener> listeners = new CopyOnWriteArrayList<>();
-  private final ThreadPoolExecutor teller;
+  private final ThreadPoolExecutor executor;
 
-  Events(String name) {
-    teller =
+  LogEvents(String name) {
+    executor =
         new ThreadPoolExecutor(
             1,
             1,
             1,
             TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(WAITING_MAX),
+            new ArrayBlockingQueue<>(QUEUE_MAX),
             Thread.ofPlatform().daemon().name(name + "-events").factory());
-    teller.allowCoreThreadTimeOut(true);
+    executor.allowCoreThreadTimeOut(true);
   }
 
   /// Adds a listener, who is first told what `begin` says.
   void add(LogListener listener, Consumer<LogListener> begin) {
     enqueue(() -> {
       listeners.add(listener);
-      tellOne(listener, begin);
+      deliver(listener, begin);
     });
   }
 
-  void tell(Consumer<LogListener> event) {
-    enqueue(() -> listeners.forEach(listener -> tellOne(listener, event)));
+  void publish(Consumer<LogListener> event) {
+    enqueue(() -> listeners.forEach(listener -> deliver(listener, event)));
   }
 
   private void enqueue(Runnable task) {
     try {
-      teller.execute(task);
+      executor.execute(task);
     } catch (RejectedExecutionException _) {
-      if (!teller.isShutdown()) {
+      if (!executor.isShutdown()) {
         LOG.error(
             "a listener of the log is stuck: {} events wait for it, another one is lost",
-            WAITING_MAX);
+            QUEUE_MAX);
       }
     }
   }
 
-  private static void tellOne(LogListener listener, Consumer<LogListener> event) {
+  private static void deliver(LogListener listener, Consumer<LogListener> event) {
     try {
       event.accept(listener);
     } catch (RuntimeException e) {
@@ -67,6 +67,6 @@ final class Events implements AutoCloseable {
   /// Tells what waits, and then nothing more.
   @Override
   public void close() {
-    teller.shutdown();
+    executor.shutdown();
   }
 }

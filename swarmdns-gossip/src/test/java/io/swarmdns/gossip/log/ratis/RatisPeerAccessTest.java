@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What a node with a good certificate can say to another one's log in somebody else's name, and
 /// after its certificate was revoked: nothing.
-final class RatisSpeakerTest {
+final class RatisPeerAccessTest {
   private static final long HIGH_TERM = 1_000;
 
   @TempDir Path directory;
@@ -129,7 +129,7 @@ final class RatisSpeakerTest {
   }
 
   @Test
-  void aNodeSpeaksAsItselfAlone() throws Exception {
+  void aNodeCannotImpersonateAnotherPeer() throws Exception {
     assertEquals(Status.Code.PERMISSION_DENIED, vote("n1"));
     assertEquals(Status.Code.PERMISSION_DENIED, append("n1"));
     var election =
@@ -152,7 +152,7 @@ final class RatisSpeakerTest {
   }
 
   @Test
-  void aRevokedNodeSaysNothingMoreOnAConnectionThatStands() throws Exception {
+  void aRevokedNodeIsRejectedOnAnOpenConnection() throws Exception {
     assertNotEquals(Status.Code.PERMISSION_DENIED, append("mallory"));
     cluster.certificates.revoke("mallory");
     assertEquals(Status.Code.PERMISSION_DENIED, append("mallory"));

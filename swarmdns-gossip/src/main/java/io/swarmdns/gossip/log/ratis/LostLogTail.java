@@ -22,40 +22,40 @@ import org.slf4j.LoggerFactory;
 /// entries as late from a leader, who has all that was committed. Where no voter at all has them
 /// any more, as after a power cut of all machines, the longest log that is left counts instead.
 /// Thread-safe.
-final class LostEnd {
-  private static final Logger LOG = LoggerFactory.getLogger(LostEnd.class);
+final class LostLogTail {
+  private static final Logger LOG = LoggerFactory.getLogger(LostLogTail.class);
 
-  private final Map<RaftPeerId, TermIndex> others = new HashMap<>();
+  private final Map<RaftPeerId, TermIndex> voterEnds = new HashMap<>();
   private TermIndex last;
 
   /// Where a log ends of which nothing is lost.
-  static final TermIndex NOTHING = TermIndex.valueOf(0, -1);
+  static final TermIndex NONE = TermIndex.valueOf(0, -1);
 
-  /// @param last the entry with which the log ended, or [#NOTHING]
-  LostEnd(TermIndex last) {
+  /// @param last the entry with which the log ended, or [#NONE]
+  LostLogTail(TermIndex last) {
     this.last = last;
   }
 
   /// Whether something is lost.
   synchronized boolean exists() {
-    return !last.equals(NOTHING);
+    return !last.equals(NONE);
   }
 
   /// Asks another node for its vote for this one.
   ///
   /// @param voters who has a vote beside this node
-  RequestVoteReplyProto ask(
-      RequestVoteRequestProto request, Candidacy.Ballot ballot, Supplier<Set<RaftPeerId>> voters)
+  RequestVoteReplyProto requestVote(
+      RequestVoteRequestProto request, VoteRequester.VoteRpc rpc, Supplier<Set<RaftPeerId>> voters)
       throws IOException {
     var own = TermIndex.valueOf(request.getCandidateLastEntry());
-    if (!lacks(own)) {
-      return ballot.requestVote(request);
+    if (!isBehind(own)) {
+      return rpc.requestVote(request);
     }
     if (!request.getPreVote()) {
       throw new IOException("this node does not stand: it lacks entries that it had");
     }
-    var reply = ballot.requestVote(request);
-    heard(
+    var reply = rpc.requestVote(request);
+    recordVoterEnd(
         RaftPeerId.valueOf(reply.getServerReply().getReplyId()),
         TermIndex.valueOf(reply.getLastEntry()),
         own,
@@ -65,15 +65,15 @@ final class LostEnd {
         .build();
   }
 
-  private synchronized boolean lacks(TermIndex end) {
+  private synchronized boolean isBehind(TermIndex end) {
     return end.compareTo(last) < 0;
   }
 
-  private synchronized void heard(
+  private synchronized void recordVoterEnd(
       RaftPeerId voter, TermIndex end, TermIndex own, Set<RaftPeerId> voters) {
-    others.put(voter, end);
-    if (!voters.isEmpty() && others.keySet().containsAll(voters)) {
-      var longest = others.values().stream().max(Comparator.naturalOrder()).orElse(own);
+    voterEnds.put(voter, end);
+    if (!voters.isEmpty() && voterEnds.keySet().containsAll(voters)) {
+      var longest = voterEnds.values().stream().max(Comparator.naturalOrder()).orElse(own);
       longest = longest.compareTo(own) > 0 ? longest : own;
       if (longest.compareTo(last) < 0) {
         LOG.error(
@@ -91,7 +91,7 @@ final class LostEnd {
   /// @param term in which it is
   synchronized Optional<RequestVoteReplyProto> refusal(
       RequestVoteRequestProto request, TermIndex own, long term) {
-    if (!lacks(own) || !lacks(TermIndex.valueOf(request.getCandidateLastEntry()))) {
+    if (!isBehind(own) || !isBehind(TermIndex.valueOf(request.getCandidateLastEntry()))) {
       return Optional.empty();
     }
     var asked = request.getServerRequest();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a node goes by whose log ends before it should, or behind what was synced.
-final class RatisPromisesTest {
+final class RatisHardStateTest {
   private static final int PAGE_BYTES = 4096;
 
   @TempDir Path directory;
@@ -68,19 +68,19 @@ final class RatisPromisesTest {
   private Path loseOnePage() throws Exception {
     cluster.start(1);
     cluster.propose("synced");
-    cluster.awaitPromised("n0");
-    byte[] promises = Files.readAllBytes(cluster.directory("n0").metaCopy());
+    cluster.awaitHardStateSynced("n0");
+    byte[] promises = Files.readAllBytes(cluster.directory("n0").hardState());
     long end = lastSegment("n0").read().end();
     for (int i = 0; i < 4; i++) {
       cluster.propose("x".repeat(PAGE_BYTES) + i);
     }
     cluster.kill("n0");
-    Files.write(cluster.directory("n0").metaCopy(), promises);
+    Files.write(cluster.directory("n0").hardState(), promises);
     try (var file = new RandomAccessFile(lastSegment("n0").path().toFile(), "rw")) {
       file.seek((end / PAGE_BYTES + 2) * PAGE_BYTES);
       file.write(new byte[PAGE_BYTES]);
     }
-    return cluster.directory("n0").metaCopy();
+    return cluster.directory("n0").hardState();
   }
 
   @Test
@@ -97,7 +97,7 @@ final class RatisPromisesTest {
 
   /// A version that knows no promises has written the copy of the term and vote.
   @Test
-  void whereAnotherVersionHasWrittenNothingIsCut() throws Exception {
+  void aLogWrittenByAnOlderVersionIsNotTruncated() throws Exception {
     var copy = loseOnePage();
     Files.copy(
         cluster.directory("n0").meta(), copy, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
@@ -105,7 +105,7 @@ final class RatisPromisesTest {
   }
 
   @Test
-  void acknowledgedEntriesSurviveALostEndAndALostLeader() throws Exception {
+  void acknowledgedEntriesSurviveALostTailAndALostLeader() throws Exception {
     cluster.start(3);
     String leader = cluster.leader();
     var followers = new ArrayList<>(List.of("n0", "n1", "n2"));
@@ -117,7 +117,7 @@ final class RatisPromisesTest {
     for (int i = 0; i < 10; i++) {
       cluster.propose("acknowledged " + i);
     }
-    cluster.awaitPromised(followers.getFirst());
+    cluster.awaitHardStateSynced(followers.getFirst());
     cluster.kill(followers.getFirst());
     cluster.kill(leader);
     cut(followers.getFirst(), end);
@@ -143,7 +143,7 @@ final class RatisPromisesTest {
   }
 
   @Test
-  void whereAllHaveLostTheirEndsTheLongestIsLeft() throws Exception {
+  void theLongestLogWinsIfAllVotersLostTheirTails() throws Exception {
     var ids = cluster.start(3);
     cluster.propose("one");
     var ends = new ArrayList<End>();
@@ -157,7 +157,7 @@ final class RatisPromisesTest {
     var longer = end("n1");
     cluster.propose("three");
     for (var id : ids) {
-      cluster.awaitPromised(id);
+      cluster.awaitHardStateSynced(id);
     }
     for (var id : ids) {
       cluster.kill(id);
@@ -175,7 +175,7 @@ final class RatisPromisesTest {
   }
 
   @Test
-  void aVoteIsRememberedWhereItsFileIsEmpty() throws Exception {
+  void aVoteSurvivesAnEmptyMetaFile() throws Exception {
     cluster.start(3);
     cluster.propose("one");
     cluster.stop("n1");

@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Only leaves messages out or puts them off, as a network may: what Raft promises does not depend
 /// on it. Fields that are not volatile belong to the appender's thread.
-class SparingAppender extends GrpcLogAppender {
+class CoalescingAppender extends GrpcLogAppender {
   /// After each commit Ratis appends a note of it. So long the note waits for the next entry, to be
   /// sent and synced with it.
-  private static final long NOTE_WAIT_MILLIS = 5;
+  private static final long METADATA_WAIT_MILLIS = 5;
 
   /// The committed index that somebody wants the follower to know at once.
   private volatile long wantedCommit = RaftLog.INVALID_LOG_INDEX;
 
-  private long toldCommit = RaftLog.INVALID_LOG_INDEX;
-  private long noteIndex = RaftLog.INVALID_LOG_INDEX;
-  private long noteNanos;
+  private long sentCommit = RaftLog.INVALID_LOG_INDEX;
+  private long metadataIndex = RaftLog.INVALID_LOG_INDEX;
+  private long metadataNanos;
 
   /// Whether the follower had acknowledged all entries when the last message was made.
-  private boolean inStep;
+  private boolean caughtUp;
 
-  SparingAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+  CoalescingAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
     super(server, state, follower);
   }
 
@@ -47,29 +47,29 @@ class SparingAppender extends GrpcLogAppender {
       throws RaftLogIOException {
     // While entries are on their way a heartbeat tells of no commit. Ratis sends one all the same,
     // and another for each answer to it.
-    boolean needless = heartbeat ? hasPendingDataRequests() : noteWaitMillis() > 0;
+    boolean needless = heartbeat ? hasPendingDataRequests() : metadataWaitMillis() > 0;
     if (needless && getHeartbeatWaitTimeMs() > 0) {
       return null;
     }
-    inStep = hasAcknowledgedAll();
+    caughtUp = hasAcknowledgedAll();
     var request = super.newAppendEntriesRequest(callId, heartbeat);
     if (request != null && request.hasPreviousLog()) {
       long last = request.getPreviousLog().getIndex() + request.getEntriesCount();
-      toldCommit = Math.min(request.getLeaderCommit(), last);
+      sentCommit = Math.min(request.getLeaderCommit(), last);
     }
     return request;
   }
 
   @Override
   public long getWaitTimeMs() {
-    long note = noteWaitMillis();
+    long note = metadataWaitMillis();
     return note > 0 ? Math.min(note, getHeartbeatWaitTimeMs()) : super.getWaitTimeMs();
   }
 
   /// The pause between two messages is for followers that refuse them, or catch up.
   @Override
   protected TimeDuration getRemainingWaitTime() {
-    return inStep ? TimeDuration.ZERO : super.getRemainingWaitTime();
+    return caughtUp ? TimeDuration.ZERO : super.getRemainingWaitTime();
   }
 
   private boolean hasAcknowledgedAll() {
@@ -77,19 +77,19 @@ class SparingAppender extends GrpcLogAppender {
   }
 
   /// How much longer the follower is sent nothing because all that it lacks is a note.
-  private long noteWaitMillis() {
+  private long metadataWaitMillis() {
     long next = getFollower().getNextIndex();
-    if (toldCommit < wantedCommit || !hasAcknowledgedAll() || !isLastAndNote(next)) {
+    if (sentCommit < wantedCommit || !hasAcknowledgedAll() || !isTrailingMetadata(next)) {
       return 0;
     }
-    if (noteIndex != next) {
-      noteIndex = next;
-      noteNanos = System.nanoTime();
+    if (metadataIndex != next) {
+      metadataIndex = next;
+      metadataNanos = System.nanoTime();
     }
-    return NOTE_WAIT_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - noteNanos);
+    return METADATA_WAIT_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - metadataNanos);
   }
 
-  private boolean isLastAndNote(long index) {
+  private boolean isTrailingMetadata(long index) {
     if (index + 1 != getRaftLog().getNextIndex() || index < getRaftLog().getStartIndex()) {
       return false;
     }

@@ -38,12 +38,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// Ratis 3.3 ignores a change that affects only addresses. [PeerAddresses] makes one unnecessary.
 /// In a cluster with older nodes, a member that has moved leaves and returns as another peer.
-final class MemberChanges {
-  private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
+final class MemberChanger {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberChanger.class);
   private static final int CALL_ATTEMPTS = 3;
 
   /// Milliseconds since a voter's last answer, above which it is not handed leadership to.
-  private static final long SILENT_MAX = 1_000;
+  private static final long CONTACT_MAX_MILLIS = 1_000;
 
   private static final TimeDuration CALL_PAUSE = TimeDuration.valueOf(200, TimeUnit.MILLISECONDS);
 
@@ -56,7 +56,7 @@ final class MemberChanges {
   /// Peers that this process would look for where they were.
   private final Set<String> moved = ConcurrentHashMap.newKeySet();
 
-  MemberChanges(
+  MemberChanger(
       RatisLogOptions options,
       RatisSettings settings,
       RatisRequests requests,
@@ -68,7 +68,7 @@ final class MemberChanges {
   }
 
   /// Starts a change; the future completes on a thread of its own.
-  CompletableFuture<Void> begin(RaftServer server, RaftServer.Division here, MemberChange change) {
+  CompletableFuture<Void> begin(RaftServer server, RaftServer.Division division, MemberChange change) {
     if (!busy.compareAndSet(false, true)) {
       return CompletableFuture.failedFuture(
           new LogUnavailableException(Reason.BUSY, "another change of members is under way"));
@@ -82,7 +82,7 @@ final class MemberChanges {
         .start(() -> {
           RuntimeException failure = null;
           try {
-            run(server, here, change);
+            run(server, division, change);
           } catch (RuntimeException e) {
             failure = e;
           } finally {
@@ -97,40 +97,40 @@ final class MemberChanges {
     return done;
   }
 
-  private void run(RaftServer server, RaftServer.Division here, MemberChange change) {
-    if (!here.getInfo().isLeader()) {
+  private void run(RaftServer server, RaftServer.Division division, MemberChange change) {
+    if (!division.getInfo().isLeader()) {
       throw new NotLeaderException(
-          Optional.ofNullable(here.getInfo().getLeaderId()).map(Object::toString));
+          Optional.ofNullable(division.getInfo().getLeaderId()).map(Object::toString));
     }
-    StagedListeners.settle(here);
-    var before = RatisPeers.members(here.getRaftConf());
+    StagedListeners.settle(division);
+    var before = RatisPeers.members(division.getRaftConf());
     switch (change) {
       case MemberChange.Move(var peerId, _, _) -> {
         var now = change.apply(before, options.peerId());
         if (peerId.equals(options.peerId())) {
-          moveLeader(server, here, before, now);
+          moveLeader(server, division, before, now);
         } else {
           moved.add(peerId);
-          make(server, new MemberChange.Remove(peerId), now);
+          apply(server, new MemberChange.Remove(peerId), now);
         }
       }
       case MemberChange.Add(var listener) when moved.contains(listener.peerId()) ->
           throw new MemberChangeRefusedException(
               listener.peerId() + " has moved: it is waited for as another peer");
-      default -> make(server, change, before);
+      default -> apply(server, change, before);
     }
   }
 
   /// Whoever leads next makes this node leave. Where the others cannot decide that, its new address
   /// is written down at least: those who come to know it from now on reach it.
   private void moveLeader(
-      RaftServer server, RaftServer.Division here, Set<LogMember> before, Set<LogMember> after) {
-    var heard = RatisPeers.followers(here);
+      RaftServer server, RaftServer.Division division, Set<LogMember> before, Set<LogMember> after) {
+    var heard = RatisPeers.followers(division);
     var successors =
         before.stream()
             .filter(member -> member.vote().isVoting())
             .map(LogMember::peerId)
-            .filter(peer -> heard.containsKey(peer) && heard.get(peer).lastContactMillis() < SILENT_MAX)
+            .filter(peer -> heard.containsKey(peer) && heard.get(peer).lastContactMillis() < CONTACT_MAX_MILLIS)
             .toList();
     long voters = before.stream().filter(member -> member.vote().isVoting()).count();
     if (successors.size() > voters / 2) {
@@ -146,22 +146,22 @@ final class MemberChanges {
       boolean leads = member.peerId().equals(options.peerId());
       weighed.add(leads ? member.with(LogMember.Vote.WITNESS) : member);
     }
-    set(server, before, weighed); // a change that is one for Ratis
-    set(server, weighed, after);
+    setConfiguration(server, before, weighed); // a change that is one for Ratis
+    setConfiguration(server, weighed, after);
   }
 
-  private void make(RaftServer server, MemberChange change, Set<LogMember> before) {
+  private void apply(RaftServer server, MemberChange change, Set<LogMember> before) {
     var after = change.apply(before, options.peerId());
     if (change instanceof MemberChange.Add(var listener)) {
-      tellToJoin(listener, after);
+      requestJoin(listener, after);
     }
-    set(server, before, after);
+    setConfiguration(server, before, after);
     before.stream()
         .filter(member -> after.stream().noneMatch(sameIdAs(member)))
         // A node that has begun anew listens where it listened before: it would leave in the place
         // of who it was.
         .filter(member -> after.stream().noneMatch(sameAddressAs(member)))
-        .forEach(this::tellToLeave);
+        .forEach(this::requestLeave);
   }
 
   private static java.util.function.Predicate<LogMember> sameIdAs(LogMember member) {
@@ -172,7 +172,7 @@ final class MemberChanges {
     return other -> other.host().equals(member.host()) && other.port() == member.port();
   }
 
-  private void set(RaftServer server, Set<LogMember> before, Set<LogMember> after) {
+  private void setConfiguration(RaftServer server, Set<LogMember> before, Set<LogMember> after) {
     await(server, () -> server.setConfigurationAsync(requests.members(before, after)));
   }
 
@@ -183,7 +183,7 @@ final class MemberChanges {
 
   private void await(RaftServer server, Call call) {
     try {
-      Failures.success(
+      RatisErrors.requireSuccess(
           call.send()
               .get(options.timing().memberChangeTimeout().toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
@@ -193,7 +193,7 @@ final class MemberChanges {
       stepDown(server);
       throw new OutcomeUnknownException("the change of members takes too long", e);
     } catch (ExecutionException | IOException | RuntimeException e) {
-      throw Failures.translate(e);
+      throw RatisErrors.translate(e);
     }
   }
 
@@ -209,17 +209,17 @@ final class MemberChanges {
     }
   }
 
-  private void tellToJoin(LogMember joiner, Collection<LogMember> after) {
+  private void requestJoin(LogMember joiner, Collection<LogMember> after) {
     try (var client = client(after)) {
       // Not formatted: a log that is there already is not thrown away by a mistake of ours.
-      Failures.success(
+      RatisErrors.requireSuccess(
           client
               .getGroupManagementApi(RatisPeers.id(joiner.peerId()))
               .add(RatisPeers.group(options.group(), after), false));
     } catch (AlreadyExistsException _) {
       LOG.info("{} knows the log already", joiner.peerId());
     } catch (IOException | RuntimeException e) {
-      if (Failures.unwrap(e) instanceof AlreadyExistsException) {
+      if (RatisErrors.unwrap(e) instanceof AlreadyExistsException) {
         return;
       }
       throw new LogUnavailableException(
@@ -235,7 +235,7 @@ final class MemberChanges {
     }
   }
 
-  private void tellToLeave(LogMember leaver) {
+  private void requestLeave(LogMember leaver) {
     try (var client = client(List.of(addresses.current(leaver)))) {
       client
           .getGroupManagementApi(RatisPeers.id(leaver.peerId()))

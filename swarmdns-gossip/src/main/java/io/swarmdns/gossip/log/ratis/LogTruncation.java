@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// Takes out of a damaged log what cannot be read any more, so that a node which has it alone goes
 /// on with the rest: with the entries before the damage or, where the newest snapshot has more,
 /// with that and the segments behind it.
-final class LogCut {
+final class LogTruncation {
   /// Where the newest undamaged snapshot ends; -1 without one.
-  private final long covered;
+  private final long snapshotIndex;
 
   /// The segments that stay, without a gap between them.
   private final List<SegmentFile> kept = new ArrayList<>();
@@ -25,8 +25,8 @@ final class LogCut {
   private long lastIndex = -1;
   private boolean ended;
 
-  private LogCut(long covered) {
-    this.covered = covered;
+  private LogTruncation(long snapshotIndex) {
+    this.snapshotIndex = snapshotIndex;
   }
 
   /// Cuts the log, which must not be open, and of which the caller has a copy.
@@ -35,26 +35,26 @@ final class LogCut {
   ///   changed then
   static void cut(LogDirectory directory, SnapshotStore snapshots) throws IOException {
     var cut =
-        new LogCut(snapshots.scan().stream().findFirst().map(SnapshotFile::index).orElse(-1L));
+        new LogTruncation(snapshots.scan().stream().findFirst().map(SnapshotFile::index).orElse(-1L));
     for (var file : SegmentFile.all(directory.current())) {
-      cut.look(file);
+      cut.inspect(file);
     }
-    if (cut.lastIndex < 0 && cut.covered < 0) {
+    if (cut.lastIndex < 0 && cut.snapshotIndex < 0) {
       throw new LogLostException(directory.log(), "nothing of it can be read");
     }
     cut.apply();
   }
 
-  private void look(SegmentFile file) throws IOException {
+  private void inspect(SegmentFile file) throws IOException {
     if (ended || !continues(file)) {
       dropped.add(file);
       return;
     }
     var content = file.read();
-    if (isWhole(file, content)) {
+    if (isIntact(file, content)) {
       kept.add(file);
       lastIndex = content.lastIndex();
-    } else if (content.lastIndex() <= covered) {
+    } else if (content.lastIndex() <= snapshotIndex) {
       dropKept();
       dropped.add(file);
     } else {
@@ -72,14 +72,14 @@ final class LogCut {
 
   /// Whether it goes on where what is kept, or the snapshot, ends.
   private boolean continues(SegmentFile file) {
-    if (!kept.isEmpty() && file.first() != lastIndex + 1 && lastIndex <= covered) {
+    if (!kept.isEmpty() && file.first() != lastIndex + 1 && lastIndex <= snapshotIndex) {
       dropKept();
     }
-    return kept.isEmpty() ? file.first() <= covered + 1 : file.first() == lastIndex + 1;
+    return kept.isEmpty() ? file.first() <= snapshotIndex + 1 : file.first() == lastIndex + 1;
   }
 
   /// An entry that was being written is cut off whenever a log is opened.
-  private static boolean isWhole(SegmentFile file, SegmentFile.Content content) {
+  private static boolean isIntact(SegmentFile file, SegmentFile.Content content) {
     return switch (content.damage()) {
       case NONE -> file.last().orElse(content.lastIndex()) == content.lastIndex();
       case TORN_LAST_ENTRY -> file.last().isEmpty();

@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RatisPlantingTest {
+class LogSeederTest {
   private static final UUID GROUP = new UUID(1, 2);
 
   @TempDir
@@ -25,13 +25,13 @@ class RatisPlantingTest {
   Path directory;
 
   /// Takes one state and no other.
-  private static final class Choosy implements LogStateMachine {
-    private int taken;
+  private static final class StrictMachine implements LogStateMachine {
+    private int restored;
 
     @Override
     public void restore(InputStream snapshot, long index, long term) throws IOException {
-      taken = snapshot.read();
-      if (taken != 7 || snapshot.read() >= 0) {
+      restored = snapshot.read();
+      if (restored != 7 || snapshot.read() >= 0) {
         throw new IOException("damaged");
       }
     }
@@ -48,9 +48,9 @@ class RatisPlantingTest {
     public void clear() {}
   }
 
-  private void plant(int state) throws IOException {
+  private void seed(int state) throws IOException {
     var self = new LogMember("n1", "127.0.0.1", 7000, LogMember.Vote.VOTER);
-    RatisPlanting.plant(
+    LogSeeder.seed(
         directory.resolve("log" + state),
         GROUP,
         self,
@@ -66,15 +66,15 @@ class RatisPlantingTest {
   }
 
   @Test
-  void whatWasPlantedIsReadOrTheNodeDoesNotBegin() throws IOException {
-    var machine = new Choosy();
-    assertFalse(RatisPlanting.isUntouched(directory.resolve("log7"), GROUP));
-    plant(7);
-    assertTrue(RatisPlanting.isUntouched(directory.resolve("log7"), GROUP));
-    RatisPlanting.restore(directory.resolve("log7"), GROUP, machine);
-    assertEquals(7, machine.taken);
-    plant(8);
+  void aNodeStartsOnlyIfTheSeedSnapshotIsReadable() throws IOException {
+    var machine = new StrictMachine();
+    assertFalse(LogSeeder.isUntouched(directory.resolve("log7"), GROUP));
+    seed(7);
+    assertTrue(LogSeeder.isUntouched(directory.resolve("log7"), GROUP));
+    LogSeeder.restore(directory.resolve("log7"), GROUP, machine);
+    assertEquals(7, machine.restored);
+    seed(8);
     assertThrows(
-        IOException.class, () -> RatisPlanting.restore(directory.resolve("log8"), GROUP, machine));
+        IOException.class, () -> LogSeeder.restore(directory.resolve("log8"), GROUP, machine));
   }
 }

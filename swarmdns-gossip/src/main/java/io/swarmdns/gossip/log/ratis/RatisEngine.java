@@ -16,23 +16,23 @@ import org.slf4j.LoggerFactory;
 
 /// A log's Ratis server. Some damages make it hang for ever when it starts or is closed, and a node
 /// must neither wait for that nor be kept from stopping. Thread-safe.
-final class Engine implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
+final class RatisEngine implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisEngine.class);
 
   /// Slower than any disk that a node should run on reads and applies its log.
   private static final long LOG_BYTES_PER_SECOND = 2 << 20;
 
   /// More than applying what is committed and a last snapshot take.
-  private static final Duration CLOSE_WAIT = Duration.ofSeconds(60);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(60);
 
-  private static final long LOOK_AGAIN_MILLIS = 5;
+  private static final long POLL_MILLIS = 5;
 
   final RaftServer server;
   private final RatisLogOptions options;
   private final RaftGroupId group;
-  private @Nullable Thread end;
+  private @Nullable Thread shutdown;
 
-  Engine(RatisLogOptions options, RaftServer server) {
+  RatisEngine(RatisLogOptions options, RaftServer server) {
     this.options = options;
     this.server = server;
     this.group = RaftGroupId.valueOf(options.group());
@@ -58,7 +58,7 @@ final class Engine implements AutoCloseable {
     try {
       started.get(seconds, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      var cause = Failures.unwrap(e);
+      var cause = RatisErrors.unwrap(e);
       throw new IOException(
           "the log in " + options.directory() + " does not start: " + cause, cause);
     } catch (TimeoutException e) {
@@ -78,10 +78,10 @@ final class Engine implements AutoCloseable {
 
   /// What runs our group: nothing before this node was added, nor after it was removed.
   Optional<RaftServer.Division> division() throws IOException {
-    return serves() ? Optional.of(server.getDivision(group)) : Optional.empty();
+    return hasGroup() ? Optional.of(server.getDivision(group)) : Optional.empty();
   }
 
-  boolean serves() {
+  boolean hasGroup() {
     for (var served : server.getGroupIds()) {
       if (served.equals(group)) {
         return true;
@@ -91,11 +91,11 @@ final class Engine implements AutoCloseable {
   }
 
   /// Begins to close it, and waits for nothing: also for its own threads, which it waits for.
-  synchronized Thread end() {
-    if (end == null) {
-      end = thread("end", this::closeServer);
+  synchronized Thread shutdown() {
+    if (shutdown == null) {
+      shutdown = thread("end", this::closeServer);
     }
-    return end;
+    return shutdown;
   }
 
   private void closeServer() {
@@ -105,7 +105,7 @@ final class Engine implements AutoCloseable {
       // One that was closing already, after a failure of its own, is not waited for by the server.
       while (division.isPresent()
           && division.get().getInfo().getLifeCycleState() != LifeCycle.State.CLOSED) {
-        Thread.sleep(LOOK_AGAIN_MILLIS);
+        Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -117,11 +117,11 @@ final class Engine implements AutoCloseable {
   @Override
   public void close() {
     try {
-      if (!end().join(CLOSE_WAIT)) {
+      if (!shutdown().join(CLOSE_TIMEOUT)) {
         LOG.error(
             "the log of {} has not closed within {} s. If it does not open again, restart the node",
             options.peerId(),
-            CLOSE_WAIT.toSeconds());
+            CLOSE_TIMEOUT.toSeconds());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

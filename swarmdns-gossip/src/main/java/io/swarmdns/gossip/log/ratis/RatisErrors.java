@@ -23,11 +23,11 @@ import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.jspecify.annotations.Nullable;
 
 /// From Ratis' failures to ours, for what has certainly not been done.
-final class Failures {
-  private Failures() {}
+final class RatisErrors {
+  private RatisErrors() {}
 
   /// The reply, or the exception that it carries.
-  static RaftClientReply success(RaftClientReply reply) {
+  static RaftClientReply requireSuccess(RaftClientReply reply) {
     if (!reply.isSuccess()) {
       throw new CompletionException(
           reply.getException() == null

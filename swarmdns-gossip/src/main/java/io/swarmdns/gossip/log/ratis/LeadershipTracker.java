@@ -6,13 +6,13 @@ import io.swarmdns.gossip.log.LogMember;
 import java.util.Set;
 
 /// Whether this node was told to lead, so that gain and loss alternate for listeners. Thread-safe.
-final class Leadership {
+final class LeadershipTracker {
   private static final long NONE = -1;
 
-  private final Events events;
+  private final LogEvents events;
   private long term = NONE;
 
-  Leadership(Events events) {
+  LeadershipTracker(LogEvents events) {
     this.events = events;
   }
 
@@ -22,7 +22,7 @@ final class Leadership {
     }
     lost();
     term = newTerm;
-    events.tell(listener -> listener.leadershipGained(newTerm));
+    events.publish(listener -> listener.leadershipGained(newTerm));
   }
 
   synchronized void lost() {
@@ -31,7 +31,7 @@ final class Leadership {
     }
     long oldTerm = term;
     term = NONE;
-    events.tell(listener -> listener.leadershipLost(oldTerm));
+    events.publish(listener -> listener.leadershipLost(oldTerm));
   }
 
   /// Checks against what the engine says itself: an order of its calls that we did not foresee must
@@ -54,14 +54,14 @@ final class Leadership {
   }
 
   void leaderChanged() {
-    events.tell(LogListener::leaderChanged);
+    events.publish(LogListener::leaderChanged);
   }
 
   void membersChanged(Set<LogMember> members) {
-    events.tell(listener -> listener.membersChanged(members));
+    events.publish(listener -> listener.membersChanged(members));
   }
 
   void healthChanged(LogHealth health) {
-    events.tell(listener -> listener.healthChanged(health));
+    events.publish(listener -> listener.healthChanged(health));
   }
 }

@@ -44,27 +44,27 @@ import org.slf4j.LoggerFactory;
 /// are others, and without what those cost, which is a port, thirty threads and most of the memory.
 ///
 /// One thread writes, syncs and applies; it is there while there is something to do.
-final class SoleSession implements LogSession {
+final class StandaloneSession implements LogSession {
   private static final int SEGMENT_BYTES = 16 << 20;
   private static final long FIRST_TERM = 1;
-  private static final Logger LOG = LoggerFactory.getLogger(SoleSession.class);
+  private static final Logger LOG = LoggerFactory.getLogger(StandaloneSession.class);
 
   private static final int READ_ATTEMPTS_MAX = 10;
 
   private final LogMember self;
   private final LogStateMachine machine;
   private final LogDirectory directory;
-  private final Leadership leadership;
+  private final LeadershipTracker leadership;
   private final SnapshotStore snapshots;
-  private final SnapshotRhythm rhythm;
-  private final PromisesFile promises;
+  private final SnapshotScheduler snapshotScheduler;
+  private final HardStateFile hardState;
   private final Proposals proposals;
-  private final DiskGuard disk;
+  private final DiskSpaceCheck disk;
   private final String repairs;
   private final long term;
   private final ByteString client = ClientId.randomId().toByteString();
-  private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
-  private final ThreadPoolExecutor writing;
+  private final Queue<PendingEntry> pending = new ConcurrentLinkedQueue<>();
+  private final ThreadPoolExecutor writeExecutor;
 
   /// Null until there is something to write.
   private @Nullable SegmentFileWriter segment;
@@ -73,23 +73,23 @@ final class SoleSession implements LogSession {
   private volatile Optional<LogHealth.Stopped> stopped = Optional.empty();
 
   /// An entry on its way into the log.
-  private record Waiting(Proposal proposal, byte[] entry) {}
+  private record PendingEntry(Proposal proposal, byte[] entry) {}
 
   /// Reads the log, or makes it.
   ///
   /// @throws LogLostException when it is damaged beyond what can be repaired safely
-  static SoleSession open(RatisLogOptions options, LogStateMachine machine, Leadership leadership)
+  static StandaloneSession open(RatisLogOptions options, LogStateMachine machine, LeadershipTracker leadership)
       throws IOException {
     var self = options.self();
     var directory = new LogDirectory(options.directory(), options.group());
-    Cleaning.deleteLeftovers(directory);
+    SnapshotCleanup.deleteLeftovers(directory);
     if (!directory.exists()) {
       create(directory, self);
     }
     var snapshots = new SnapshotStore(directory);
-    var found = new LogExamination(directory, snapshots).examine(options.peerId());
+    var found = new LogValidator(directory, snapshots).validate(options.peerId());
     LogReplay.into(machine, directory, snapshots, found);
-    var session = new SoleSession(options, self, machine, directory, leadership, snapshots, found);
+    var session = new StandaloneSession(options, self, machine, directory, leadership, snapshots, found);
     leadership.gained(session.term);
     return session;
   }
@@ -106,28 +106,28 @@ final class SoleSession implements LogSession {
     MetaFile.write(directory.meta(), FIRST_TERM);
   }
 
-  private SoleSession(
+  private StandaloneSession(
       RatisLogOptions options,
       LogMember self,
       LogStateMachine machine,
       LogDirectory directory,
-      Leadership leadership,
+      LeadershipTracker leadership,
       SnapshotStore snapshots,
-      LogExamination.Result found) {
+      LogValidator.Result found) {
     this.self = self;
     this.machine = machine;
     this.directory = directory;
     this.leadership = leadership;
     this.snapshots = snapshots;
-    rhythm = new SnapshotRhythm(machine, snapshots, options.snapshots());
-    snapshots.newest().ifPresent(newest -> rhythm.loaded(newest.index()));
-    promises = new PromisesFile(directory, options.peerId(), found.lostEnd());
+    snapshotScheduler = new SnapshotScheduler(machine, snapshots, options.snapshots());
+    snapshots.newest().ifPresent(newest -> snapshotScheduler.loaded(newest.index()));
+    hardState = new HardStateFile(directory, options.peerId(), found.lostTail());
     proposals = new Proposals(options.bounds().entries(), options.bounds().bytes());
-    disk = new DiskGuard(directory.storage(), options.diskReserve(), System::nanoTime);
+    disk = new DiskSpaceCheck(directory.storage(), options.diskReserve(), System::nanoTime);
     repairs = found.repairs();
     term = MetaFile.term(directory.meta());
     applied = TermIndex.valueOf(found.lastTerm(), found.lastIndex());
-    writing =
+    writeExecutor =
         new ThreadPoolExecutor(
             1,
             1,
@@ -135,7 +135,7 @@ final class SoleSession implements LogSession {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().daemon().name("swarm-log-" + options.peerId()).factory());
-    writing.allowCoreThreadTimeOut(true);
+    writeExecutor.allowCoreThreadTimeOut(true);
   }
 
   @Override
@@ -175,7 +175,7 @@ final class SoleSession implements LogSession {
   }
 
   @Override
-  public boolean waitsForRoom() {
+  public boolean waitsForFreeSpace() {
     return stopped.isEmpty() && disk.check().isPresent(); // it resumes without being reopened
   }
 
@@ -183,7 +183,7 @@ final class SoleSession implements LogSession {
   public CompletableFuture<Long> propose(byte[] entry) {
     var low = disk.check();
     if (low.isPresent()) {
-      return CompletableFuture.failedFuture(RatisSession.noRoom(low.get()));
+      return CompletableFuture.failedFuture(RatisSession.diskFullError(low.get()));
     }
     Proposal proposal;
     try {
@@ -191,14 +191,14 @@ final class SoleSession implements LogSession {
     } catch (LogOverloadedException e) {
       return CompletableFuture.failedFuture(e);
     }
-    waiting.add(new Waiting(proposal, entry));
-    soon(this::write);
+    pending.add(new PendingEntry(proposal, entry));
+    submit(this::write);
     return proposal.future;
   }
 
-  private void soon(Runnable task) {
+  private void submit(Runnable task) {
     try {
-      writing.execute(task);
+      writeExecutor.execute(task);
     } catch (RejectedExecutionException e) {
       proposals.failAll("the log was closed on this node");
     }
@@ -206,8 +206,8 @@ final class SoleSession implements LogSession {
 
   /// Writes all that waits, and syncs it once.
   private void write() {
-    var batch = new ArrayList<Waiting>();
-    for (var next = waiting.poll(); next != null; next = waiting.poll()) {
+    var batch = new ArrayList<PendingEntry>();
+    for (var next = pending.poll(); next != null; next = pending.poll()) {
       batch.add(next);
     }
     if (batch.isEmpty() || stopped.isPresent()) {
@@ -222,14 +222,14 @@ final class SoleSession implements LogSession {
       }
       to.sync();
     } catch (IOException e) {
-      notWritten(batch, e);
+      writeFailed(batch, e);
       return;
     }
     batch.forEach(this::apply);
-    deleteCovered();
+    purgeSegments();
   }
 
-  private LogEntryProto entry(long index, Waiting next) {
+  private LogEntryProto entry(long index, PendingEntry next) {
     return LogEntryProto.newBuilder()
         .setTerm(term)
         .setIndex(index)
@@ -260,10 +260,10 @@ final class SoleSession implements LogSession {
 
   /// What is taken back was never there. Where that cannot be, the log stops: it is examined when
   /// it is opened again.
-  private void notWritten(List<Waiting> batch, IOException cause) {
+  private void writeFailed(List<PendingEntry> batch, IOException cause) {
     try {
       if (segment != null) {
-        segment.undo();
+        segment.rollback();
       }
     } catch (IOException e) {
       stop("it cannot be written: " + e.getMessage());
@@ -278,7 +278,7 @@ final class SoleSession implements LogSession {
     }
   }
 
-  private void apply(Waiting next) {
+  private void apply(PendingEntry next) {
     if (stopped.isPresent()) {
       return;
     }
@@ -291,7 +291,7 @@ final class SoleSession implements LogSession {
       return;
     }
     applied = at;
-    rhythm.applied(at, next.entry.length);
+    snapshotScheduler.applied(at, next.entry.length);
     proposals.committed(next.proposal, at.getIndex());
   }
 
@@ -304,8 +304,8 @@ final class SoleSession implements LogSession {
   }
 
   /// Deletes segments that snapshots have made superfluous.
-  private void deleteCovered() {
-    long covered = rhythm.poll(applied);
+  private void purgeSegments() {
+    long covered = snapshotScheduler.poll(applied);
     if (covered < 0) {
       return;
     }
@@ -322,28 +322,28 @@ final class SoleSession implements LogSession {
 
   @Override
   public CompletableFuture<Void> changeMembers(MemberChange change) {
-    return alone();
+    return rejectAsStandalone();
   }
 
   @Override
   public CompletableFuture<Void> transferLeadership(String peerId) {
-    return alone();
+    return rejectAsStandalone();
   }
 
-  private static CompletableFuture<Void> alone() {
+  private static CompletableFuture<Void> rejectAsStandalone() {
     return CompletableFuture.failedFuture(
         new MemberChangeRefusedException("this node is alone, and listens for no others"));
   }
 
   @Override
-  public CompletableFuture<Void> spreadCommit() {
+  public CompletableFuture<Void> broadcastCommit() {
     return CompletableFuture.completedFuture(null);
   }
 
   @Override
-  public void takeSnapshotSoon() {
-    rhythm.ask();
-    soon(this::deleteCovered);
+  public void requestSnapshot() {
+    snapshotScheduler.request();
+    submit(this::purgeSegments);
   }
 
   @Override
@@ -369,7 +369,7 @@ final class SoleSession implements LogSession {
     long last = applied.getIndex(); // before the files are listed, so that it is in them
     var segments = SegmentFile.all(directory.current()).iterator();
     var entries = new HashMap<Long, LogEntryProto>();
-    return LogReading.after(
+    return CommittedLogReader.after(
         index,
         last,
         wanted -> {
@@ -387,10 +387,10 @@ final class SoleSession implements LogSession {
 
   @Override
   public void close() {
-    soon(this::finish);
-    writing.shutdown();
+    submit(this::finish);
+    writeExecutor.shutdown();
     try {
-      if (!writing.awaitTermination(1, TimeUnit.MINUTES)) {
+      if (!writeExecutor.awaitTermination(1, TimeUnit.MINUTES)) {
         LOG.warn("the log in {} was not closed in time", directory.log());
       }
     } catch (InterruptedException e) {
@@ -401,12 +401,12 @@ final class SoleSession implements LogSession {
   }
 
   private void finish() {
-    try (promises) {
+    try (hardState) {
       if (segment != null) {
         segment.close();
       }
-      rhythm.finish(applied);
-      promises.synced(applied, term);
+      snapshotScheduler.finish(applied);
+      hardState.synced(applied, term);
     } catch (IOException e) {
       LOG.warn("the log in {} was not closed in order: {}", directory.log(), e.getMessage());
     }
