@@ -30,7 +30,7 @@ import io.swarmdns.gossip.membership.Member;
 import io.swarmdns.gossip.membership.Membership;
 import io.swarmdns.gossip.membership.MembershipListener;
 import io.swarmdns.gossip.membership.MembershipListener.Departure;
-import io.swarmdns.gossip.membership.NoOthers;
+import io.swarmdns.gossip.membership.StandaloneMembership;
 import io.swarmdns.gossip.membership.SwimMembership;
 import io.swarmdns.gossip.relay.LocalCopies;
 import io.swarmdns.proto.EnrolledNode;
@@ -393,7 +393,7 @@ public final class ClusterNode implements AutoCloseable {
             : Optional.of(
                 new ClusterPorts(options, trust, channels, self, peerServices(nodeServices), clock));
     var membership =
-        ports.<Membership>map(ClusterPorts::membership).orElseGet(() -> new NoOthers(self.self()));
+        ports.<Membership>map(ClusterPorts::membership).orElseGet(() -> new StandaloneMembership(self.self()));
     var peers = new Peers(membership, channels, this::settings, clock);
     peersLater.set(peers);
     var settingsWriter = new SettingsWriter(leader(), state(), rootGroup.group().log(), random);

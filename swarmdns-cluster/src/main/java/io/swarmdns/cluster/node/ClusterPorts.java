@@ -6,7 +6,7 @@ import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.CertificateRenewal;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.membership.DropReason;
-import io.swarmdns.gossip.membership.GossipInlet;
+import io.swarmdns.gossip.membership.GossipService;
 import io.swarmdns.gossip.membership.MembershipSettings;
 import io.swarmdns.gossip.membership.SwimMembership;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class ClusterPorts implements AutoCloseable {
       throws IOException {
     this.options = options;
     this.trust = trust;
-    var receiver = new GossipInlet();
+    var receiver = new GossipService();
     var services = new ArrayList<>(peerServices);
     services.add(receiver.definition());
     peers = ClusterServer.peer(options.peerAddress(), trust, services);

@@ -9,15 +9,15 @@ public enum DropReason {
   /// No message of the protocol.
   UNKNOWN_QUALIFIER("unknown_qualifier"),
   /// Speaks for another than the one whose certificate the connection has.
-  NOT_ITS_OWN("not_its_own"),
+  WRONG_SENDER("not_its_own"),
   /// Asks to ping whom this node does not know, at that address.
   UNKNOWN_TARGET("unknown_target"),
   /// An answer that nobody waits for: too late, or made up.
   UNSOLICITED("unsolicited"),
   /// More than a peer may send in that time.
-  TOO_MANY("too_many"),
+  RATE_LIMITED("too_many"),
   /// What only the member itself may say; honest nodes pass such records on in their tables.
-  HEARSAY("hearsay"),
+  THIRD_PARTY_CLAIM("hearsay"),
   /// About an enrolment that was revoked.
   REVOKED("revoked"),
   /// From a second process of a node whose first process is still a member.

@@ -63,7 +63,7 @@ final class FrameCodec {
           frame.setPing(ping(data));
       case Qualifiers.GOSSIP -> frame.setGossip(gossip(data));
       case Qualifiers.SYNC, Qualifiers.SYNC_ACK -> frame.setMembership(table(data));
-      case Qualifiers.MEMBER_NEWS ->
+      case Qualifiers.MEMBERSHIP_GOSSIP ->
           frame.setMembership(MembershipTable.newBuilder().addRecords(record(data)));
       case Qualifiers.METADATA_REQUEST ->
           frame.setMetadataRequest(
@@ -92,12 +92,12 @@ final class FrameCodec {
     List<@Nullable Object> fields = ScalecubeData.fields(data);
     GossipBatch.Builder batch = GossipBatch.newBuilder().setFrom(text(fields.getLast()));
     for (Object gossip : fields.subList(1, fields.size() - 1)) {
-      List<@Nullable Object> parts = ScalecubeData.fields(present(gossip));
+      List<@Nullable Object> parts = ScalecubeData.fields(required(gossip));
       batch.addRumors(
           Rumor.newBuilder()
               .setGossiperId(text(parts.get(0)))
-              .setMessage(encode((Message) present(parts.get(1))))
-              .setSequenceId((Long) present(parts.get(2))));
+              .setMessage(encode((Message) required(parts.get(1))))
+              .setSequenceId((Long) required(parts.get(2))));
     }
     return batch.build();
   }
@@ -106,7 +106,7 @@ final class FrameCodec {
     List<@Nullable Object> fields = ScalecubeData.fields(data);
     MembershipTable.Builder table = MembershipTable.newBuilder();
     for (Object record : fields.subList(1, fields.size())) {
-      table.addRecords(record(present(record)));
+      table.addRecords(record(required(record)));
     }
     return table.build();
   }
@@ -114,7 +114,7 @@ final class FrameCodec {
   private static MembershipRecord record(Object data) {
     List<@Nullable Object> fields = ScalecubeData.fields(data);
     MembershipRecord.Status status =
-        switch ((MemberStatus) present(fields.get(1))) {
+        switch ((MemberStatus) required(fields.get(1))) {
           case ALIVE -> MembershipRecord.Status.ALIVE;
           case SUSPECT -> MembershipRecord.Status.SUSPECT;
           case LEAVING -> MembershipRecord.Status.LEAVING;
@@ -123,7 +123,7 @@ final class FrameCodec {
     return MembershipRecord.newBuilder()
         .setMember(memberId(fields.get(0)))
         .setStatus(status)
-        .setIncarnation((Integer) present(fields.get(2)))
+        .setIncarnation((Integer) required(fields.get(2)))
         .build();
   }
 
@@ -132,7 +132,7 @@ final class FrameCodec {
     try {
       return MetadataReply.newBuilder()
           .setMember(memberId(fields.get(0)))
-          .setMetadata(NodeMetadata.parseFrom((byte[]) present(fields.get(2))))
+          .setMetadata(NodeMetadata.parseFrom((byte[]) required(fields.get(2))))
           .build();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("this node's own metadata cannot be read", e);
@@ -140,7 +140,7 @@ final class FrameCodec {
   }
 
   private static MemberId memberId(@Nullable Object object) {
-    var member = (io.scalecube.cluster.Member) present(object);
+    var member = (io.scalecube.cluster.Member) required(object);
     return MemberId.newBuilder()
         .setId(member.id())
         .setName(member.alias())
@@ -149,7 +149,7 @@ final class FrameCodec {
         .build();
   }
 
-  private static Object present(@Nullable Object value) {
+  private static Object required(@Nullable Object value) {
     if (value == null) {
       throw new IllegalArgumentException("a field is missing");
     }
@@ -157,7 +157,7 @@ final class FrameCodec {
   }
 
   private static String text(@Nullable Object value) {
-    return (String) present(value);
+    return (String) required(value);
   }
 
   /// @throws IllegalArgumentException for a frame that is not of the protocol
@@ -168,9 +168,9 @@ final class FrameCodec {
               ping(frame.getPing());
           case Qualifiers.GOSSIP -> gossip(frame.getGossip());
           case Qualifiers.SYNC, Qualifiers.SYNC_ACK -> table(frame.getMembership());
-          case Qualifiers.MEMBER_NEWS -> record(frame.getMembership().getRecords(0));
+          case Qualifiers.MEMBERSHIP_GOSSIP -> record(frame.getMembership().getRecords(0));
           case Qualifiers.METADATA_REQUEST ->
-              ScalecubeData.make(
+              ScalecubeData.create(
                   ScalecubeData.Type.METADATA_REQUEST,
                   member(frame.getMetadataRequest().getMember()));
           case Qualifiers.METADATA_REPLY -> metadata(frame.getMetadataReply());
@@ -195,7 +195,7 @@ final class FrameCodec {
           case Qualifiers.ACK_GONE -> ACK_TYPES.get(GONE);
           default -> throw new IllegalArgumentException("an unknown kind of answer to a ping");
         };
-    return ScalecubeData.make(
+    return ScalecubeData.create(
         ScalecubeData.Type.PING,
         member(ping.getFrom()),
         member(ping.getTo()),
@@ -208,21 +208,21 @@ final class FrameCodec {
     values.add(batch.getRumorsCount());
     for (Rumor rumor : batch.getRumorsList()) {
       values.add(
-          ScalecubeData.make(
+          ScalecubeData.create(
               ScalecubeData.Type.GOSSIP,
               rumor.getGossiperId(),
               decode(rumor.getMessage()),
               rumor.getSequenceId()));
     }
     values.add(batch.getFrom());
-    return ScalecubeData.make(ScalecubeData.Type.GOSSIP_REQUEST, values.toArray());
+    return ScalecubeData.create(ScalecubeData.Type.GOSSIP_REQUEST, values.toArray());
   }
 
   private static Object table(MembershipTable table) {
     List<@Nullable Object> values = new ArrayList<>();
     values.add(table.getRecordsCount());
     table.getRecordsList().forEach(record -> values.add(record(record)));
-    return ScalecubeData.make(ScalecubeData.Type.TABLE, values.toArray());
+    return ScalecubeData.create(ScalecubeData.Type.TABLE, values.toArray());
   }
 
   private static Object record(MembershipRecord record) {
@@ -234,13 +234,13 @@ final class FrameCodec {
           case DEAD -> MemberStatus.DEAD;
           case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown status");
         };
-    return ScalecubeData.make(
+    return ScalecubeData.create(
         ScalecubeData.Type.RECORD, member(record.getMember()), status, record.getIncarnation());
   }
 
   private static Object metadata(MetadataReply reply) {
     byte[] bytes = reply.getMetadata().toByteArray();
-    return ScalecubeData.make(
+    return ScalecubeData.create(
         ScalecubeData.Type.METADATA_RESPONSE, member(reply.getMember()), bytes.length, bytes);
   }
 

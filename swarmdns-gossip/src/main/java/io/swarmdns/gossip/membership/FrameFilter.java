@@ -37,7 +37,7 @@ final class FrameFilter {
   private static final int TEXT_MAX = 255;
   private static final int CORRELATION_MAX = 64;
   private static final long SEQUENCE_MAX = 1L << 48;
-  private static final int KNOWN_MAX = 1024;
+  private static final int SENDERS_MAX = 1024;
 
   // A node of a hundred sends some 100 frames a second in its busiest moments.
   private static final double FRAMES_BURST = 2000;
@@ -52,7 +52,7 @@ final class FrameFilter {
   private static final double BOOTS_PER_SECOND = 0.1;
 
   /// From the first word of one that is no member any more until others are believed that it lives.
-  private static final long REUNION_NANOS = 20_000_000_000L;
+  private static final long REDISCOVERY_NANOS = 20_000_000_000L;
 
   /// What came of a frame.
   sealed interface Verdict {}
@@ -62,7 +62,7 @@ final class FrameFilter {
 
   record Dropped(DropReason reason) implements Verdict {}
 
-  private static final class Known {
+  private static final class SenderState {
     private final TokenBucket frames;
     private final TokenBucket discoveries;
     private final TokenBucket boots;
@@ -72,7 +72,7 @@ final class FrameFilter {
     private long boot;
     private int incarnation;
 
-    Known(long nowNanos) {
+    SenderState(long nowNanos) {
       sinceNanos = nowNanos;
       frames = new TokenBucket(FRAMES_BURST, FRAMES_PER_SECOND, nowNanos);
       discoveries = new TokenBucket(DISCOVERIES_BURST, DISCOVERIES_PER_SECOND, nowNanos);
@@ -96,7 +96,7 @@ final class FrameFilter {
   private final Predicate<MemberIdentity> members;
   private final LongSupplier nanoClock;
   private final GossipCounters counters;
-  private final Map<String, Known> byName = new HashMap<>();
+  private final Map<String, SenderState> byName = new HashMap<>();
   private int ownIncarnation;
 
   /// @param namespace of all members: the swarm's identity
@@ -118,19 +118,19 @@ final class FrameFilter {
   }
 
   /// This node has told others that it is at this incarnation.
-  synchronized void noteOwn(int incarnation) {
+  synchronized void recordOwnIncarnation(int incarnation) {
     ownIncarnation = Math.max(ownIncarnation, incarnation);
   }
 
   /// The member was removed: it may be discovered anew.
   synchronized void forget(MemberIdentity member) {
-    Known known = byName.get(member.name());
+    SenderState known = byName.get(member.name());
     if (known != null && known.id.equals(member.toString())) {
       byName.remove(member.name());
     }
   }
 
-  synchronized Verdict judge(CertifiedSubject sender, GossipFrame frame) {
+  synchronized Verdict evaluate(CertifiedSubject sender, GossipFrame frame) {
     try {
       if (frame.getSerializedSize() > FRAME_MAX_BYTES) {
         throw new Refused(DropReason.OVERSIZE);
@@ -138,68 +138,68 @@ final class FrameFilter {
       if (frame.getCorrelationId().length() > CORRELATION_MAX) {
         throw new Refused(DropReason.MALFORMED);
       }
-      Known known = knownFor(sender);
+      SenderState known = stateOf(sender);
       if (!known.frames.tryAcquire(nanoClock.getAsLong())) {
-        throw new Refused(DropReason.TOO_MANY);
+        throw new Refused(DropReason.RATE_LIMITED);
       }
       MemberAddress address =
           MemberAddress.parse(frame.getSenderAddress())
               .orElseThrow(() -> new Refused(DropReason.MALFORMED));
-      require(address.isOf(sender.name()), DropReason.NOT_ITS_OWN);
-      return new Accepted(judgeContent(sender, known, frame));
+      require(address.isOf(sender.name()), DropReason.WRONG_SENDER);
+      return new Accepted(evaluateContent(sender, known, frame));
     } catch (Refused e) {
       return new Dropped(e.reason);
     }
   }
 
-  private Known knownFor(CertifiedSubject sender) throws Refused {
-    Known known = byName.get(sender.name());
+  private SenderState stateOf(CertifiedSubject sender) throws Refused {
+    SenderState known = byName.get(sender.name());
     if (known == null) {
-      require(byName.size() < KNOWN_MAX, DropReason.TOO_MANY);
-      known = new Known(nanoClock.getAsLong());
+      require(byName.size() < SENDERS_MAX, DropReason.RATE_LIMITED);
+      known = new SenderState(nanoClock.getAsLong());
       byName.put(sender.name(), known);
     }
     return known;
   }
 
-  private GossipFrame judgeContent(CertifiedSubject sender, Known known, GossipFrame frame)
+  private GossipFrame evaluateContent(CertifiedSubject sender, SenderState known, GossipFrame frame)
       throws Refused {
     return switch (frame.getQualifier()) {
       case Qualifiers.PING -> {
         require(frame.hasPing(), DropReason.MALFORMED);
-        own(sender, known, frame.getPing().getFrom());
-        wellFormed(frame.getPing().getTo());
+        requireSender(sender, known, frame.getPing().getFrom());
+        requireWellFormed(frame.getPing().getTo());
         yield frame;
       }
       case Qualifiers.PING_REQUEST -> {
         require(frame.hasPing(), DropReason.MALFORMED);
-        own(sender, known, frame.getPing().getFrom());
-        knownExactly(frame.getPing().getTo());
+        requireSender(sender, known, frame.getPing().getFrom());
+        requireKnown(frame.getPing().getTo());
         yield frame;
       }
       case Qualifiers.PING_ACK -> {
         require(frame.hasPing(), DropReason.MALFORMED);
-        judgeAck(sender, frame.getPing());
+        checkAck(sender, frame.getPing());
         yield frame;
       }
       case Qualifiers.GOSSIP -> {
         require(frame.hasGossip(), DropReason.MALFORMED);
-        yield frame.toBuilder().setGossip(judge(sender, known, frame.getGossip())).build();
+        yield frame.toBuilder().setGossip(evaluate(sender, known, frame.getGossip())).build();
       }
       case Qualifiers.SYNC, Qualifiers.SYNC_ACK -> {
         require(frame.hasMembership(), DropReason.MALFORMED);
-        yield frame.toBuilder().setMembership(judge(sender, known, frame.getMembership())).build();
+        yield frame.toBuilder().setMembership(evaluate(sender, known, frame.getMembership())).build();
       }
       case Qualifiers.METADATA_REQUEST -> {
         require(frame.hasMetadataRequest(), DropReason.MALFORMED);
         boolean ours = frame.getMetadataRequest().getMember().getId().equals(self.toString());
-        wellFormed(frame.getMetadataRequest().getMember());
+        requireWellFormed(frame.getMetadataRequest().getMember());
         require(ours, DropReason.UNKNOWN_TARGET);
         yield frame;
       }
       case Qualifiers.METADATA_REPLY -> {
         require(frame.hasMetadataReply(), DropReason.MALFORMED);
-        judge(sender, known, frame.getMetadataReply());
+        evaluate(sender, known, frame.getMetadataReply());
         yield frame;
       }
       default -> throw new Refused(DropReason.UNKNOWN_QUALIFIER);
@@ -208,60 +208,60 @@ final class FrameFilter {
 
   /// An answer to this node's ping: from the pinged member itself, or from one that was asked to
   /// ping it. Only the node itself may say that its process is gone.
-  private void judgeAck(CertifiedSubject sender, Ping ping) throws Refused {
-    require(ping.getFrom().getId().equals(self.toString()), DropReason.NOT_ITS_OWN);
-    wellFormed(ping.getFrom());
-    MemberIdentity pinged = wellFormed(ping.getTo());
+  private void checkAck(CertifiedSubject sender, Ping ping) throws Refused {
+    require(ping.getFrom().getId().equals(self.toString()), DropReason.WRONG_SENDER);
+    requireWellFormed(ping.getFrom());
+    MemberIdentity pinged = requireWellFormed(ping.getTo());
     boolean itself = pinged.belongsTo(sender);
     // A process that was replaced is not alive, whoever says so.
-    Known known = byName.get(pinged.name());
+    SenderState known = byName.get(pinged.name());
     boolean current = known != null && known.id.equals(ping.getTo().getId());
     if (ping.hasOriginalIssuer()) {
-      require(itself, DropReason.NOT_ITS_OWN);
-      knownExactly(ping.getOriginalIssuer());
+      require(itself, DropReason.WRONG_SENDER);
+      requireKnown(ping.getOriginalIssuer());
     }
     boolean sound =
         (ping.getAckType() == Qualifiers.ACK_OK && (current || known == null))
             || (ping.getAckType() == Qualifiers.ACK_GONE && itself);
-    require(sound, itself ? DropReason.MALFORMED : DropReason.NOT_ITS_OWN);
+    require(sound, itself ? DropReason.MALFORMED : DropReason.WRONG_SENDER);
   }
 
-  private GossipBatch judge(CertifiedSubject sender, Known known, GossipBatch batch)
+  private GossipBatch evaluate(CertifiedSubject sender, SenderState known, GossipBatch batch)
       throws Refused {
     require(batch.getRumorsCount() <= RUMORS_MAX, DropReason.MALFORMED);
-    ownId(sender, batch.getFrom());
+    requireSenderId(sender, batch.getFrom());
     GossipBatch.Builder kept = batch.toBuilder().clearRumors();
     for (Rumor rumor : batch.getRumorsList()) {
       // News travel from whom they come: a relayed rumour could block its originator's numbers.
-      ownId(sender, rumor.getGossiperId());
+      requireSenderId(sender, rumor.getGossiperId());
       long sequence = rumor.getSequenceId();
       require(sequence >= 0 && sequence < SEQUENCE_MAX, DropReason.MALFORMED);
       GossipFrame news = rumor.getMessage();
-      require(news.getQualifier().equals(Qualifiers.MEMBER_NEWS), DropReason.UNKNOWN_QUALIFIER);
+      require(news.getQualifier().equals(Qualifiers.MEMBERSHIP_GOSSIP), DropReason.UNKNOWN_QUALIFIER);
       require(
           news.hasMembership() && news.getMembership().getRecordsCount() == 1,
           DropReason.MALFORMED);
-      MembershipTable table = judge(sender, known, news.getMembership());
+      MembershipTable table = evaluate(sender, known, news.getMembership());
       if (table.getRecordsCount() == 1) {
         kept.addRumors(
             rumor.toBuilder()
                 .setMessage(
                     GossipFrame.newBuilder()
-                        .setQualifier(Qualifiers.MEMBER_NEWS)
+                        .setQualifier(Qualifiers.MEMBERSHIP_GOSSIP)
                         .setMembership(table)));
       }
     }
-    require(kept.getRumorsCount() > 0, DropReason.HEARSAY);
+    require(kept.getRumorsCount() > 0, DropReason.THIRD_PARTY_CLAIM);
     return kept.build();
   }
 
-  private MembershipTable judge(CertifiedSubject sender, Known known, MembershipTable table)
+  private MembershipTable evaluate(CertifiedSubject sender, SenderState known, MembershipTable table)
       throws Refused {
     require(table.getRecordsCount() <= RECORDS_MAX, DropReason.MALFORMED);
     MembershipTable.Builder kept = MembershipTable.newBuilder();
     for (MembershipRecord record : table.getRecordsList()) {
       try {
-        kept.addRecords(judge(sender, known, record));
+        kept.addRecords(evaluate(sender, known, record));
       } catch (Refused e) {
         counters.drop(e.reason);
       }
@@ -269,13 +269,13 @@ final class FrameFilter {
     return kept.build();
   }
 
-  private MembershipRecord judge(CertifiedSubject sender, Known known, MembershipRecord record)
+  private MembershipRecord evaluate(CertifiedSubject sender, SenderState known, MembershipRecord record)
       throws Refused {
-    MemberIdentity about = wellFormed(record.getMember());
+    MemberIdentity about = requireWellFormed(record.getMember());
     require(record.getIncarnation() >= 0, DropReason.MALFORMED);
     require(!revoked.test(about.enrolment()), DropReason.REVOKED);
     if (about.name().equals(sender.name())) {
-      own(sender, known, record.getMember());
+      requireSender(sender, known, record.getMember());
       boolean sayable =
           record.getStatus() == MembershipRecord.Status.ALIVE
               || record.getStatus() == MembershipRecord.Status.LEAVING;
@@ -289,16 +289,16 @@ final class FrameFilter {
           about.equals(self)
               && record.getStatus() == MembershipRecord.Status.SUSPECT
               && record.getIncarnation() <= ownIncarnation;
-      require(refutable, DropReason.HEARSAY);
+      require(refutable, DropReason.THIRD_PARTY_CLAIM);
       return record;
     }
-    return judgeOther(known, about, record);
+    return evaluateThirdParty(known, about, record);
   }
 
   /// A record about a third member.
-  private MembershipRecord judgeOther(Known teller, MemberIdentity about, MembershipRecord record)
+  private MembershipRecord evaluateThirdParty(SenderState reporter, MemberIdentity about, MembershipRecord record)
       throws Refused {
-    Known known = byName.get(about.name());
+    SenderState known = byName.get(about.name());
     boolean sameProcess = known != null && known.id.equals(about.toString());
     return switch (record.getStatus()) {
       case SUSPECT -> {
@@ -307,16 +307,16 @@ final class FrameFilter {
                 && known != null
                 && known.address.equals(record.getMember().getAddress())
                 && record.getIncarnation() <= known.incarnation,
-            DropReason.HEARSAY);
+            DropReason.THIRD_PARTY_CLAIM);
         yield record;
       }
       case ALIVE -> {
-        require(known == null || isNews(about, known), DropReason.HEARSAY);
-        require(teller.discoveries.tryAcquire(nanoClock.getAsLong()), DropReason.TOO_MANY);
+        require(known == null || isDiscovery(about, known), DropReason.THIRD_PARTY_CLAIM);
+        require(reporter.discoveries.tryAcquire(nanoClock.getAsLong()), DropReason.RATE_LIMITED);
         // How far it has come it says itself.
         yield record.toBuilder().setIncarnation(0).build();
       }
-      case LEAVING, DEAD -> throw new Refused(DropReason.HEARSAY);
+      case LEAVING, DEAD -> throw new Refused(DropReason.THIRD_PARTY_CLAIM);
       case UNRECOGNIZED -> throw new Refused(DropReason.MALFORMED);
     };
   }
@@ -325,22 +325,22 @@ final class FrameFilter {
   /// heard since, by pings on behalf of others, and yet never say that it is alive: when it took
   /// this node for dead, too. Others must bring the two together, but not at once: on machines with
   /// too much to do, members that come and go are more to do.
-  private boolean isNews(MemberIdentity about, Known known) {
+  private boolean isDiscovery(MemberIdentity about, SenderState known) {
     return known.boot < about.boot()
         || (known.boot == about.boot()
             && !members.test(about)
-            && nanoClock.getAsLong() - known.sinceNanos > REUNION_NANOS);
+            && nanoClock.getAsLong() - known.sinceNanos > REDISCOVERY_NANOS);
   }
 
-  private void judge(CertifiedSubject sender, Known known, MetadataReply reply) throws Refused {
-    own(sender, known, reply.getMember());
+  private void evaluate(CertifiedSubject sender, SenderState known, MetadataReply reply) throws Refused {
+    requireSender(sender, known, reply.getMember());
     NodeMetadata metadata = reply.getMetadata();
-    require(metadata.getName().equals(sender.name()), DropReason.NOT_ITS_OWN);
-    require(isSound(metadata), DropReason.MALFORMED);
+    require(metadata.getName().equals(sender.name()), DropReason.WRONG_SENDER);
+    require(isValid(metadata), DropReason.MALFORMED);
   }
 
   /// Whether metadata keeps within what members accept.
-  static boolean isSound(NodeMetadata metadata) {
+  static boolean isValid(NodeMetadata metadata) {
     return metadata.getSerializedSize() <= METADATA_MAX_BYTES
         && metadata.getDnsAddressesCount() <= DNS_ADDRESSES_MAX
         && metadata.getDnsAddressesList().stream().allMatch(text -> text.length() <= TEXT_MAX)
@@ -353,13 +353,13 @@ final class FrameFilter {
 
   /// The sender's own member id, which is remembered. A process that was replaced is not listened
   /// to.
-  private void own(CertifiedSubject sender, Known known, MemberId member) throws Refused {
-    MemberIdentity identity = wellFormed(member);
-    require(identity.belongsTo(sender), DropReason.NOT_ITS_OWN);
-    require(identity.boot() >= known.boot, DropReason.NOT_ITS_OWN);
+  private void requireSender(CertifiedSubject sender, SenderState known, MemberId member) throws Refused {
+    MemberIdentity identity = requireWellFormed(member);
+    require(identity.belongsTo(sender), DropReason.WRONG_SENDER);
+    require(identity.boot() >= known.boot, DropReason.WRONG_SENDER);
     if (!known.id.equals(member.getId())) {
       require(!isDuplicate(identity, member.getAddress(), known), DropReason.DUPLICATE);
-      require(known.boots.tryAcquire(nanoClock.getAsLong()), DropReason.TOO_MANY);
+      require(known.boots.tryAcquire(nanoClock.getAsLong()), DropReason.RATE_LIMITED);
       known.id = member.getId();
       known.boot = identity.boot();
       known.incarnation = 0;
@@ -369,7 +369,7 @@ final class FrameFilter {
 
   /// A new process at another address may run from a copy of the node's disk. It is accepted once
   /// the known process has left or has stopped answering pings.
-  private boolean isDuplicate(MemberIdentity process, String address, Known known) {
+  private boolean isDuplicate(MemberIdentity process, String address, SenderState known) {
     return !address.equals(known.address)
         && MemberIdentity.parse(known.id)
             .filter(first -> first.enrolment().equals(process.enrolment()))
@@ -377,16 +377,16 @@ final class FrameFilter {
             .isPresent();
   }
 
-  private static void ownId(CertifiedSubject sender, String id) throws Refused {
+  private static void requireSenderId(CertifiedSubject sender, String id) throws Refused {
     MemberIdentity identity =
         MemberIdentity.parse(id).orElseThrow(() -> new Refused(DropReason.MALFORMED));
-    require(identity.belongsTo(sender), DropReason.NOT_ITS_OWN);
+    require(identity.belongsTo(sender), DropReason.WRONG_SENDER);
   }
 
   /// A third member that has spoken to this node, at the address that it gave.
-  private void knownExactly(MemberId member) throws Refused {
-    MemberIdentity identity = wellFormed(member);
-    Known known = byName.get(identity.name());
+  private void requireKnown(MemberId member) throws Refused {
+    MemberIdentity identity = requireWellFormed(member);
+    SenderState known = byName.get(identity.name());
     require(
         known != null
             && known.id.equals(member.getId())
@@ -394,7 +394,7 @@ final class FrameFilter {
         DropReason.UNKNOWN_TARGET);
   }
 
-  private MemberIdentity wellFormed(MemberId member) throws Refused {
+  private MemberIdentity requireWellFormed(MemberId member) throws Refused {
     MemberIdentity identity =
         MemberIdentity.parse(member.getId()).orElseThrow(() -> new Refused(DropReason.MALFORMED));
     MemberAddress address =

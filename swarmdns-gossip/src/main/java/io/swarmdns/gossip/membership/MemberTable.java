@@ -34,7 +34,7 @@ final class MemberTable {
   }
 
   /// Whether this is what a process said as it left, and its goodbye has come first.
-  synchronized boolean isLate(Member member) {
+  synchronized boolean hasAlreadyLeft(Member member) {
     return member.metadata().getPhase() == Phase.DRAINING
         && Objects.equals(leftBoots.get(member.name()), member.boot());
   }
@@ -68,18 +68,18 @@ final class MemberTable {
   }
 
   /// What has changed for whoever was told `told` last; `told` is brought up to date.
-  synchronized List<Change> changesSince(Map<String, Member> told) {
+  synchronized List<Change> changesSince(Map<String, Member> notified) {
     List<Change> changes = new ArrayList<>();
-    for (Member before : List.copyOf(told.values())) {
+    for (Member before : List.copyOf(notified.values())) {
       Member now = members.get(before.name());
       if (now == null || !now.isSameProcess(before)) {
         Departure why = departures.getOrDefault(before.name(), Departure.DEAD);
         changes.add(new Change.Left(before, why));
-        told.remove(before.name());
+        notified.remove(before.name());
       }
     }
     for (Member now : members.values()) {
-      Member before = told.put(now.name(), now);
+      Member before = notified.put(now.name(), now);
       if (before == null) {
         changes.add(new Change.Joined(now));
       } else if (!before.equals(now)) {
@@ -90,7 +90,7 @@ final class MemberTable {
   }
 
   /// All listeners have been told why these have gone.
-  synchronized void forgetDepartures() {
+  synchronized void clearDepartures() {
     departures.clear();
   }
 
@@ -101,7 +101,7 @@ final class MemberTable {
 
     record Left(Member member, Departure why) implements Change {}
 
-    default void tell(MembershipListener listener) {
+    default void deliverTo(MembershipListener listener) {
       switch (this) {
         case Joined(Member member) -> listener.joined(member);
         case Updated(Member before, Member now) -> listener.updated(before, now);

@@ -20,7 +20,7 @@ public record MembershipSettings(
     Path memberFile) {
   public MembershipSettings {
     seeds = List.copyOf(seeds);
-    if (!FrameFilter.isSound(self)) {
+    if (!FrameFilter.isValid(self)) {
       throw new IllegalArgumentException(
           "the node's metadata is too large: at most "
               + FrameFilter.METADATA_MAX_BYTES

@@ -8,7 +8,7 @@ final class Qualifiers {
   static final String GOSSIP = "sc/gossip/req";
   static final String SYNC = "sc/membership/sync";
   static final String SYNC_ACK = "sc/membership/syncAck";
-  static final String MEMBER_NEWS = "sc/membership/gossip";
+  static final String MEMBERSHIP_GOSSIP = "sc/membership/gossip";
   static final String METADATA_REQUEST = "sc/metadata/req";
   static final String METADATA_REPLY = "sc/metadata/resp";
 

@@ -66,7 +66,7 @@ final class ScalecubeData {
   }
 
   /// An object that has read these values, in its order.
-  static Object make(Type type, @Nullable Object... values) {
+  static Object create(Type type, @Nullable Object... values) {
     Iterator<@Nullable Object> iterator = Arrays.asList(values).iterator();
     InvocationHandler feeder =
         (proxy, method, arguments) ->

@@ -33,37 +33,37 @@ import org.slf4j.LoggerFactory;
 /// pings by others' request, suspicion before death, news by gossip.
 public final class SwimMembership implements Membership {
   private static final Logger LOG = LoggerFactory.getLogger(SwimMembership.class);
-  private static final Duration START_MAX = Duration.ofSeconds(30);
-  private static final Duration LEAVE_MAX = Duration.ofSeconds(5);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
   private final ClusterTrust trust;
   private final MembershipSettings settings;
-  private final GossipInlet inlet;
+  private final GossipService service;
   private final PeerChannels channels;
   private final InstantSource clock;
   private final MemberIdentity identity;
   private final MemberFile file;
   private final FrameFilter filter;
-  private final SwarmTransport transport;
+  private final ClusterTransport transport;
   private final GossipCounters counters = new GossipCounters();
   private final MemberTable table = new MemberTable();
-  private final ListenerLoop listeners;
+  private final MembershipNotifier listeners;
   private final Cluster cluster;
   private NodeMetadata metadata;
 
   /// Joins the members that can be found, and goes on looking for others. Blocks for the first
   /// exchange with seeds, at most some seconds; that no seed answers is no error.
   ///
-  /// @param inlet registered on the peer server, which listens already
+  /// @param service registered on the peer server, which listens already
   /// @throws IOException when this node's own state is in the way
   public static SwimMembership start(
       MembershipSettings settings,
       ClusterTrust trust,
-      GossipInlet inlet,
+      GossipService service,
       PeerChannels channels,
       InstantSource clock)
       throws IOException {
-    SwimMembership membership = new SwimMembership(settings, trust, inlet, channels, clock);
+    SwimMembership membership = new SwimMembership(settings, trust, service, channels, clock);
     membership.startCluster();
     return membership;
   }
@@ -85,7 +85,7 @@ public final class SwimMembership implements Membership {
   private SwimMembership(
       MembershipSettings settings,
       ClusterTrust trust,
-      GossipInlet inlet,
+      GossipService service,
       PeerChannels channels,
       InstantSource clock)
       throws IOException {
@@ -95,7 +95,7 @@ public final class SwimMembership implements Membership {
     }
     this.trust = trust;
     this.settings = settings;
-    this.inlet = inlet;
+    this.service = service;
     this.channels = channels;
     this.clock = clock;
     this.metadata = settings.self();
@@ -119,8 +119,8 @@ public final class SwimMembership implements Membership {
             System::nanoTime,
             counters);
     this.transport =
-        new SwarmTransport(identity, address, channels, filter, counters, System::nanoTime);
-    this.listeners = new ListenerLoop(table, "membership-listeners-" + subject.name());
+        new ClusterTransport(identity, address, channels, filter, counters, System::nanoTime);
+    this.listeners = new MembershipNotifier(table, "membership-listeners-" + subject.name());
     this.cluster =
         new ClusterImpl(config(subject, seeds(last.members(), address)))
             .transportFactory(() -> ignored -> transport)
@@ -133,9 +133,9 @@ public final class SwimMembership implements Membership {
                 });
   }
 
-  private boolean isMember(MemberIdentity who) {
-    Member known = table.get(who.name());
-    return known != null && known.boot() == who.boot();
+  private boolean isMember(MemberIdentity id) {
+    Member known = table.get(id.name());
+    return known != null && known.boot() == id.boot();
   }
 
   private List<String> seeds(List<MemberAddress> last, MemberAddress own) {
@@ -159,7 +159,7 @@ public final class SwimMembership implements Membership {
         .memberId(identity.toString())
         .memberAlias(subject.name())
         .metadata(metadata)
-        .metadataCodec(new MetadataBytes())
+        .metadataCodec(new NodeMetadataCodec())
         .metadataTimeout(profile.metadataTimeout())
         .transport(options -> options.messageCodec(new RefusingCodec()))
         .failureDetector(options ->
@@ -183,11 +183,11 @@ public final class SwimMembership implements Membership {
 
   private void startCluster() throws IOException {
     listeners.start();
-    inlet.attach(transport::receive);
+    service.attach(transport::receive);
     try {
-      ((ClusterImpl) cluster).start().block(START_MAX);
+      ((ClusterImpl) cluster).start().block(START_TIMEOUT);
     } catch (RuntimeException e) {
-      inlet.detach();
+      service.detach();
       listeners.close();
       throw new IOException("gossip cannot start: " + e.getMessage(), e);
     }
@@ -200,14 +200,14 @@ public final class SwimMembership implements Membership {
     if (parsed.isEmpty() || at.isEmpty()) {
       return; // The filter lets no such member in.
     }
-    MemberIdentity who = parsed.get();
+    MemberIdentity id = parsed.get();
     switch (event.type()) {
-      case ADDED, UPDATED -> put(who, at.get(), event.newMetadata());
-      case LEAVING -> remove(who, Departure.LEAVING);
+      case ADDED, UPDATED -> put(id, at.get(), event.newMetadata());
+      case LEAVING -> remove(id, Departure.LEAVING);
       case REMOVED -> {
-        remove(who, Departure.DEAD);
-        filter.forget(who);
-        if (table.get(who.name()) == null) {
+        remove(id, Departure.DEAD);
+        filter.forget(id);
+        if (table.get(id.name()) == null) {
           transport.forget(at.get());
         }
       }
@@ -215,44 +215,44 @@ public final class SwimMembership implements Membership {
     listeners.changed();
   }
 
-  private void put(MemberIdentity who, MemberAddress at, @Nullable ByteBuffer bytes) {
-    if (bytes == null || trust.isRevoked(who.enrolment())) {
+  private void put(MemberIdentity id, MemberAddress at, @Nullable ByteBuffer bytes) {
+    if (bytes == null || trust.isRevoked(id.enrolment())) {
       return; // It leaves before its metadata was fetched, or must not be here.
     }
-    NodeMetadata said = new MetadataBytes().deserialize(bytes);
-    Member known = table.get(who.name());
-    boolean same = known != null && known.boot() == who.boot();
+    NodeMetadata reported = new NodeMetadataCodec().deserialize(bytes);
+    Member known = table.get(id.name());
+    boolean same = known != null && known.boot() == id.boot();
     Member member =
         new Member(
-            who.name(),
-            who.enrolment(),
-            who.boot(),
+            id.name(),
+            id.enrolment(),
+            id.boot(),
             at.at(),
-            said,
+            reported,
             same && known != null ? known.aliveSince() : clock.instant());
-    if (table.isLate(member)) {
+    if (table.hasAlreadyLeft(member)) {
       return;
     }
     if (table.put(member)) {
       if (!same) {
-        LOG.info("member {} at {} is there", who.name(), at.at());
+        LOG.info("member {} at {} is there", id.name(), at.at());
       }
-      remember();
+      saveMembers();
     } else {
       LOG.warn(
           "two processes say that they are {}: the one at {} is older and is not listened to."
               + " Stop one of them",
-          who.name(),
+          id.name(),
           at.at());
     }
   }
 
-  private void remove(MemberIdentity who, Departure why) {
-    Member gone = table.remove(who.name(), who.boot(), why);
+  private void remove(MemberIdentity id, Departure why) {
+    Member gone = table.remove(id.name(), id.boot(), why);
     if (gone != null) {
       LOG.info(
           "member {} at {} {}",
-          who.name(),
+          id.name(),
           gone.address(),
           why == Departure.LEAVING ? "leaves" : "is dead");
     }
@@ -260,7 +260,7 @@ public final class SwimMembership implements Membership {
 
   /// Keeps where members are. Those that are gone stay in the file until there are others: a node
   /// that was alone when it stopped must find the swarm again.
-  private void remember() {
+  private void saveMembers() {
     List<MemberAddress> members =
         table.all().stream()
             .map(member -> new MemberAddress(Optional.of(member.name()), member.address()))
@@ -300,7 +300,7 @@ public final class SwimMembership implements Membership {
     if (!changed.getName().equals(metadata.getName())) {
       throw new IllegalArgumentException("a node's name stays what it is");
     }
-    if (!FrameFilter.isSound(changed)) {
+    if (!FrameFilter.isValid(changed)) {
       throw new IllegalArgumentException("the node's metadata is too large");
     }
     if (changed.equals(metadata)) {
@@ -327,11 +327,11 @@ public final class SwimMembership implements Membership {
   public void close() {
     cluster.shutdown();
     try {
-      cluster.onShutdown().block(LEAVE_MAX);
+      cluster.onShutdown().block(LEAVE_TIMEOUT);
     } catch (RuntimeException e) {
       LOG.warn("the others may not know that this node leaves: {}", e.getMessage());
     }
-    inlet.detach();
+    service.detach();
     listeners.close();
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// What a node with a certificate can, and cannot, make another believe.
 class FrameFilterTest {
-  private static final String SWARM = "0".repeat(32);
+  private static final String CLUSTER = "0".repeat(32);
   private final GossipCounters counters = new GossipCounters();
   private final Set<String> revoked = new HashSet<>();
   private final MemberId self = member("self", 1);
@@ -40,7 +40,7 @@ class FrameFilterTest {
   private final FrameFilter filter =
       new FrameFilter(
           MemberIdentity.parse(self.getId()).orElseThrow(),
-          SWARM,
+          CLUSTER,
           revoked::contains,
           members::contains,
           () -> nanos,
@@ -51,7 +51,7 @@ class FrameFilterTest {
   }
 
   private static CertifiedSubject subject(String name) {
-    return new CertifiedSubject(SWARM, CertifiedSubject.Kind.NODE, name, enrolment(name));
+    return new CertifiedSubject(CLUSTER, CertifiedSubject.Kind.NODE, name, enrolment(name));
   }
 
   private static MemberId member(String name, long boot) {
@@ -59,7 +59,7 @@ class FrameFilterTest {
         .setId(name + "/" + enrolment(name) + "/" + boot)
         .setName(name)
         .setAddress(name + "@127.0.0.1:" + (7000 + name.length()))
-        .setNamespace(SWARM)
+        .setNamespace(CLUSTER)
         .build();
   }
 
@@ -84,7 +84,7 @@ class FrameFilterTest {
         .build();
   }
 
-  private static GossipFrame news(String name, MemberId gossiper, MembershipRecord record) {
+  private static GossipFrame gossip(String name, MemberId gossiper, MembershipRecord record) {
     return from(name, Qualifiers.GOSSIP)
         .setGossip(
             GossipBatch.newBuilder()
@@ -95,7 +95,7 @@ class FrameFilterTest {
                         .setSequenceId(1)
                         .setMessage(
                             GossipFrame.newBuilder()
-                                .setQualifier(Qualifiers.MEMBER_NEWS)
+                                .setQualifier(Qualifiers.MEMBERSHIP_GOSSIP)
                                 .setMembership(MembershipTable.newBuilder().addRecords(record)))))
         .build();
   }
@@ -104,98 +104,98 @@ class FrameFilterTest {
     return Ping.newBuilder().setFrom(from).setTo(to).build();
   }
 
-  private Verdict judge(String sender, GossipFrame frame) {
-    return filter.judge(subject(sender), frame);
+  private Verdict evaluate(String sender, GossipFrame frame) {
+    return filter.evaluate(subject(sender), frame);
   }
 
-  private List<MembershipRecord> believed(String sender, MembershipRecord... records) {
-    Verdict verdict = judge(sender, sync(sender, records));
+  private List<MembershipRecord> accepted(String sender, MembershipRecord... records) {
+    Verdict verdict = evaluate(sender, sync(sender, records));
     return assertInstanceOf(Accepted.class, verdict).frame().getMembership().getRecordsList();
   }
 
   private void assertDropped(DropReason reason, String sender, GossipFrame frame) {
-    assertEquals(new Dropped(reason), judge(sender, frame));
+    assertEquals(new Dropped(reason), evaluate(sender, frame));
   }
 
   /// `a` has said that it is there, at incarnation 5.
   @BeforeEach
   void aIsKnown() {
     members.add(MemberIdentity.parse(a.getId()).orElseThrow());
-    assertEquals(1, believed("a", record(a, Status.ALIVE, 5)).size());
-    filter.noteOwn(3);
+    assertEquals(1, accepted("a", record(a, Status.ALIVE, 5)).size());
+    filter.recordOwnIncarnation(3);
   }
 
   @Test
-  void aNodeSpeaksForItself() {
-    assertEquals(List.of(record(m, Status.ALIVE, 2)), believed("m", record(m, Status.ALIVE, 2)));
+  void aNodesOwnRecordIsAccepted() {
+    assertEquals(List.of(record(m, Status.ALIVE, 2)), accepted("m", record(m, Status.ALIVE, 2)));
     assertEquals(
-        List.of(record(m, Status.LEAVING, 3)), believed("m", record(m, Status.LEAVING, 3)));
-    assertInstanceOf(Accepted.class, judge("m", news("m", m, record(m, Status.ALIVE, 4))));
+        List.of(record(m, Status.LEAVING, 3)), accepted("m", record(m, Status.LEAVING, 3)));
+    assertInstanceOf(Accepted.class, evaluate("m", gossip("m", m, record(m, Status.ALIVE, 4))));
   }
 
   /// Two nodes that take each other for dead ping no more. Pings on behalf of others go on.
   @Test
-  void whoWasTakenForDeadIsFoundAgainByWhatOthersSay() {
+  void aMemberDeclaredDeadIsRediscoveredThroughOthers() {
     var identity = MemberIdentity.parse(a.getId()).orElseThrow();
-    assertEquals(List.of(), believed("m", record(a, Status.ALIVE, 5)));
+    assertEquals(List.of(), accepted("m", record(a, Status.ALIVE, 5)));
     members.remove(identity);
     filter.forget(identity);
     var ping = from("a", Qualifiers.PING).setPing(ping(a, self)).build();
-    assertInstanceOf(Accepted.class, judge("a", ping));
-    assertEquals(List.of(), believed("m", record(a, Status.ALIVE, 5)));
+    assertInstanceOf(Accepted.class, evaluate("a", ping));
+    assertEquals(List.of(), accepted("m", record(a, Status.ALIVE, 5)));
     nanos += 30_000_000_000L;
-    assertEquals(List.of(record(a, Status.ALIVE, 0)), believed("m", record(a, Status.ALIVE, 5)));
-    assertEquals(List.of(), believed("m", record(member("a", 6), Status.ALIVE, 5)));
+    assertEquals(List.of(record(a, Status.ALIVE, 0)), accepted("m", record(a, Status.ALIVE, 5)));
+    assertEquals(List.of(), accepted("m", record(member("a", 6), Status.ALIVE, 5)));
   }
 
   @Test
   void nobodyIsDeclaredDeadOrLeavingByAnother() {
     for (Status status : List.of(Status.DEAD, Status.LEAVING)) {
-      assertEquals(List.of(), believed("m", record(a, status, 5), record(a, status, 99)));
-      assertEquals(List.of(), believed("m", record(self, status, 3)));
-      assertDropped(DropReason.HEARSAY, "m", news("m", m, record(a, status, 6)));
+      assertEquals(List.of(), accepted("m", record(a, status, 5), record(a, status, 99)));
+      assertEquals(List.of(), accepted("m", record(self, status, 3)));
+      assertDropped(DropReason.THIRD_PARTY_CLAIM, "m", gossip("m", m, record(a, status, 6)));
     }
-    assertTrue(counters.dropped(DropReason.HEARSAY) > 0);
+    assertTrue(counters.dropped(DropReason.THIRD_PARTY_CLAIM) > 0);
   }
 
   @Test
   void incarnationsCannotBeRaisedByAnother() {
-    assertEquals(List.of(), believed("m", record(a, Status.SUSPECT, 6)));
-    assertEquals(List.of(), believed("m", record(a, Status.ALIVE, Integer.MAX_VALUE)));
-    assertEquals(List.of(), believed("m", record(self, Status.SUSPECT, Integer.MAX_VALUE)));
-    assertEquals(List.of(), believed("m", record(self, Status.ALIVE, 4)));
-    assertEquals(List.of(), believed("m", record(a, Status.SUSPECT, -1)));
+    assertEquals(List.of(), accepted("m", record(a, Status.SUSPECT, 6)));
+    assertEquals(List.of(), accepted("m", record(a, Status.ALIVE, Integer.MAX_VALUE)));
+    assertEquals(List.of(), accepted("m", record(self, Status.SUSPECT, Integer.MAX_VALUE)));
+    assertEquals(List.of(), accepted("m", record(self, Status.ALIVE, 4)));
+    assertEquals(List.of(), accepted("m", record(a, Status.SUSPECT, -1)));
   }
 
   @Test
-  void suspicionOfWhatIsKnownIsHeardAndCanBeRefuted() {
-    assertEquals(1, believed("m", record(a, Status.SUSPECT, 5)).size());
-    assertEquals(1, believed("m", record(self, Status.SUSPECT, 3)).size());
+  void suspicionOfAKnownIncarnationIsAcceptedAndRefutable() {
+    assertEquals(1, accepted("m", record(a, Status.SUSPECT, 5)).size());
+    assertEquals(1, accepted("m", record(self, Status.SUSPECT, 3)).size());
     MemberId elsewhere = a.toBuilder().setAddress("a@10.9.9.9:1").build();
-    assertEquals(List.of(), believed("m", record(elsewhere, Status.SUSPECT, 5)));
+    assertEquals(List.of(), accepted("m", record(elsewhere, Status.SUSPECT, 5)));
   }
 
   @Test
-  void othersAreDiscoveredAtTheirBeginningAndSoManyOnly() {
+  void discoveriesStartAtIncarnationZeroAndAreRateLimited() {
     assertEquals(
         List.of(record(member("b", 1), Status.ALIVE, 0)),
-        believed("m", record(member("b", 1), Status.ALIVE, 77)));
+        accepted("m", record(member("b", 1), Status.ALIVE, 77)));
     int discovered = 0;
     for (int i = 0; i < 400; i++) {
-      discovered += believed("m", record(member("ghost" + i, 1), Status.ALIVE, 0)).size();
+      discovered += accepted("m", record(member("ghost" + i, 1), Status.ALIVE, 0)).size();
     }
     assertTrue(discovered < 150, "discovered " + discovered);
-    assertTrue(counters.dropped(DropReason.TOO_MANY) > 200);
+    assertTrue(counters.dropped(DropReason.RATE_LIMITED) > 200);
   }
 
   @Test
-  void aNodeCannotSpeakAsAnother() {
+  void aNodeCannotImpersonateAnother() {
     assertDropped(
-        DropReason.NOT_ITS_OWN, "m", from("m", Qualifiers.PING).setPing(ping(a, self)).build());
-    assertDropped(DropReason.NOT_ITS_OWN, "m", sync("a", record(a, Status.ALIVE, 6)));
-    assertDropped(DropReason.NOT_ITS_OWN, "m", news("m", a, record(a, Status.ALIVE, 6)));
+        DropReason.WRONG_SENDER, "m", from("m", Qualifiers.PING).setPing(ping(a, self)).build());
+    assertDropped(DropReason.WRONG_SENDER, "m", sync("a", record(a, Status.ALIVE, 6)));
+    assertDropped(DropReason.WRONG_SENDER, "m", gossip("m", a, record(a, Status.ALIVE, 6)));
     MemberId otherEnrolment = m.toBuilder().setId("m/" + enrolment("another") + "/9").build();
-    assertEquals(List.of(), believed("m", record(otherEnrolment, Status.ALIVE, 1)));
+    assertEquals(List.of(), accepted("m", record(otherEnrolment, Status.ALIVE, 1)));
     GossipFrame forged =
         from("m", Qualifiers.METADATA_REPLY)
             .setMetadataReply(
@@ -203,7 +203,7 @@ class FrameFilterTest {
                     .setMember(a)
                     .setMetadata(NodeMetadata.newBuilder().setName("a")))
             .build();
-    assertDropped(DropReason.NOT_ITS_OWN, "m", forged);
+    assertDropped(DropReason.WRONG_SENDER, "m", forged);
     GossipFrame otherName =
         from("m", Qualifiers.METADATA_REPLY)
             .setMetadataReply(
@@ -211,33 +211,33 @@ class FrameFilterTest {
                     .setMember(m)
                     .setMetadata(NodeMetadata.newBuilder().setName("a")))
             .build();
-    assertDropped(DropReason.NOT_ITS_OWN, "m", otherName);
+    assertDropped(DropReason.WRONG_SENDER, "m", otherName);
   }
 
   @Test
-  void onlyTheNodeItselfSaysThatItsProcessIsGone() {
+  void onlyANodeItselfMayReportItsProcessGone() {
     Ping gone = ping(self, a).toBuilder().setAckType(Qualifiers.ACK_GONE).build();
     assertDropped(
-        DropReason.NOT_ITS_OWN, "m", from("m", Qualifiers.PING_ACK).setPing(gone).build());
+        DropReason.WRONG_SENDER, "m", from("m", Qualifiers.PING_ACK).setPing(gone).build());
     assertInstanceOf(
-        Accepted.class, judge("a", from("a", Qualifiers.PING_ACK).setPing(gone).build()));
+        Accepted.class, evaluate("a", from("a", Qualifiers.PING_ACK).setPing(gone).build()));
     Ping alive = gone.toBuilder().setAckType(Qualifiers.ACK_OK).build();
     assertInstanceOf(
-        Accepted.class, judge("m", from("m", Qualifiers.PING_ACK).setPing(alive).build()));
+        Accepted.class, evaluate("m", from("m", Qualifiers.PING_ACK).setPing(alive).build()));
     Ping before = ping(self, member("a", 6)).toBuilder().setAckType(Qualifiers.ACK_OK).build();
     assertInstanceOf(
-        Dropped.class, judge("a", from("a", Qualifiers.PING_ACK).setPing(before).build()));
+        Dropped.class, evaluate("a", from("a", Qualifiers.PING_ACK).setPing(before).build()));
   }
 
   @Test
-  void nobodyIsSentToPingAnAddressOfTheirs() {
+  void pingRequestsForUnknownAddressesAreDropped() {
     MemberId target = a.toBuilder().setAddress("a@10.9.9.9:22").build();
     assertDropped(
         DropReason.UNKNOWN_TARGET,
         "m",
         from("m", Qualifiers.PING_REQUEST).setPing(ping(m, target)).build());
     assertInstanceOf(
-        Accepted.class, judge("m", from("m", Qualifiers.PING_REQUEST).setPing(ping(m, a)).build()));
+        Accepted.class, evaluate("m", from("m", Qualifiers.PING_REQUEST).setPing(ping(m, a)).build()));
     Ping issuedElsewhere =
         ping(self, m).toBuilder().setOriginalIssuer(target).setAckType(Qualifiers.ACK_OK).build();
     assertDropped(
@@ -255,18 +255,18 @@ class FrameFilterTest {
     GossipFrame sound = sync("m", record(m, Status.ALIVE, 0));
     int accepted = 0;
     for (int i = 0; i < 10_000; i++) {
-      accepted += judge("m", sound) instanceof Accepted ? 1 : 0;
+      accepted += evaluate("m", sound) instanceof Accepted ? 1 : 0;
     }
     assertTrue(accepted < 2100, "accepted " + accepted);
-    assertInstanceOf(Accepted.class, judge("a", sync("a")), "others are not held up");
+    assertInstanceOf(Accepted.class, evaluate("a", sync("a")), "others are not held up");
     nanos += 1_000_000_000L;
-    assertInstanceOf(Accepted.class, judge("m", sound));
+    assertInstanceOf(Accepted.class, evaluate("m", sound));
   }
 
   @Test
   void revokedMembersAreNotPassedOn() {
     revoked.add(enrolment("b"));
-    assertEquals(List.of(), believed("m", record(member("b", 1), Status.ALIVE, 0)));
+    assertEquals(List.of(), accepted("m", record(member("b", 1), Status.ALIVE, 0)));
     assertEquals(1, counters.dropped(DropReason.REVOKED));
   }
 
@@ -274,18 +274,18 @@ class FrameFilterTest {
   void oneNodeCannotBeManyProcesses() {
     int believed = 0;
     for (int boot = 10; boot < 200; boot++) {
-      believed += believed("m", record(member("m", boot), Status.ALIVE, 0)).size();
+      believed += accepted("m", record(member("m", boot), Status.ALIVE, 0)).size();
     }
     assertTrue(believed <= 11, "believed " + believed);
   }
 
   @Test
-  void aForgottenMemberIsDiscoveredAnew() {
+  void aRemovedMemberIsRediscovered() {
     MembershipRecord record = record(a, Status.ALIVE, 5);
-    assertEquals(List.of(), believed("m", record));
+    assertEquals(List.of(), accepted("m", record));
     members.clear();
     filter.forget(MemberIdentity.parse(a.getId()).orElseThrow());
-    assertEquals(List.of(record(a, Status.ALIVE, 0)), believed("m", record));
+    assertEquals(List.of(record(a, Status.ALIVE, 0)), accepted("m", record));
   }
 
   @Test
@@ -296,7 +296,7 @@ class FrameFilterTest {
     List<GossipFrame> sound =
         List.of(
             sync("m", record(m, Status.ALIVE, 1), record(a, Status.SUSPECT, 5)),
-            news("m", m, record(m, Status.ALIVE, 1)),
+            gossip("m", m, record(m, Status.ALIVE, 1)),
             from("m", Qualifiers.PING).setPing(ping(m, self)).build(),
             from("m", Qualifiers.PING_ACK)
                 .setPing(ping(self, m).toBuilder().setOriginalIssuer(a).setAckType(1))
@@ -320,7 +320,7 @@ class FrameFilterTest {
       try {
         GossipFrame frame = GossipFrame.parseFrom(bytes);
         parsed++;
-        if (judge("m", frame) instanceof Accepted(GossipFrame accepted)) {
+        if (evaluate("m", frame) instanceof Accepted(GossipFrame accepted)) {
           decode(accepted);
         }
       } catch (InvalidProtocolBufferException e) {

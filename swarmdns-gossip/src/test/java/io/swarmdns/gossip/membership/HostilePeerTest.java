@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What strangers, former members and impostors get: nothing.
 class HostilePeerTest {
-  private final TestCluster swarm = new TestCluster();
+  private final TestCluster cluster = new TestCluster();
   private final List<AutoCloseable> open = new ArrayList<>();
 
   @TempDir Path directory;
@@ -68,9 +68,9 @@ class HostilePeerTest {
 
   @BeforeEach
   void startTwo() throws IOException {
-    a = TestNode.start(swarm, swarm.node("a"), directory, 0);
+    a = TestNode.start(cluster, cluster.node("a"), directory, 0);
     open.add(a);
-    b = TestNode.start(swarm, swarm.node("b"), directory, 0, a.at());
+    b = TestNode.start(cluster, cluster.node("b"), directory, 0, a.at());
     open.add(b);
     Poll.until("two members", () -> a.sees("b") && b.sees("a"));
   }
@@ -115,7 +115,7 @@ class HostilePeerTest {
   }
 
   private KeyManager keyOf(Identity identity) {
-    return swarm.trust(identity).keyManager();
+    return cluster.trust(identity).keyManager();
   }
 
   /// How a stream ended, on which nothing may be answered.
@@ -160,50 +160,50 @@ class HostilePeerTest {
     }
   }
 
-  private void assertUnmoved() {
+  private void assertUnchanged() {
     Poll.throughout(
         Duration.ofMillis(300), "a and b see each other", () -> a.sees("b") && b.sees("a"));
   }
 
   @Test
-  void withoutACertificateNothingGetsIn() throws IOException {
-    Status status = send(client(), syncOf("m", swarm.node("m")));
+  void aCallerWithoutACertificateIsRejected() throws IOException {
+    Status status = send(client(), syncOf("m", cluster.node("m")));
     assertNotEquals(Status.Code.OK, status.getCode());
-    assertUnmoved();
+    assertUnchanged();
   }
 
   @Test
   void foreignExpiredRevokedAndAdministratorsCertificatesAreRefused() throws IOException {
     Identity foreign = new TestCluster().node("m");
-    Identity expired = swarm.nodeOf(Instant.now().minus(Duration.ofDays(31)), "m");
-    Identity early = swarm.nodeOf(Instant.now().plus(Duration.ofDays(1)), "m");
-    Identity revoked = swarm.node("m");
-    swarm.revoke(revoked);
+    Identity expired = cluster.nodeOf(Instant.now().minus(Duration.ofDays(31)), "m");
+    Identity early = cluster.nodeOf(Instant.now().plus(Duration.ofDays(1)), "m");
+    Identity revoked = cluster.node("m");
+    cluster.revoke(revoked);
     long before = a.trust.refused();
     int tried = 0;
-    for (Identity identity : List.of(foreign, expired, early, revoked, swarm.admin("m"))) {
+    for (Identity identity : List.of(foreign, expired, early, revoked, cluster.admin("m"))) {
       Status status = send(client(keyOf(identity)), syncOf("m", identity));
       assertNotEquals(Status.Code.OK, status.getCode(), identity.toString());
       tried++;
     }
     assertTrue(a.trust.refused() >= before + tried, "refused " + a.trust.refused());
-    assertUnmoved();
+    assertUnchanged();
   }
 
   @Test
-  void aMemberCannotSpeakAsAnother() throws IOException {
-    Identity m = swarm.node("m");
-    long before = a.membership.counters().dropped(DropReason.NOT_ITS_OWN);
+  void aMemberCannotImpersonateAnother() throws IOException {
+    Identity m = cluster.node("m");
+    long before = a.membership.counters().dropped(DropReason.WRONG_SENDER);
     Status status = send(client(keyOf(m)), syncOf("b", b.identity));
     assertEquals(Status.Code.OK, status.getCode(), "it is a node, and may connect");
     Poll.until(
-        "counted", () -> a.membership.counters().dropped(DropReason.NOT_ITS_OWN) == before + 1);
-    assertUnmoved();
+        "counted", () -> a.membership.counters().dropped(DropReason.WRONG_SENDER) == before + 1);
+    assertUnchanged();
   }
 
   @Test
-  void aNodeThatListensElsewhereIsNotTakenForAnother() throws IOException {
-    PeerChannels channels = new PeerChannels(swarm.trust(swarm.node("x")));
+  void aServerWithAnotherNodeNameIsRejected() throws IOException {
+    PeerChannels channels = new PeerChannels(cluster.trust(cluster.node("x")));
     open.add(channels);
     ManagedChannel channel = channels.toNode("b", a.at());
     StreamEnd end = new StreamEnd();
@@ -212,8 +212,8 @@ class HostilePeerTest {
   }
 
   @Test
-  void aStreamOfSomebodyWhoIsRevokedMeanwhileEnds() throws IOException {
-    Identity m = swarm.node("m");
+  void revocationEndsAnOpenStream() throws IOException {
+    Identity m = cluster.node("m");
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", a.server.port())
             .overrideAuthority(ClusterTrust.ANY_NODE)
@@ -223,20 +223,20 @@ class HostilePeerTest {
     StreamEnd end = new StreamEnd();
     StreamObserver<GossipFrame> stream = GossipGrpc.newStub(channel).exchange(end);
     // Only this stream raises that counter, so it shows that the server has accepted the stream.
-    long before = a.membership.counters().dropped(DropReason.NOT_ITS_OWN);
+    long before = a.membership.counters().dropped(DropReason.WRONG_SENDER);
     stream.onNext(syncOf("b", b.identity));
     Poll.until(
         "the stream is open",
-        () -> a.membership.counters().dropped(DropReason.NOT_ITS_OWN) > before);
-    swarm.revoke(m);
+        () -> a.membership.counters().dropped(DropReason.WRONG_SENDER) > before);
+    cluster.revoke(m);
     a.server.closeRevokedCalls();
     assertEquals(Status.Code.UNAUTHENTICATED, end.await().getCode());
     assertTrue(a.server.counters().revokedCalls().sum() > 0);
   }
 
   @Test
-  void oneNodeHasSoManyConnectionsOnly() throws IOException {
-    Identity m = swarm.node("m");
+  void connectionsPerNodeAreLimited() throws IOException {
+    Identity m = cluster.node("m");
     SslContext tls = client(keyOf(m));
     List<ManagedChannel> channels = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
@@ -253,7 +253,7 @@ class HostilePeerTest {
     StreamEnd end = new StreamEnd();
     var unused = GossipGrpc.newStub(channels.getLast()).exchange(end);
     assertEquals(Status.Code.RESOURCE_EXHAUSTED, end.await().getCode());
-    assertUnmoved();
+    assertUnchanged();
   }
 
   @Test
@@ -262,7 +262,7 @@ class HostilePeerTest {
         ClusterServer.control(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), a.trust, List.of());
     open.add(control);
-    KeyManager key = keyOf(swarm.node("m"));
+    KeyManager key = keyOf(cluster.node("m"));
     for (int port : List.of(a.server.port(), control.port())) {
       try (Socket raw = new Socket(InetAddress.getLoopbackAddress(), port)) {
         assertClosedAfter(raw);
@@ -271,10 +271,10 @@ class HostilePeerTest {
         assertClosedAfter(tls);
       }
     }
-    assertEquals(0, Tattler.READ.get());
-    assertUnmoved();
-    new ObjectInputStream(new ByteArrayInputStream(Tattler.bytes())).readObject();
-    assertEquals(1, Tattler.READ.get(), "the test can see it");
+    assertEquals(0, DeserializationCanary.READ.get());
+    assertUnchanged();
+    new ObjectInputStream(new ByteArrayInputStream(DeserializationCanary.bytes())).readObject();
+    assertEquals(1, DeserializationCanary.READ.get(), "the test can see it");
   }
 
   private static Socket tls(int port, KeyManager key) throws Exception {
@@ -295,7 +295,7 @@ class HostilePeerTest {
   private static void assertClosedAfter(Socket socket) throws IOException {
     socket.setSoTimeout(30_000);
     try {
-      socket.getOutputStream().write(Tattler.bytes());
+      socket.getOutputStream().write(DeserializationCanary.bytes());
       socket.getOutputStream().flush();
       InputStream answers = socket.getInputStream();
       byte[] buffer = new byte[4096];
@@ -332,7 +332,7 @@ class HostilePeerTest {
     try {
       var pair = new KeyPair(identity.certificate().getPublicKey(), identity.key());
       return identity.renewed(
-          swarm.authority().certify(identity.subject(), CertificateRequest.of(pair)), Instant.now());
+          cluster.authority().certify(identity.subject(), CertificateRequest.of(pair)), Instant.now());
     } catch (GeneralSecurityException | IOException e) {
       throw new AssertionError(e);
     }

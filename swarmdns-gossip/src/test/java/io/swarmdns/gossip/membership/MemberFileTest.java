@@ -21,7 +21,7 @@ class MemberFileTest {
   }
 
   @Test
-  void whatIsWrittenIsReadAndNotMoreThanTheLimit() throws IOException {
+  void membersRoundTripUpToTheLimit() throws IOException {
     MemberFile file = new MemberFile(directory.resolve("members.txt"));
     assertEquals(new MemberFile.Content(0, List.of()), file.read());
     List<MemberAddress> members = List.of(address("a@[2001:db8::1]:7001"), address("b@h.x:7"));
@@ -33,7 +33,7 @@ class MemberFileTest {
   }
 
   @Test
-  void damageIsNoObstacle() throws IOException {
+  void aDamagedFileIsTolerated() throws IOException {
     Path path = directory.resolve("members.txt");
     MemberFile file = new MemberFile(path);
     Files.writeString(path, "boot 99999999999999999999\nboot 5\n@@@\na@b\nok@10.0.0.1:1\n");

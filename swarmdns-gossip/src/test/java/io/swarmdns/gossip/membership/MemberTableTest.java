@@ -20,12 +20,12 @@ final class MemberTableTest {
 
   @ParameterizedTest
   @EnumSource(Departure.class)
-  void onlyWhoHasSaidGoodbyeIsNotBroughtBackByTheirLastWords(Departure why) {
+  void lateMetadataIsIgnoredOnlyAfterAGracefulLeave(Departure why) {
     var table = new MemberTable();
     table.put(draining(1));
     table.remove("n3", 1, why);
 
-    assertEquals(why == Departure.LEAVING, table.isLate(draining(1)));
-    assertFalse(table.isLate(draining(2)));
+    assertEquals(why == Departure.LEAVING, table.hasAlreadyLeft(draining(1)));
+    assertFalse(table.hasAlreadyLeft(draining(2)));
   }
 }

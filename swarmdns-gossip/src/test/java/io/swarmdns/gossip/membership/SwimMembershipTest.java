@@ -23,7 +23,7 @@ class SwimMembershipTest {
   /// Longer than SWIM takes to declare a member dead. `scripts/bench detect` measures that time.
   private static final Duration DETECTION_PERIOD = Duration.ofSeconds(6);
 
-  private final TestCluster swarm = new TestCluster();
+  private final TestCluster cluster = new TestCluster();
   private final List<TestNode> nodes = new ArrayList<>();
 
   @TempDir Path directory;
@@ -36,7 +36,7 @@ class SwimMembershipTest {
   private TestNode start(Identity identity, int port, TestNode... seeds) throws IOException {
     TestNode node =
         TestNode.start(
-            swarm,
+            cluster,
             identity,
             directory,
             port,
@@ -46,9 +46,9 @@ class SwimMembershipTest {
   }
 
   private List<TestNode> three() throws IOException {
-    TestNode a = start(swarm.node("a"), 0);
-    TestNode b = start(swarm.node("b"), 0, a);
-    TestNode c = start(swarm.node("c"), 0, a);
+    TestNode a = start(cluster.node("a"), 0);
+    TestNode b = start(cluster.node("b"), 0, a);
+    TestNode c = start(cluster.node("c"), 0, a);
     Poll.until("a sees b and c", () -> a.sees("b", "c"));
     Poll.until("b sees a and c", () -> b.sees("a", "c"));
     Poll.until("c sees a and b", () -> c.sees("a", "b"));
@@ -163,7 +163,7 @@ class SwimMembershipTest {
   void aRevokedMemberIsGoneAtOnceAndStaysAway() throws IOException {
     List<TestNode> three = three();
     TestNode b = three.get(1);
-    swarm.revoke(b.identity);
+    cluster.revoke(b.identity);
     for (TestNode other : List.of(three.get(0), three.get(2))) {
       other.server.closeRevokedCalls();
       other.membership.removeRevoked();

@@ -43,7 +43,7 @@ final class TestNode implements AutoCloseable {
       TestCluster swarm, Identity identity, Path directory, int port, HostPort... seeds)
       throws IOException {
     ClusterTrust trust = swarm.trust(identity);
-    GossipInlet inlet = new GossipInlet();
+    GossipService inlet = new GossipService();
     ClusterServer server =
         ClusterServer.peer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), port),

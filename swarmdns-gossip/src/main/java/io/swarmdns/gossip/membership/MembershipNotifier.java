@@ -9,12 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tells listeners about changes of a [MemberTable], by a thread of its own.
-final class ListenerLoop implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
+final class MembershipNotifier implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipNotifier.class);
 
   private static final class Subscriber {
     private final MembershipListener listener;
-    private final Map<String, Member> told = new HashMap<>();
+    private final Map<String, Member> notified = new HashMap<>();
 
     Subscriber(MembershipListener listener) {
       this.listener = listener;
@@ -27,7 +27,7 @@ final class ListenerLoop implements AutoCloseable {
   private final Thread thread;
   private volatile boolean closed;
 
-  ListenerLoop(MemberTable table, String name) {
+  MembershipNotifier(MemberTable table, String name) {
     this.table = table;
     this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
   }
@@ -56,30 +56,30 @@ final class ListenerLoop implements AutoCloseable {
         return;
       }
       wake.drainPermits();
-      tellAll();
+      notifySubscribers();
     }
   }
 
-  private void tellAll() {
+  private void notifySubscribers() {
     List<Subscriber> all;
     synchronized (subscribers) {
       all = List.copyOf(subscribers);
     }
     Map<Subscriber, List<MemberTable.Change>> changes = new HashMap<>();
     synchronized (table) {
-      all.forEach(one -> changes.put(one, table.changesSince(one.told)));
-      table.forgetDepartures();
+      all.forEach(one -> changes.put(one, table.changesSince(one.notified)));
+      table.clearDepartures();
     }
     for (Subscriber one : all) {
       for (MemberTable.Change change : changes.getOrDefault(one, List.of())) {
-        tell(one.listener, change);
+        deliver(one.listener, change);
       }
     }
   }
 
-  private static void tell(MembershipListener listener, MemberTable.Change change) {
+  private static void deliver(MembershipListener listener, MemberTable.Change change) {
     try {
-      change.tell(listener);
+      change.deliverTo(listener);
     } catch (RuntimeException e) {
       LOG.error("a listener of the membership failed at {}", change, e);
     }

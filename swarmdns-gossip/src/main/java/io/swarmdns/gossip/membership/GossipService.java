@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Where others' gossip comes in, on the peer port. It is made before the server starts, and
 /// refuses streams until a membership is attached to it.
-public final class GossipInlet {
+public final class GossipService {
   /// One is needed; others are of connections that are about to end.
   private static final int STREAMS_PER_SUBJECT_MAX = 8;
 
@@ -69,7 +69,7 @@ public final class GossipInlet {
   private static StreamObserver<GossipFrame> refused(
       StreamObserver<GossipFrame> answers, Status status) {
     answers.onError(status.asRuntimeException());
-    return new Ignoring();
+    return new DiscardingObserver();
   }
 
   private void release(String enrolment) {
@@ -120,7 +120,7 @@ public final class GossipInlet {
     }
   }
 
-  private static final class Ignoring implements StreamObserver<GossipFrame> {
+  private static final class DiscardingObserver implements StreamObserver<GossipFrame> {
     @Override
     public void onNext(GossipFrame frame) {}
 

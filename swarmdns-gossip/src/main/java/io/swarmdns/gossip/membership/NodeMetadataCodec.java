@@ -6,7 +6,7 @@ import io.swarmdns.proto.NodeMetadata;
 import java.nio.ByteBuffer;
 
 /// Metadata as scalecube carries it. Stateless.
-final class MetadataBytes implements MetadataCodec {
+final class NodeMetadataCodec implements MetadataCodec {
   @Override
   public NodeMetadata deserialize(ByteBuffer bytes) {
     try {

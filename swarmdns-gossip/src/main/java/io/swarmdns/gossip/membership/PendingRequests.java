@@ -13,12 +13,12 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
 /// The questions that wait for an answer: an answer counts only from whom was asked. Thread-safe.
-final class PendingAnswers {
-  private static final int WAITING_MAX = 1024;
+final class PendingRequests {
+  private static final int PENDING_MAX = 1024;
 
   /// @param from whose answer it must be; empty for a seed whose name is not known
-  private record Waiting(
-      String correlation, String answer, Optional<String> from, MonoSink<Message> sink) {
+  private record Pending(
+      String correlation, String replyQualifier, Optional<String> from, MonoSink<Message> sink) {
     @Override
     public boolean equals(Object other) {
       return this == other;
@@ -30,16 +30,16 @@ final class PendingAnswers {
     }
   }
 
-  private final Map<String, Set<Waiting>> byCorrelation = new HashMap<>();
+  private final Map<String, Set<Pending>> byCorrelation = new HashMap<>();
   private int count;
 
   /// Asks by `send` once someone subscribes. The caller bounds the time.
-  Mono<Message> ask(GossipFrame question, Optional<String> from, Mono<Void> send) {
+  Mono<Message> request(GossipFrame request, Optional<String> from, Mono<Void> send) {
     return Mono.create(sink -> {
-      Waiting waiting =
-          new Waiting(question.getCorrelationId(), answerTo(question.getQualifier()), from, sink);
+      Pending waiting =
+          new Pending(request.getCorrelationId(), replyQualifier(request.getQualifier()), from, sink);
       if (!add(waiting)) {
-        sink.error(new IllegalStateException("more than " + WAITING_MAX + " questions wait"));
+        sink.error(new IllegalStateException("more than " + PENDING_MAX + " questions wait"));
         return;
       }
       sink.onDispose(() -> remove(waiting));
@@ -47,7 +47,7 @@ final class PendingAnswers {
     });
   }
 
-  private static String answerTo(String qualifier) {
+  private static String replyQualifier(String qualifier) {
     return switch (qualifier) {
       case Qualifiers.PING, Qualifiers.PING_REQUEST -> Qualifiers.PING_ACK;
       case Qualifiers.SYNC -> Qualifiers.SYNC_ACK;
@@ -56,8 +56,8 @@ final class PendingAnswers {
     };
   }
 
-  private synchronized boolean add(Waiting waiting) {
-    if (count >= WAITING_MAX) {
+  private synchronized boolean add(Pending waiting) {
+    if (count >= PENDING_MAX) {
       return false;
     }
     count++;
@@ -65,8 +65,8 @@ final class PendingAnswers {
     return true;
   }
 
-  private synchronized void remove(Waiting waiting) {
-    Set<Waiting> same = byCorrelation.get(waiting.correlation());
+  private synchronized void remove(Pending waiting) {
+    Set<Pending> same = byCorrelation.get(waiting.correlation());
     if (same != null && same.remove(waiting)) {
       count--;
       if (same.isEmpty()) {
@@ -76,8 +76,8 @@ final class PendingAnswers {
   }
 
   /// Whether somebody waited for this answer from this sender; it is then given to them.
-  boolean answer(String sender, GossipFrame frame) {
-    Waiting found = find(sender, frame);
+  boolean complete(String sender, GossipFrame frame) {
+    Pending found = find(sender, frame);
     if (found == null) {
       return false;
     }
@@ -85,13 +85,13 @@ final class PendingAnswers {
     return true;
   }
 
-  private synchronized @Nullable Waiting find(String sender, GossipFrame frame) {
-    Set<Waiting> same = byCorrelation.getOrDefault(frame.getCorrelationId(), Set.of());
-    Iterator<Waiting> all = same.iterator();
+  private synchronized @Nullable Pending find(String sender, GossipFrame frame) {
+    Set<Pending> same = byCorrelation.getOrDefault(frame.getCorrelationId(), Set.of());
+    Iterator<Pending> all = same.iterator();
     while (all.hasNext()) {
-      Waiting waiting = all.next();
+      Pending waiting = all.next();
       boolean asked = waiting.from().isEmpty() || waiting.from().get().equals(sender);
-      if (asked && waiting.answer().equals(frame.getQualifier())) {
+      if (asked && waiting.replyQualifier().equals(frame.getQualifier())) {
         return waiting;
       }
     }

@@ -18,7 +18,7 @@ import reactor.core.publisher.Sinks;
 
 /// scalecube's transport over the streams of the peer port: every frame goes through [FrameFilter]
 /// on its way in. It opens no socket of its own.
-final class SwarmTransport implements Transport {
+final class ClusterTransport implements Transport {
   private static final int OUTBOXES_MAX = 256;
   private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -28,14 +28,14 @@ final class SwarmTransport implements Transport {
   private final FrameFilter filter;
   private final GossipCounters counters;
   private final LongSupplier nanoClock;
-  private final PendingAnswers pending = new PendingAnswers();
+  private final PendingRequests pending = new PendingRequests();
   private final Map<MemberAddress, PeerOutbox> outboxes = new HashMap<>();
 
   // Subscribers take from it by bounded queues of their own; one that is behind misses messages.
   private final Sinks.Many<Message> inbound = Sinks.many().multicast().directBestEffort();
   private volatile boolean stopped;
 
-  SwarmTransport(
+  ClusterTransport(
       MemberIdentity self,
       MemberAddress address,
       PeerChannels channels,
@@ -55,7 +55,7 @@ final class SwarmTransport implements Transport {
     if (stopped) {
       return;
     }
-    switch (filter.judge(sender, frame)) {
+    switch (filter.evaluate(sender, frame)) {
       case FrameFilter.Dropped(DropReason reason) -> counters.drop(reason);
       case FrameFilter.Accepted(GossipFrame accepted) -> deliver(sender, accepted);
     }
@@ -72,7 +72,7 @@ final class SwarmTransport implements Transport {
         };
     try {
       if (answer) {
-        if (!pending.answer(sender.name(), frame)) {
+        if (!pending.complete(sender.name(), frame)) {
           counters.drop(DropReason.UNSOLICITED);
           return;
         }
@@ -129,7 +129,7 @@ final class SwarmTransport implements Transport {
     return Mono.defer(() -> {
       GossipFrame frame = FrameCodec.encode(request);
       return MemberAddress.parse(to)
-          .map(peer -> pending.ask(frame, peer.name(), send(to, frame)))
+          .map(peer -> pending.request(frame, peer.name(), send(to, frame)))
           .orElseGet(() -> Mono.error(new IllegalArgumentException("no address: " + to)));
     });
   }
@@ -144,7 +144,7 @@ final class SwarmTransport implements Transport {
       if (isRelayed(frame)) {
         return; // Nobody would believe it.
       }
-      noteOwn(frame);
+      recordOwnIncarnation(frame);
       MemberAddress peer =
           MemberAddress.parse(to)
               .orElseThrow(() -> new IllegalArgumentException("no address: " + to));
@@ -166,19 +166,19 @@ final class SwarmTransport implements Transport {
   }
 
   /// Remembers which incarnation others can know of this node.
-  private void noteOwn(GossipFrame frame) {
+  private void recordOwnIncarnation(GossipFrame frame) {
     if (frame.hasMembership()) {
-      noteOwn(frame.getMembership());
+      recordOwnIncarnation(frame.getMembership());
     }
     for (Rumor rumor : frame.getGossip().getRumorsList()) {
-      noteOwn(rumor.getMessage().getMembership());
+      recordOwnIncarnation(rumor.getMessage().getMembership());
     }
   }
 
-  private void noteOwn(MembershipTable table) {
+  private void recordOwnIncarnation(MembershipTable table) {
     for (MembershipRecord record : table.getRecordsList()) {
       if (record.getMember().getId().equals(self.toString())) {
-        filter.noteOwn(record.getIncarnation());
+        filter.recordOwnIncarnation(record.getIncarnation());
       }
     }
   }

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A serialisable object that records when somebody reads it.
-final class Tattler implements Serializable {
+final class DeserializationCanary implements Serializable {
   private static final long serialVersionUID = 1L;
   static final AtomicInteger READ = new AtomicInteger();
 
@@ -21,7 +21,7 @@ final class Tattler implements Serializable {
   static byte[] bytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ObjectOutputStream stream = new ObjectOutputStream(bytes)) {
-      stream.writeObject(new Tattler());
+      stream.writeObject(new DeserializationCanary());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /// The membership of a node that is alone.
-public final class NoOthers implements Membership {
+public final class StandaloneMembership implements Membership {
   private final AtomicReference<NodeMetadata> self;
 
   /// @param self what the node says of itself
-  public NoOthers(NodeMetadata self) {
+  public StandaloneMembership(NodeMetadata self) {
     this.self = new AtomicReference<>(self);
   }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// after a change of that name. Scalecube asks for it, and would not start.
 ///
 /// The JVM finds this class by `META-INF/services`.
-public final class OwnNameResolver extends InetAddressResolverProvider {
+public final class LocalHostResolver extends InetAddressResolverProvider {
   @Override
   public String name() {
     return "own-name";
