@@ -14,7 +14,7 @@ import io.swarmdns.authority.dnssec.SigningReport;
 import io.swarmdns.authority.state.Settings;
 import io.swarmdns.gossip.identity.ClusterId;
 import io.swarmdns.gossip.log.LogStatus;
-import io.swarmdns.gossip.relay.PeerTrail;
+import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.proto.EnrolledNode;
 import io.swarmdns.proto.NodeMetadata;
 import io.swarmdns.proto.NodeStatus;
@@ -104,7 +104,7 @@ public record StatusReport(AdminContext context, NodeTable nodes, GroupHandlerRe
     return Math.max(0, Math.max(atLeader, context.state().position().index()));
   }
 
-  private static Trail pheromone(PeerTrail pheromone) {
+  private static Trail pheromone(PeerPheromone pheromone) {
     return Trail.newBuilder()
         .setNode(pheromone.name())
         .setConnected(pheromone.connected())

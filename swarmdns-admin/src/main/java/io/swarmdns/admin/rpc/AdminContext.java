@@ -12,7 +12,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.identity.ClockSkew;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.log.ReplicatedLog;
-import io.swarmdns.gossip.relay.PeerTrail;
+import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.cluster.backup.ReachableVaults;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.store.ZoneStore;
@@ -55,7 +55,7 @@ public record AdminContext(
     IntFunction<LeaderClient> leaders,
     IntFunction<List<Channel>> holderChannels,
     GossipView gossip,
-    Supplier<List<PeerTrail>> pheromones,
+    Supplier<List<PeerPheromone>> pheromones,
     Supplier<Optional<ClusterCa>> authority,
     IssuerStore issuerStore,
     ZoneKeyGenerator zoneKeys,

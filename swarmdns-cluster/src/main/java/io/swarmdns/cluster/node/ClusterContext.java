@@ -9,7 +9,7 @@ import io.swarmdns.authority.state.GroupState;
 import io.swarmdns.gossip.identity.ClusterCa;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.log.ReplicatedLog;
-import io.swarmdns.gossip.relay.PeerTrail;
+import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.zone.store.ZoneStore;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -45,7 +45,7 @@ public record ClusterContext(
     Peers peers,
     IntFunction<Optional<GroupContext>> groups,
     IntFunction<LeaderClient> leaders,
-    Supplier<List<PeerTrail>> pheromones,
+    Supplier<List<PeerPheromone>> pheromones,
     ExecutorService workers,
     ScheduledExecutorService timer,
     InstantSource clock,

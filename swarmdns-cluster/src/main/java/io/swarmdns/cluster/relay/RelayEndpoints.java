@@ -4,7 +4,7 @@ import io.grpc.BindableService;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.gossip.relay.LocalCopies;
-import io.swarmdns.gossip.relay.PeerTrail;
+import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.QueryRelay;
 import io.swarmdns.gossip.relay.RelayPeer;
 import io.swarmdns.gossip.relay.RelayService;
@@ -69,8 +69,8 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
   }
 
   /// What is known of the way to each peer.
-  public List<PeerTrail> pheromones() {
-    return outbound.trails();
+  public List<PeerPheromone> pheromones() {
+    return outbound.pheromones();
   }
 
   /// The last edit of a placement group that peers have answered with lately; -1 when nothing is
@@ -81,7 +81,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
 
   /// What both ends have counted.
   public RelayMetrics.Counters counters() {
-    return new RelayMetrics.Counters(outbound.counters(), service.counters(), outbound.trails());
+    return new RelayMetrics.Counters(outbound.counters(), service.counters(), outbound.pheromones());
   }
 
   /// Takes no more queries of peers, and ends the streams that they come by.
@@ -91,7 +91,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
 
   @Override
   public int unverifiedCapacity() {
-    return outbound.roomForUnproven();
+    return outbound.unverifiedAllowance();
   }
 
   @Override
@@ -103,11 +103,11 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
         exchange);
   }
 
-  private static ClientQuery.Way transport(Client client) {
+  private static ClientQuery.Transport transport(Client client) {
     return switch (client.transport()) {
-      case UDP -> ClientQuery.Way.UDP;
-      case TCP -> ClientQuery.Way.TCP;
-      case TLS -> ClientQuery.Way.TLS;
+      case UDP -> ClientQuery.Transport.UDP;
+      case TCP -> ClientQuery.Transport.TCP;
+      case TLS -> ClientQuery.Transport.TLS;
     };
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.cluster.relay;
 
-import io.swarmdns.gossip.relay.Answering;
+import io.swarmdns.gossip.relay.RelayedQueryHandler;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Batch.Transport;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 ///
 /// One engine for all that call, which take turns: what others' queries may take of this node is
 /// less than a core anyhow. Thread-safe.
-public final class RelayedQueryResponder implements Answering, AutoCloseable {
+public final class RelayedQueryResponder implements RelayedQueryHandler, AutoCloseable {
   /// As many as an engine takes through its stages together.
   private static final int SLOTS = 32;
 
@@ -69,7 +69,7 @@ public final class RelayedQueryResponder implements Answering, AutoCloseable {
   }
 
   private BatchBuffer bufferFor(ClientQuery query) {
-    return switch (query.way()) {
+    return switch (query.transport()) {
       case UDP -> udp;
       case TCP -> tcp;
       case TLS -> tls;
@@ -114,7 +114,7 @@ public final class RelayedQueryResponder implements Answering, AutoCloseable {
       while (at < all.size() && batch.size() < batch.capacity()) {
         var query = all.get(at);
         int length = query.message().length;
-        if (query.way() != all.get(from).way() || end + stride(length) > queries.byteSize()) {
+        if (query.transport() != all.get(from).transport() || end + stride(length) > queries.byteSize()) {
           break;
         }
         Memory.copyFromArray(query.message(), 0, queries.address() + end, length);
@@ -138,7 +138,7 @@ public final class RelayedQueryResponder implements Answering, AutoCloseable {
         if (batch.relayedTo(slot) != Batch.NOT_RELAYED) {
           to.add(new Outcome.NotHere());
         } else if (length == 0) {
-          to.add(new Outcome.NoneDue());
+          to.add(new Outcome.NoResponse());
         } else {
           byte[] message = new byte[length];
           MemorySegment.copy(

@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.status;
 
-import io.swarmdns.gossip.relay.HostCounters;
-import io.swarmdns.gossip.relay.PeerTrail;
+import io.swarmdns.gossip.relay.RelayServiceCounters;
+import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.RelayCounters;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ public record RelayMetrics(Supplier<Optional<Counters>> counters) implements Met
   /// @param relayed this node's clients' queries
   /// @param hosted other nodes' clients' queries
   /// @param pheromones to each peer
-  public record Counters(RelayCounters relayed, HostCounters hosted, List<PeerTrail> pheromones) {
+  public record Counters(RelayCounters relayed, RelayServiceCounters hosted, List<PeerPheromone> pheromones) {
     public Counters {
       pheromones = List.copyOf(pheromones);
     }

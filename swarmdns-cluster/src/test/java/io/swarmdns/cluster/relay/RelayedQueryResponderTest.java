@@ -3,7 +3,7 @@ package io.swarmdns.cluster.relay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.swarmdns.gossip.relay.Answering.Outcome;
+import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.zone.answer.QueryCounters;
 import io.swarmdns.zone.answer.QueryTap;
@@ -39,7 +39,7 @@ class RelayedQueryResponderTest {
 
   private static Outcome query(RelayedQueryResponder responder) throws IOException {
     var message = Message.newQuery(Record.newRecord(Name.fromString(ZONE), Type.SOA, DClass.IN));
-    var query = new ClientQuery(message.toWire(), 0, 1, 53, ClientQuery.Way.UDP);
+    var query = new ClientQuery(message.toWire(), 0, 1, 53, ClientQuery.Transport.UDP);
     return responder.answer(List.of(query)).getFirst();
   }
 

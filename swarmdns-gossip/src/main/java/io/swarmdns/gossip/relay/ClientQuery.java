@@ -8,7 +8,7 @@ package io.swarmdns.gossip.relay;
 /// @param clientLow the last eight
 /// @param clientPort 0 to 65,535
 public record ClientQuery(
-    byte[] message, long clientHigh, long clientLow, int clientPort, Way way) {
+    byte[] message, long clientHigh, long clientLow, int clientPort, Transport transport) {
   /// The id, which the answer repeats (RFC 1035 §4.1.1).
   static final int MESSAGE_MIN_BYTES = 2;
 
@@ -18,7 +18,7 @@ public record ClientQuery(
   static final int PORT_MAX = 65_535;
 
   /// How it came to the node that relays it, and how the answer will go.
-  public enum Way {
+  public enum Transport {
     UDP,
     TCP,
     TLS

@@ -26,10 +26,10 @@ public final class QueryRelay implements AutoCloseable {
   public static final String THREAD_NAME = "swarm-relay";
 
   /// What queries without an outcome hold at most, with their clients: 60,000 short ones.
-  private static final long OPEN_MAX_BYTES = 32 << 20;
+  private static final long PENDING_MAX_BYTES = 32 << 20;
 
   /// Queries taken from the queue in one go: then answers have their turn.
-  private static final int TAKEN_MAX = 1_024;
+  private static final int DRAIN_MAX = 1_024;
 
   /// Queries that may be sent a second time: a tenth. A peer that dies has thousands of them at a
   /// time, where in the simulation that the router's own constants come from it has a few.
@@ -38,67 +38,67 @@ public final class QueryRelay implements AutoCloseable {
   private static final double RETRIES_SAVED_MAX = 1_000;
 
   /// Between two looks for what is overdue, while answers are awaited and else.
-  private static final long LOOK_NANOS = 10_000_000;
+  private static final long POLL_NANOS = 10_000_000;
 
-  private static final long IDLE_LOOK_NANOS = 250_000_000;
+  private static final long IDLE_POLL_NANOS = 250_000_000;
 
   /// The same once nobody has wanted anything for a while, and all peers are linked.
-  private static final long QUIET_LOOK_NANOS = 2_000_000_000;
+  private static final long QUIET_POLL_NANOS = 2_000_000_000;
 
   private static final long QUIET_AFTER_NANOS = 10_000_000_000L;
 
   private final ChannelLoop loop;
-  private final Dispatcher dispatcher;
-  private final UnprovenRoom room;
+  private final RelayDispatcher dispatcher;
+  private final UnverifiedLimiter limiter;
   private final RelayCounters counters = new RelayCounters();
   private final SeenEdits seen;
 
-  private final Queue<OpenQuery> queue = new ConcurrentLinkedQueue<>();
-  private final AtomicLong openBytes = new AtomicLong();
+  private final Queue<PendingQuery> queue = new ConcurrentLinkedQueue<>();
+  private final AtomicLong pendingBytes = new AtomicLong();
   private final AtomicBoolean woken = new AtomicBoolean();
   private volatile boolean closed;
 
   // Of the relaying thread.
-  private int looksPlanned;
+  private int pollGeneration;
   private boolean idle;
   private long relayedNanos = System.nanoTime();
 
   /// @param trust proves this node, and the peers to it
-  /// @param unprovenPerSecond see [#roomForUnproven]
+  /// @param unverifiedPerSecond see [#unverifiedAllowance]
   /// @param comparedPeers how many peers are compared for each query; 1 chooses at random
   /// @param random the source of all choices
   public QueryRelay(
       ClusterTrust trust,
       LocalCopies local,
-      int unprovenPerSecond,
+      int unverifiedPerSecond,
       int comparedPeers,
       RandomGenerator random)
       throws SSLException {
     seen = new SeenEdits(local, System::nanoTime);
     loop = new ChannelLoop(THREAD_NAME, trust);
-    room = new UnprovenRoom(unprovenPerSecond, System.nanoTime());
+    limiter = new UnverifiedLimiter(unverifiedPerSecond, System.nanoTime());
     var retries = new RetryBudget(RETRY_SHARE, RETRIES_SAVED_MAX);
     dispatcher =
-        new Dispatcher(
+        new RelayDispatcher(
             new Router(RouterConstants.STANDARD.comparing(comparedPeers), random, retries),
-            (peer, events) -> GrpcLink.open(loop, peer, events),
-            room,
+            (peer, events) -> GrpcRelayLink.open(loop, peer, events),
+            limiter,
             counters,
             seen,
             System::nanoTime,
             random);
-    loop.run(this::look);
+    loop.run(this::poll);
   }
 
-  private void look() {
+  private void poll() {
     if (closed) {
       return;
     }
     try {
-      dispatcher.look();
+      dispatcher.poll();
     } finally {
       idle = !dispatcher.awaitsAnswers();
-      lookIn(!idle ? LOOK_NANOS : isQuiet() ? QUIET_LOOK_NANOS : IDLE_LOOK_NANOS);
+      schedulePoll(!idle ? POLL_NANOS : isQuiet() ? QUIET_POLL_NANOS : IDLE_POLL_NANOS);
     }
   }
 
@@ -107,13 +107,13 @@ public final class QueryRelay implements AutoCloseable {
   }
 
   /// Plans the next look, in place of the one that was planned before.
-  private void lookIn(long nanos) {
-    int number = ++looksPlanned;
+  private void schedulePoll(long nanos) {
+    int number = ++pollGeneration;
     loop.schedule(
         nanos,
         () -> {
-          if (number == looksPlanned) {
-            look();
+          if (number == pollGeneration) {
+            poll();
           }
         });
   }
@@ -130,19 +130,19 @@ public final class QueryRelay implements AutoCloseable {
   /// @param reply gets the outcome within 1.5 seconds, or 3 where there is no link yet (2 if it has
   ///   a local answer)
   public void relay(int group, ClientQuery query, RelayReply reply) {
-    long bytes = OpenQuery.bytesOf(query);
-    if (openBytes.addAndGet(bytes) > OPEN_MAX_BYTES) {
-      openBytes.addAndGet(-bytes);
+    long bytes = PendingQuery.bytesOf(query);
+    if (pendingBytes.addAndGet(bytes) > PENDING_MAX_BYTES) {
+      pendingBytes.addAndGet(-bytes);
       counters.refused().increment();
       counters.failed().increment();
       reply.failed();
       return;
     }
     long now = System.nanoTime();
-    if (query.way() == ClientQuery.Way.UDP) {
-      room.take(now);
+    if (query.transport() == ClientQuery.Transport.UDP) {
+      limiter.acquire(now);
     }
-    queue.add(new OpenQuery(group, query, reply, openBytes, now + Dispatcher.QUERY_MAX_NANOS));
+    queue.add(new PendingQuery(group, query, reply, pendingBytes, now + RelayDispatcher.QUERY_TIMEOUT_NANOS));
     wake();
     if (closed) {
       failQueue(); // nobody else may look there any more
@@ -151,16 +151,16 @@ public final class QueryRelay implements AutoCloseable {
 
   private void wake() {
     if (!woken.get() && woken.compareAndSet(false, true)) {
-      run(this::takeQueue);
+      run(this::drainQueue);
     }
   }
 
-  private void takeQueue() {
+  private void drainQueue() {
     woken.set(false);
     int taken = 0;
     for (var query = queue.poll(); query != null; query = queue.poll()) {
       dispatcher.relay(query);
-      if (++taken == TAKEN_MAX) {
+      if (++taken == DRAIN_MAX) {
         wake();
         break;
       }
@@ -169,7 +169,7 @@ public final class QueryRelay implements AutoCloseable {
     relayedNanos = System.nanoTime();
     if (idle && !closed) {
       idle = false;
-      lookIn(Dispatcher.OVERDUE_MIN_NANOS);
+      schedulePoll(RelayDispatcher.OVERDUE_MIN_NANOS);
     }
   }
 
@@ -183,8 +183,8 @@ public final class QueryRelay implements AutoCloseable {
   /// How many queries of clients whose address is not proven may be relayed now: a flood with
   /// forged addresses stays here. All that come by UDP are counted, proven by a cookie or not.
   /// Those that find no room are best answered with TC=1: real clients then come by TCP.
-  public int roomForUnproven() {
-    return room.left(System.nanoTime());
+  public int unverifiedAllowance() {
+    return limiter.available(System.nanoTime());
   }
 
   /// The last edit of a placement group that other nodes have answered with lately; -1 when nothing
@@ -194,9 +194,9 @@ public final class QueryRelay implements AutoCloseable {
   }
 
   /// What is known of the way to each peer. Waits for the relaying thread.
-  public List<PeerTrail> trails() {
-    var trails = new CompletableFuture<List<PeerTrail>>();
-    return run(() -> trails.complete(dispatcher.trails())) ? trails.join() : List.of();
+  public List<PeerPheromone> pheromones() {
+    var pheromones = new CompletableFuture<List<PeerPheromone>>();
+    return run(() -> pheromones.complete(dispatcher.pheromones())) ? pheromones.join() : List.of();
   }
 
   /// @return whether it will run: not after closing

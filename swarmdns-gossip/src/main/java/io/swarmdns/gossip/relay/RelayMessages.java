@@ -24,7 +24,7 @@ final class RelayMessages {
         .setClientLow(query.clientLow())
         .setClientPort(query.clientPort())
         .setWay(
-            switch (query.way()) {
+            switch (query.transport()) {
               case UDP -> RelayedQuery.Way.UDP;
               case TCP -> RelayedQuery.Way.TCP;
               case TLS -> RelayedQuery.Way.TLS;
@@ -33,7 +33,7 @@ final class RelayMessages {
   }
 
   /// The rule that a message from another node breaks, if any.
-  static Optional<String> brokenRule(RelayedQueries message) {
+  static Optional<String> violation(RelayedQueries message) {
     if (message.getQueriesCount() > QUERIES_MAX) {
       return Optional.of("a message has at most " + QUERIES_MAX + " queries");
     }
@@ -62,22 +62,22 @@ final class RelayMessages {
               query.getClientHigh(),
               query.getClientLow(),
               query.getClientPort(),
-              wayOf(query)));
+              transportOf(query)));
     }
     return queries;
   }
 
-  private static ClientQuery.Way wayOf(RelayedQuery query) {
+  private static ClientQuery.Transport transportOf(RelayedQuery query) {
     return switch (query.getWay()) {
-      case UDP -> ClientQuery.Way.UDP;
-      case TCP -> ClientQuery.Way.TCP;
-      case TLS -> ClientQuery.Way.TLS;
+      case UDP -> ClientQuery.Transport.UDP;
+      case TCP -> ClientQuery.Transport.TCP;
+      case TLS -> ClientQuery.Transport.TLS;
       case UNRECOGNIZED -> throw new IllegalArgumentException("breaks a rule");
     };
   }
 
   /// Whether these bytes can be the answer to a query: they begin with its id.
-  static boolean answers(ByteString answer, ClientQuery query) {
+  static boolean isAnswerTo(ByteString answer, ClientQuery query) {
     return answer.size() >= ClientQuery.MESSAGE_MIN_BYTES
         && answer.size() <= ClientQuery.MESSAGE_MAX_BYTES
         && answer.byteAt(0) == query.message()[0]

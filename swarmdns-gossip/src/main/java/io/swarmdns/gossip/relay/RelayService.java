@@ -20,12 +20,12 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
   /// One is needed; others are of connections that are about to end.
   private static final int STREAMS_PER_NODE_MAX = 4;
 
-  private final Answerer answerer;
+  private final RelayResponder responder;
   private final ScheduledExecutorService timer;
-  private final HostCounters counters = new HostCounters();
+  private final RelayServiceCounters counters = new RelayServiceCounters();
 
   /// With the enrolment of the node that each comes from.
-  private final ConcurrentMap<RelayInlet, String> inlets = new ConcurrentHashMap<>();
+  private final ConcurrentMap<RelayRequestStream, String> streams = new ConcurrentHashMap<>();
 
   private volatile boolean draining;
   private boolean closed;
@@ -33,16 +33,16 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
   /// @param coreShare the share of one core that others' queries may take; above 0
   /// @param timer runs what does not block
   public RelayService(
-      Answering answering, LocalCopies local, double coreShare, ScheduledExecutorService timer) {
+      RelayedQueryHandler handler, LocalCopies local, double coreShare, ScheduledExecutorService timer) {
     if (!(coreShare > 0)) {
       throw new IllegalArgumentException("a share of " + coreShare + " cores");
     }
     this.timer = timer;
-    answerer =
-        new Answerer(
-            answering,
+    responder =
+        new RelayResponder(
+            handler,
             local,
-            new HostLoad(coreShare, System.nanoTime()),
+            new RelayLoadLimiter(coreShare, System.nanoTime()),
             counters,
             System::nanoTime);
   }
@@ -54,41 +54,41 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
       return refused(answers, Status.PERMISSION_DENIED.withDescription("relaying is for nodes"));
     }
     String enrolment = node.get().enrolment();
-    var inlet =
-        new RelayInlet(
+    var stream =
+        new RelayRequestStream(
             (ServerCallStreamObserver<RelayedAnswers>) answers,
-            answerer,
+            responder,
             () -> draining,
             timer,
-            inlets::remove);
+            streams::remove);
     synchronized (this) {
       if (closed) {
         return refused(answers, Status.UNAVAILABLE.withDescription("this node stops"));
       }
-      if (Collections.frequency(inlets.values(), enrolment) >= STREAMS_PER_NODE_MAX) {
+      if (Collections.frequency(streams.values(), enrolment) >= STREAMS_PER_NODE_MAX) {
         return refused(
             answers, Status.RESOURCE_EXHAUSTED.withDescription("too many streams of one node"));
       }
-      inlets.put(inlet, enrolment);
+      streams.put(stream, enrolment);
     }
-    inlet.begin();
-    return inlet;
+    stream.begin();
+    return stream;
   }
 
   private static StreamObserver<RelayedQueries> refused(
       StreamObserver<RelayedAnswers> answers, Status status) {
     answers.onError(status.asRuntimeException());
-    return new Ignoring();
+    return new DiscardingObserver();
   }
 
   /// Tells all peers at once whether this node is leaving: while it is, they send no more queries.
   /// Those that come all the same are answered.
   public void draining(boolean leaving) {
     draining = leaving;
-    inlets.keySet().forEach(RelayInlet::tell);
+    streams.keySet().forEach(RelayRequestStream::reportLoad);
   }
 
-  public HostCounters counters() {
+  public RelayServiceCounters counters() {
     return counters;
   }
 
@@ -98,10 +98,10 @@ public final class RelayService extends RelayGrpc.RelayImplBase implements AutoC
     synchronized (this) {
       closed = true;
     }
-    inlets.keySet().forEach(inlet -> inlet.end(Status.OK));
+    streams.keySet().forEach(stream -> stream.end(Status.OK));
   }
 
-  private static final class Ignoring implements StreamObserver<RelayedQueries> {
+  private static final class DiscardingObserver implements StreamObserver<RelayedQueries> {
     @Override
     public void onNext(RelayedQueries queries) {}
 

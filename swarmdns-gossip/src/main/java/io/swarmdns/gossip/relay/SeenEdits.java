@@ -26,10 +26,10 @@ final class SeenEdits {
   static final long ORPHANED_MAX_NANOS = 60_000_000_000L;
 
   /// @param edit the last one that an answer may have included; [#NONE] when nothing is known
-  /// @param by the slot of the peer that answered
+  /// @param slot the slot of the peer that answered
   /// @param nanos the time of that answer
   /// @param availableNanos the last time at which a peer may have had the edit
-  record Seen(long edit, int by, long nanos, long availableNanos) {}
+  record Seen(long edit, int slot, long nanos, long availableNanos) {}
 
   private static final Seen NOTHING = new Seen(NONE, Router.NOBODY, 0, 0);
 
@@ -59,8 +59,8 @@ final class SeenEdits {
     // Group 0 records where zones are placed. While it is not current here, the answer may have
     // come from another group than the one that this node expected.
     if (!local.isCurrent() || outdated.contains(0)) {
-      sawAll(message, by);
-    } else if (saw(group, message, by)) {
+      recordAllEdits(message, by);
+    } else if (recordEdit(group, message, by)) {
       markOutdated();
     }
   }
@@ -69,17 +69,17 @@ final class SeenEdits {
   /// has missed, and will not accept an answer from a peer that has missed them too.
   void scouted(RelayedAnswers message, int by) {
     if (!local.isCurrent()) {
-      sawAll(message, by);
+      recordAllEdits(message, by);
     }
   }
 
-  private void sawAll(RelayedAnswers message, int by) {
-    message.getEditsMap().keySet().forEach(group -> saw(group, message, by));
+  private void recordAllEdits(RelayedAnswers message, int by) {
+    message.getEditsMap().keySet().forEach(group -> recordEdit(group, message, by));
     markOutdated();
   }
 
   /// @return whether the edit is newer than all before
-  private boolean saw(int group, RelayedAnswers message, int by) {
+  private boolean recordEdit(int group, RelayedAnswers message, int by) {
     long edit = message.getNewerEditsOrDefault(group, message.getEditsOrDefault(group, NONE));
     long before = newest(group).edit;
     if (edit != NONE && edit >= before) {
@@ -108,11 +108,11 @@ final class SeenEdits {
   /// Forgets orphaned edits, and unmarks the local copies that have caught up.
   ///
   /// @param isAvailable whether any peer may have this edit (second) of this group (first)
-  void review(BiPredicate<Integer, Long> isAvailable) {
+  void prune(BiPredicate<Integer, Long> isAvailable) {
     long now = clock.getAsLong();
     newest.forEach((group, seen) -> {
       if (isAvailable.test(group, seen.edit)) {
-        newest.put(group, new Seen(seen.edit, seen.by, seen.nanos, now));
+        newest.put(group, new Seen(seen.edit, seen.slot, seen.nanos, now));
       } else if (now - seen.availableNanos > ORPHANED_MAX_NANOS) {
         newest.remove(group);
       }

@@ -18,12 +18,12 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /// Links to peers that say what the test wants.
-final class FakeLinks implements Link.Opener {
+final class FakeLinks implements RelayLink.Opener {
   private final Map<String, FakeLink> current = new HashMap<>();
   int opened;
 
   @Override
-  public Link open(RelayPeer peer, Link.Events events) {
+  public RelayLink open(RelayPeer peer, RelayLink.Listener events) {
     opened++;
     var link = new FakeLink(events);
     current.put(peer.name(), link);
@@ -35,10 +35,10 @@ final class FakeLinks implements Link.Opener {
     return Optional.ofNullable(current.get(peer)).orElseThrow();
   }
 
-  static final class FakeLink implements Link {
+  static final class FakeLink implements RelayLink {
     final Deque<RelayedQueries> sent = new ArrayDeque<>();
     final Deque<RelayedQueries> scouts = new ArrayDeque<>();
-    private final Events events;
+    private final Listener events;
     boolean ready = true;
 
     /// The last edit that the peer has; none: it does not tell.
@@ -49,7 +49,7 @@ final class FakeLinks implements Link.Opener {
 
     boolean ended;
 
-    FakeLink(Events events) {
+    FakeLink(Listener events) {
       this.events = events;
     }
 
@@ -65,32 +65,32 @@ final class FakeLinks implements Link.Opener {
     }
 
     @Override
-    public void end() {
+    public void close() {
       ended = true;
     }
 
     /// Greets, and answers the first scout.
     void join() {
-      speak(false);
+      reportDraining(false);
       answerScout();
     }
 
     void answerScout() {
-      say(RelayedAnswers.newBuilder().setNumber(scouts.remove().getNumber()));
+      deliver(RelayedAnswers.newBuilder().setNumber(scouts.remove().getNumber()));
     }
 
     /// Says unasked whether it drains.
-    void speak(boolean draining) {
-      say(RelayedAnswers.newBuilder().setDraining(draining));
+    void reportDraining(boolean draining) {
+      deliver(RelayedAnswers.newBuilder().setDraining(draining));
     }
 
-    void say(RelayedAnswers.Builder message) {
+    void deliver(RelayedAnswers.Builder message) {
       if (!ended) {
         events.received(message.setLoad(LoadReport.newBuilder().setServiceNanos(3_000)).build());
       }
     }
 
-    void breakOff() {
+    void disconnect() {
       if (!ended) {
         ended = true;
         events.ended();
@@ -105,9 +105,9 @@ final class FakeLinks implements Link.Opener {
     RelayedQueries answer(Function<RelayedQuery, RelayedAnswer> answers) {
       var message = sent.remove();
       var reply = answersTo(message, answers);
-      edit.ifPresent(last -> reply.putEdits(RelayingSide.GROUP, last));
-      newerEdit.ifPresent(last -> reply.putNewerEdits(RelayingSide.GROUP, last));
-      say(reply);
+      edit.ifPresent(last -> reply.putEdits(DispatcherFixture.GROUP, last));
+      newerEdit.ifPresent(last -> reply.putNewerEdits(DispatcherFixture.GROUP, last));
+      deliver(reply);
       return message;
     }
   }

@@ -1,7 +1,7 @@
 package io.swarmdns.gossip.relay;
 
-import static io.swarmdns.gossip.relay.RelayingSide.GROUP;
-import static io.swarmdns.gossip.relay.RelayingSide.MS;
+import static io.swarmdns.gossip.relay.DispatcherFixture.GROUP;
+import static io.swarmdns.gossip.relay.DispatcherFixture.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MonotonicAnswersTest {
   private static final long PENDING = -2;
 
-  private final RelayingSide side = new RelayingSide(1, 0);
-  private final FakeCopies local = side.local;
+  private final DispatcherFixture fixture = new DispatcherFixture(1, 0);
+  private final FakeCopies local = fixture.local;
   private final Map<String, PeerState> peers = new HashMap<>();
-  private int asked;
+  private int queried;
 
   private record PeerState(long edit, boolean behind) {}
 
@@ -82,27 +82,27 @@ class MonotonicAnswersTest {
   /// Links to peers that gossip reports. Their first replies report no edits.
   private void link(Map<String, PeerState> states) {
     peers.putAll(states);
-    side.peers(states.keySet());
-    states.keySet().forEach(name -> side.links.to(name).join());
+    fixture.peers(states.keySet());
+    states.keySet().forEach(name -> fixture.links.to(name).join());
   }
 
   /// Begins to connect to peers of which only the addresses are known.
   private void remember(String... names) {
     var address = new HostPort("127.0.0.1", 7001);
-    side.dispatcher.peers(
+    fixture.dispatcher.peers(
         Stream.of(names).map(name -> new RelayPeer(name, address, 1, Set.of())).toList());
   }
 
   private void connect(String name, PeerState state) {
     peers.put(name, state);
-    side.links.to(name).speak(false);
+    fixture.links.to(name).reportDraining(false);
     answerScouts(name, state);
   }
 
   private void answerScouts(String name, PeerState state) {
-    var link = side.links.to(name);
+    var link = fixture.links.to(name);
     while (!link.scouts.isEmpty()) {
-      link.say(reply(state).setNumber(link.scouts.remove().getNumber()));
+      link.deliver(reply(state).setNumber(link.scouts.remove().getNumber()));
     }
   }
 
@@ -112,29 +112,29 @@ class MonotonicAnswersTest {
 
   private Client send() {
     var client = new Client();
-    side.take(7, client);
-    side.dispatcher.flush();
+    fixture.enqueue(7, client);
+    fixture.dispatcher.flush();
     return client;
   }
 
   private void letPeersAnswer() {
-    for (int before = -1; before != asked; ) {
-      before = asked;
+    for (int before = -1; before != queried; ) {
+      before = queried;
       peers.forEach(this::answerQueries);
     }
   }
 
   private void answerQueries(String name, PeerState state) {
-    var link = side.links.to(name);
+    var link = fixture.links.to(name);
     while (!link.sent.isEmpty()) {
-      asked++;
+      queried++;
       var message = link.sent.remove();
       var reply = reply(state).setNumber(message.getNumber());
       var edit = ByteString.copyFrom(new byte[] {(byte) state.edit()});
       for (var query : message.getQueriesList()) {
         reply.addAnswers(RelayedAnswer.newBuilder().setMessage(query.getMessage().concat(edit)));
       }
-      link.say(reply);
+      link.deliver(reply);
     }
   }
 
@@ -146,7 +146,7 @@ class MonotonicAnswersTest {
 
   private void passWithScouts(long millis) {
     for (long passed = 0; passed < millis; passed += 10) {
-      side.pass(10);
+      fixture.advance(10);
       peers.forEach(this::answerScouts);
     }
   }
@@ -177,7 +177,7 @@ class MonotonicAnswersTest {
     link(Map.of("a", current(96)));
     query();
     local.current = true;
-    side.pass(2 * SeenEdits.ORPHANED_MAX_NANOS / MS);
+    fixture.advance(2 * SeenEdits.ORPHANED_MAX_NANOS / MS);
     assertEquals(Set.of(GROUP), local.outdated);
     assertTrue(send().answeredLocally, "without waiting for the peer");
   }
@@ -238,13 +238,13 @@ class MonotonicAnswersTest {
     IntStream.range(0, 20).forEach(i -> many.put("n" + i, behind(90)));
     link(many);
     assertTrue(query().answeredLocally);
-    assertEquals(OpenQuery.BEHIND_MAX, asked);
+    assertEquals(PendingQuery.BEHIND_MAX, queried);
   }
 
   @Test
   void withoutALocalCopyTheAnswerOfAPeerThatIsBehindIsNotUsed() {
     link(Map.of("a", behind(96)));
-    var outcomes = side.relay();
+    var outcomes = fixture.relay();
     letPeersAnswer();
     assertEquals(List.of("failed"), outcomes.all());
   }
@@ -254,8 +254,8 @@ class MonotonicAnswersTest {
     link(Map.of("a", current(95)));
     local.applied.put(0, 10L);
     var client = send();
-    var link = side.links.to("a");
-    link.say(
+    var link = fixture.links.to("a");
+    link.deliver(
         FakeLinks.answersTo(
                 link.sent.remove(),
                 query -> FakeLinks.answerOf(RelayedAnswer.Outcome.ANSWERED, query))
@@ -269,12 +269,12 @@ class MonotonicAnswersTest {
     remember("a", "b");
     var client = send();
     connect("a", behind(95));
-    side.pass(10);
+    fixture.advance(10);
     letPeersAnswer();
     passWithScouts(1_800);
     assertEquals(PENDING, client.edit);
     connect("b", current(99));
-    side.pass(10);
+    fixture.advance(10);
     letPeersAnswer();
     assertEquals(99, client.edit);
   }
@@ -293,11 +293,11 @@ class MonotonicAnswersTest {
   void aStartingNodeAnswersFromDiskOnceAllPeersHaveFailed() {
     remember("a", "b");
     var client = send();
-    side.links.to("a").breakOff();
-    side.pass(10);
+    fixture.links.to("a").disconnect();
+    fixture.advance(10);
     assertEquals(PENDING, client.edit);
-    side.links.to("b").breakOff();
-    side.pass(10);
+    fixture.links.to("b").disconnect();
+    fixture.advance(10);
     assertTrue(client.answeredLocally);
     assertTrue(send().answeredLocally);
   }
@@ -305,12 +305,12 @@ class MonotonicAnswersTest {
   @Test
   void aStartingNodeAnswersFromDiskAfterTwoSecondsIfItsPeersAreSilent() {
     remember("a", "b");
-    side.pass(1_000); // until the DNS ports are open
+    fixture.advance(1_000); // until the DNS ports are open
     var first = send();
-    side.pass(1_990);
+    fixture.advance(1_990);
     var second = send();
     assertEquals(PENDING, first.edit);
-    side.pass(10);
+    fixture.advance(10);
     assertTrue(first.answeredLocally);
     assertTrue(second.answeredLocally);
     assertTrue(send().answeredLocally);

@@ -10,7 +10,7 @@ import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.channel.ClusterServer;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.identity.TestCluster;
-import io.swarmdns.gossip.relay.Answering.Outcome;
+import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.proto.RelayGrpc;
 import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
@@ -38,9 +38,9 @@ class QueryRelayTest {
   /// More than there are: nothing is declined because of a slow machine.
   private static final double CORES = 100;
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
-  private final TestCluster swarm = new TestCluster();
+  private final TestCluster cluster = new TestCluster();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -90,7 +90,7 @@ class QueryRelayTest {
   private ClusterServer serve(String name, RelayGrpc.RelayImplBase service) throws Exception {
     return ClusterServer.peer(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-        swarm.trust(swarm.node(name)),
+        cluster.trust(cluster.node(name)),
         List.of(service.bindService()));
   }
 
@@ -106,21 +106,21 @@ class QueryRelayTest {
   private QueryRelay relayTo(RelayPeer... peers) throws Exception {
     var relay =
         new QueryRelay(
-            swarm.trust(swarm.node("here")),
+            cluster.trust(cluster.node("here")),
             new FakeCopies(),
             20_000,
             128,
             new SplittableRandom(1));
     open.add(relay);
     relay.peers(List.of(peers));
-    Poll.until(() -> relay.trails().size() == peers.length);
-    Poll.until(() -> relay.trails().stream().allMatch(PeerTrail::connected));
+    Poll.until(() -> relay.pheromones().size() == peers.length);
+    Poll.until(() -> relay.pheromones().stream().allMatch(PeerPheromone::connected));
     return relay;
   }
 
   private static ClientQuery query(int id) {
     return new ClientQuery(
-        new byte[] {(byte) (id >> 8), (byte) id, 5}, 0, id, 53, ClientQuery.Way.TCP);
+        new byte[] {(byte) (id >> 8), (byte) id, 5}, 0, id, 53, ClientQuery.Transport.TCP);
   }
 
   /// Completes with the answer, with nothing where none is due, or with an error.
@@ -141,27 +141,27 @@ class QueryRelayTest {
     }
 
     byte[] await() throws Exception {
-      return get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     boolean hasFailed() throws Exception {
-      return handle((_, failure) -> failure != null).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return handle((_, failure) -> failure != null).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }
 
-  private static Reply ask(QueryRelay relay, int id) {
+  private static Reply relayQuery(QueryRelay relay, int id) {
     var reply = new Reply();
     relay.relay(GROUP, query(id), reply);
     return reply;
   }
 
   @Test
-  void manyQueriesAreOnTheirWayAtOnceInFewMessages() throws Exception {
+  void concurrentQueriesAreBatchedIntoFewMessages() throws Exception {
     var host = new Host("a", QueryRelayTest::echo);
     var relay = relayTo(host.peer());
     var replies = new ArrayList<Reply>();
     for (int i = 0; i < 10_000; i++) {
-      replies.add(ask(relay, i));
+      replies.add(relayQuery(relay, i));
     }
     for (int i = 0; i < replies.size(); i++) {
       assertArrayEquals(new byte[] {(byte) (i >> 8), (byte) i, 5, 0}, replies.get(i).await());
@@ -175,10 +175,10 @@ class QueryRelayTest {
     var host = new Host("a", query -> new Outcome.Answer(Arrays.copyOf(query.message(), 65_535)));
     var relay = relayTo(host.peer());
     var longest = new Reply();
-    relay.relay(GROUP, new ClientQuery(new byte[65_535], 0, 0, 53, ClientQuery.Way.TCP), longest);
+    relay.relay(GROUP, new ClientQuery(new byte[65_535], 0, 0, 53, ClientQuery.Transport.TCP), longest);
     var replies = new ArrayList<>(List.of(longest));
     for (int i = 0; i < 100; i++) {
-      replies.add(ask(relay, i));
+      replies.add(relayQuery(relay, i));
     }
     for (var reply : replies) {
       assertEquals(65_535, reply.await().length);
@@ -186,18 +186,18 @@ class QueryRelayTest {
   }
 
   @Test
-  void whatANodeThatDiesHadIsAnsweredByAnother() throws Exception {
+  void queriesAtADeadNodeAreAnsweredByAnother() throws Exception {
     var a = new Host("a", QueryRelayTest::echo);
     var b = new Host("b", QueryRelayTest::echo);
     var relay = relayTo(a.peer(), b.peer());
     var replies = new ArrayList<Reply>();
     // Which of two nodes gets the first queries is a matter of microseconds.
-    Poll.until(() -> replies.add(ask(relay, replies.size())) && a.queries.sum() > 0);
+    Poll.until(() -> replies.add(relayQuery(relay, replies.size())) && a.queries.sum() > 0);
     for (int i = 0; i < 2_000; i++) {
       if (i == 1_000) {
         a.server.closeNow();
       }
-      replies.add(ask(relay, i));
+      replies.add(relayQuery(relay, i));
       if (i % 10 == 0) {
         Thread.sleep(1);
       }
@@ -208,7 +208,7 @@ class QueryRelayTest {
   }
 
   /// A node that greets, answers the first scout, and then does as the test says.
-  private ClusterServer strange(String name, Strangeness strangeness) throws Exception {
+  private ClusterServer faultyPeer(String name, Fault strangeness) throws Exception {
     var server =
         serve(
             name,
@@ -216,13 +216,13 @@ class QueryRelayTest {
               @Override
               public StreamObserver<RelayedQueries> exchange(StreamObserver<RelayedAnswers> to) {
                 to.onNext(RelayedAnswers.getDefaultInstance());
-                return new Listening<>() {
+                return new IgnoringObserver<>() {
                   @Override
                   public void onNext(RelayedQueries queries) {
                     if (queries.getNumber() == 1) {
                       to.onNext(RelayedAnswers.newBuilder().setNumber(1).build());
                     } else {
-                      strangeness.take(queries, to);
+                      strangeness.misbehave(queries, to);
                     }
                   }
                 };
@@ -232,11 +232,11 @@ class QueryRelayTest {
     return server;
   }
 
-  private interface Strangeness {
-    void take(RelayedQueries queries, StreamObserver<RelayedAnswers> to);
+  private interface Fault {
+    void misbehave(RelayedQueries queries, StreamObserver<RelayedAnswers> to);
   }
 
-  private abstract static class Listening<T> implements StreamObserver<T> {
+  private abstract static class IgnoringObserver<T> implements StreamObserver<T> {
     @Override
     public void onError(Throwable failure) {}
 
@@ -245,10 +245,10 @@ class QueryRelayTest {
   }
 
   @Test
-  void aNodeThatIsSilentOrConfusedCostsTimeAndNoAnswer() throws Exception {
-    var silent = strange("silent", (queries, to) -> {});
+  void aSilentOrFaultyNodeDelaysAnswersButLosesNone() throws Exception {
+    var silent = faultyPeer("silent", (queries, to) -> {});
     var confused =
-        strange(
+        faultyPeer(
             "confused",
             (queries, to) ->
                 to.onNext(RelayedAnswers.newBuilder().setNumber(queries.getNumber() + 7).build()));
@@ -256,22 +256,22 @@ class QueryRelayTest {
     var relay = relayTo(peerAt("silent", silent), peerAt("confused", confused), host.peer());
     int answered = 0;
     for (int i = 0; i < 200; i++) {
-      answered += ask(relay, i).hasFailed() ? 0 : 1;
+      answered += relayQuery(relay, i).hasFailed() ? 0 : 1;
     }
     // One that both of the others had is lost.
     assertTrue(answered > 180, answered + " of 200 answered");
   }
 
   @Test
-  void aNodeThatHasMuchToDoIsHelpedOut() throws Exception {
+  void queriesShiftAwayFromABusyNode() throws Exception {
     var full = new Host("full", _ -> new Outcome.Overloaded());
     var host = new Host("a", QueryRelayTest::echo);
     var relay = relayTo(full.peer(), host.peer());
-    int room = relay.roomForUnproven();
+    int room = relay.unverifiedAllowance();
     for (int i = 0; full.queries.sum() == 0; i++) {
-      ask(relay, i).await();
+      relayQuery(relay, i).await();
     }
-    assertTrue(relay.roomForUnproven() < room);
+    assertTrue(relay.unverifiedAllowance() < room);
   }
 
   @Test
@@ -289,7 +289,7 @@ class QueryRelayTest {
       if (drains) {
         long before = leaving.queries.sum();
         for (int id = 0; id < 20; id++) {
-          ask(relay, id).await();
+          relayQuery(relay, id).await();
         }
         assertEquals(before, leaving.queries.sum());
       }
@@ -298,16 +298,16 @@ class QueryRelayTest {
   }
 
   private static boolean draining(QueryRelay relay, String name) {
-    return relay.trails().stream().anyMatch(trail -> trail.name().equals(name) && trail.draining());
+    return relay.pheromones().stream().anyMatch(trail -> trail.name().equals(name) && trail.draining());
   }
 
   @Test
-  void aQueryThatNobodyCanAnswerDoesNotGoInACircle() throws Exception {
+  void anUnanswerableQueryDoesNotLoop() throws Exception {
     var a = new Host("a", _ -> new Outcome.NotHere());
     var b = new Host("b", _ -> new Outcome.NotHere());
     var c = new Host("c", _ -> new Outcome.NotHere());
     var relay = relayTo(a.peer(), b.peer(), c.peer());
-    assertTrue(ask(relay, 1).hasFailed());
+    assertTrue(relayQuery(relay, 1).hasFailed());
     assertEquals(2, a.queries.sum() + b.queries.sum() + c.queries.sum());
   }
 
@@ -318,7 +318,7 @@ class QueryRelayTest {
     var control =
         ClusterServer.control(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            swarm.trust(swarm.node("a")),
+            cluster.trust(cluster.node("a")),
             List.of(service.bindService()));
     open.add(control);
     var status = statusOf(control, "alice", RelayedQueries.getDefaultInstance());
@@ -326,7 +326,7 @@ class QueryRelayTest {
   }
 
   @Test
-  void whoBreaksARuleIsToldWhich() throws Exception {
+  void anInvalidMessageIsRejectedWithTheReason() throws Exception {
     var host = new Host("a", QueryRelayTest::echo);
     var tooMany = RelayedQueries.newBuilder();
     for (int i = 0; i < 33; i++) {
@@ -341,13 +341,13 @@ class QueryRelayTest {
   /// How a stream ends on which somebody sends a message.
   private Status statusOf(ClusterServer server, String caller, RelayedQueries message)
       throws Exception {
-    var identity = caller.equals("node") ? swarm.node(caller) : swarm.admin(caller);
-    var channels = new PeerChannels(swarm.trust(identity));
+    var identity = caller.equals("node") ? cluster.node(caller) : cluster.admin(caller);
+    var channels = new PeerChannels(cluster.trust(identity));
     open.add(channels);
     var status = new CompletableFuture<Status>();
     var stub = RelayGrpc.newStub(channels.toAnyNode(new HostPort("127.0.0.1", server.port())));
     stub.exchange(
-            new Listening<>() {
+            new IgnoringObserver<>() {
               @Override
               public void onNext(RelayedAnswers answers) {}
 
@@ -357,19 +357,19 @@ class QueryRelayTest {
               }
             })
         .onNext(message);
-    return status.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return status.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Test
   void closingGivesEveryQueryItsOneOutcome() throws Exception {
-    var silent = strange("silent", (queries, to) -> {});
+    var silent = faultyPeer("silent", (queries, to) -> {});
     var relay = relayTo(peerAt("silent", silent));
     var replies = new ArrayList<Reply>();
     var asking =
         Thread.ofPlatform()
             .start(() -> {
               for (int i = 0; i < 200_000; i++) {
-                replies.add(ask(relay, i));
+                replies.add(relayQuery(relay, i));
               }
             });
     Thread.sleep(20);
@@ -378,7 +378,7 @@ class QueryRelayTest {
     for (var reply : replies) {
       assertTrue(reply.hasFailed());
     }
-    assertEquals(List.of(), relay.trails());
+    assertEquals(List.of(), relay.pheromones());
     assertEquals(replies.size(), relay.counters().failed().sum());
   }
 }

@@ -25,7 +25,7 @@ import io.swarmdns.authority.client.DnsClient;
 import io.swarmdns.authority.xfrin.NotifyForwarder;
 import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.client.TransferLimits;
-import io.swarmdns.gossip.relay.Answering.Outcome;
+import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.gossip.relay.ClientQuery;
 import io.swarmdns.transport.core.Client;
 import io.swarmdns.server.observe.SecondarySummary;
@@ -157,7 +157,7 @@ final class OtherServers {
   }
 
   private static Optional<byte[]> answer(RelayedQueryResponder questions, byte[] message, Client client) {
-    var way = ClientQuery.Way.valueOf(client.transport().name());
+    var way = ClientQuery.Transport.valueOf(client.transport().name());
     var query = new ClientQuery(message, client.high(), client.low(), client.port(), way);
     return questions.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)
         ? Optional.of(answer)

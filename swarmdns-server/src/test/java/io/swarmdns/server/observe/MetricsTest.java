@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.authority.leader.EditCounts;
-import io.swarmdns.gossip.relay.HostCounters;
-import io.swarmdns.gossip.relay.PeerTrail;
+import io.swarmdns.gossip.relay.RelayServiceCounters;
+import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.RelayCounters;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.transport.core.FrontendCounters;
@@ -97,7 +97,7 @@ class MetricsTest {
                   List.of(new HealthSnapshot.LeaderlessGroup(2, "n1,n2", "7534")))));
   private final RelayMetrics.Counters relaying =
       new RelayMetrics.Counters(
-          new RelayCounters(), new HostCounters(), List.of(trail("n2", false), trail("n3", true)));
+          new RelayCounters(), new RelayServiceCounters(), List.of(trail("n2", false), trail("n3", true)));
   private final Metrics metrics =
       new Metrics(
           List.of(
@@ -117,8 +117,8 @@ class MetricsTest {
               new SigningMetrics(() -> OptionalLong.of(700_000), () -> Optional.of(false)),
               new QueryLog()));
 
-  private static PeerTrail trail(String node, boolean ejected) {
-    return new PeerTrail(
+  private static PeerPheromone trail(String node, boolean ejected) {
+    return new PeerPheromone(
         node, true, 812.4, 500, 300, 0.5, 3, 0.01, ejected, false, 100, 1, Set.of(1, 2));
   }
 

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.LongAdder;
 /// @param notHere of zones that this node has not got
 /// @param overloaded declined, because others' queries had taken their share of this node
 /// @param failed not answered because of a fault of this program
-public record HostCounters(
+public record RelayServiceCounters(
     LongAdder answered, LongAdder notHere, LongAdder overloaded, LongAdder failed) {
-  public HostCounters() {
+  public RelayServiceCounters() {
     this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
   }
 }

@@ -12,38 +12,38 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Peers that break off, drain, take nothing, come and go, decline, are silent or late.
-class EveryQueryTest {
+class RelayOutcomeFuzzTest {
   private static final int STEPS = 20_000;
   private static final List<String> PEERS = List.of("a", "b", "c");
   private static final List<Outcome> OTHER_OUTCOMES =
       List.of(Outcome.NONE_DUE, Outcome.NOT_HERE, Outcome.OVERLOADED, Outcome.FAILED);
 
-  /// @param untilNanos when it must have its outcome
-  private record Asked(Outcomes outcomes, long untilNanos) {}
+  /// @param deadlineNanos when it must have its outcome
+  private record SentQuery(RecordingReply outcomes, long deadlineNanos) {}
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void hasOneOutcomeWithinItsTime(long seed) {
+  void everyQueryHasOneOutcomeBeforeItsDeadline(long seed) {
     var random = new SplittableRandom(seed);
-    var side = new RelayingSide(seed, STEPS);
+    var side = new DispatcherFixture(seed, STEPS);
     side.peers(PEERS);
-    var all = new ArrayList<Asked>();
+    var all = new ArrayList<SentQuery>();
     for (int step = 0; step < STEPS; step++) {
       if (random.nextInt(3) == 0) {
-        side.pass(random.nextInt(3) * 10L);
+        side.advance(random.nextInt(3) * 10L);
       }
       if (random.nextInt(2_000) == 0) {
         side.peers(PEERS.stream().filter(_ -> random.nextInt(4) != 0).toList());
       }
       misbehave(side.links.to(PEERS.get(random.nextInt(PEERS.size()))), random);
-      all.add(new Asked(side.take(step), side.now() + 3_010 * RelayingSide.MS));
+      all.add(new SentQuery(side.enqueue(step), side.now() + 3_010 * DispatcherFixture.MS));
       var any = all.get(random.nextInt(all.size()));
       int outcomes = any.outcomes().all().size();
-      assertTrue(outcomes == 1 || outcomes == 0 && side.now() < any.untilNanos());
+      assertTrue(outcomes == 1 || outcomes == 0 && side.now() < any.deadlineNanos());
     }
     side.peers(List.of());
     all.forEach(asked -> assertEquals(1, asked.outcomes().all().size()));
-    assertEquals(0, side.openBytes.get());
+    assertEquals(0, side.pendingBytes.get());
     var counters = side.counters;
     assertEquals(all.size(), counters.answered().sum() + counters.failed().sum());
     assertTrue(counters.answered().sum() > all.size() / 10, counters::toString);
@@ -51,9 +51,9 @@ class EveryQueryTest {
 
   private static void misbehave(FakeLink link, SplittableRandom random) {
     switch (random.nextInt(1_000)) {
-      case 0 -> link.breakOff();
+      case 0 -> link.disconnect();
       case 1 -> link.ready = !link.ready;
-      case 2, 3, 4 -> link.speak(random.nextInt(4) == 0);
+      case 2, 3, 4 -> link.reportDraining(random.nextInt(4) == 0);
       case 5, 6, 7, 8, 9 -> {
         if (!link.scouts.isEmpty()) {
           link.answerScout();

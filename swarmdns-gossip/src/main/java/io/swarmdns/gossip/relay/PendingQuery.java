@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A query on its way to its one outcome. Confined to the thread that has it.
-final class OpenQuery {
-  private static final Logger LOG = LoggerFactory.getLogger(OpenQuery.class);
+final class PendingQuery {
+  private static final Logger LOG = LoggerFactory.getLogger(PendingQuery.class);
 
   /// What a query holds beside its bytes, here and where its client waits. Roughly.
   private static final long OVERHEAD_BYTES = 512;
 
   /// One that ends whoever reads it must not go round.
-  private static final int ASKS_MAX = 2;
+  private static final int ATTEMPTS_MAX = 2;
 
   /// Peers that may turn out to be behind before the newest answer so far is used.
   static final int BEHIND_MAX = 8;
@@ -34,26 +34,26 @@ final class OpenQuery {
   private final int group;
   private final ClientQuery query;
   private final RelayReply reply;
-  private final AtomicLong openBytes;
-  private final long firstUntilNanos;
-  private long untilNanos;
-  private int asked = Router.NOBODY;
-  private int asks;
-  private int awaited;
+  private final AtomicLong pendingBytes;
+  private final long firstDeadlineNanos;
+  private long deadlineNanos;
+  private int lastSlot = Router.NOBODY;
+  private int attempts;
+  private int outstanding;
   private SeenEdits.@Nullable Seen seen;
-  private @Nullable Reply older;
+  private @Nullable Reply fallback;
   private @Nullable BitSet behind;
   private boolean ended;
 
-  /// @param openBytes what all queries without an outcome hold, this one included
-  /// @param untilNanos when it has failed, if there is no answer by then
-  OpenQuery(int group, ClientQuery query, RelayReply reply, AtomicLong openBytes, long untilNanos) {
+  /// @param pendingBytes what all queries without an outcome hold, this one included
+  /// @param deadlineNanos when it has failed, if there is no answer by then
+  PendingQuery(int group, ClientQuery query, RelayReply reply, AtomicLong pendingBytes, long deadlineNanos) {
     this.group = group;
     this.query = query;
     this.reply = reply;
-    this.openBytes = openBytes;
-    this.firstUntilNanos = untilNanos;
-    this.untilNanos = untilNanos;
+    this.pendingBytes = pendingBytes;
+    this.firstDeadlineNanos = deadlineNanos;
+    this.deadlineNanos = deadlineNanos;
   }
 
   static long bytesOf(ClientQuery query) {
@@ -75,65 +75,65 @@ final class OpenQuery {
 
   /// A peer has replied, but lacks the zone or a current copy of it. Unlike a failure, this does
   /// not count against the limit of two peers.
-  void foundBehind(int slot) {
+  void markBehind(int slot) {
     if (behind == null) {
       behind = new BitSet();
     }
     behind.set(slot);
-    asks = behind.cardinality() < BEHIND_MAX ? asks - 1 : ASKS_MAX;
+    attempts = behind.cardinality() < BEHIND_MAX ? attempts - 1 : ATTEMPTS_MAX;
   }
 
-  /// These slots, without the peers that were [#foundBehind].
+  /// These slots, without the peers that were [#markBehind].
   int[] untried(int[] slots) {
     var tried = behind;
     return tried == null ? slots : IntStream.of(slots).filter(slot -> !tried.get(slot)).toArray();
   }
 
   /// The slot of the peer that was asked last, or [Router#NOBODY].
-  int asked() {
-    return asked;
+  int lastSlot() {
+    return lastSlot;
   }
 
   /// A peer is asked, the second one while the first may still answer.
-  void ask(int slot) {
-    asks++;
-    asked = slot;
-    awaited++;
+  void sentTo(int slot) {
+    attempts++;
+    lastSlot = slot;
+    outstanding++;
   }
 
   /// The link to a peer that was asked has ended: it may be asked again by another one.
   void lostLink() {
-    awaited--;
-    asked = Router.NOBODY;
+    outstanding--;
+    lastSlot = Router.NOBODY;
   }
 
   /// Whether one more peer may be asked: two are at most, and none once there is an outcome.
-  boolean mayAskAnother() {
-    return asks < ASKS_MAX && !ended;
+  boolean mayRetry() {
+    return attempts < ATTEMPTS_MAX && !ended;
   }
 
   /// A peer that was asked will not answer.
-  void unawait() {
-    awaited--;
+  void attemptFailed() {
+    outstanding--;
   }
 
   /// Whether nobody is left who may answer.
-  boolean isForsaken() {
-    return awaited == 0 && !ended;
+  boolean isAbandoned() {
+    return outstanding == 0 && !ended;
   }
 
   /// Extends the original deadline, so repeated waits do not add up.
-  void mayTakeLonger(long nanos) {
-    untilNanos = firstUntilNanos + nanos;
+  void extendDeadline(long nanos) {
+    deadlineNanos = firstDeadlineNanos + nanos;
   }
 
-  void endsBy(long nanos) {
-    untilNanos = Math.min(untilNanos - nanos, 0) + nanos; // nanoseconds may have wrapped
+  void limitDeadline(long nanos) {
+    deadlineNanos = Math.min(deadlineNanos - nanos, 0) + nanos; // nanoseconds may have wrapped
   }
 
   /// Whether it has waited for as long as a query may.
-  boolean isOver(long nowNanos) {
-    return !ended && nowNanos - untilNanos >= 0;
+  boolean isTimedOut(long nowNanos) {
+    return !ended && nowNanos - deadlineNanos >= 0;
   }
 
   boolean hasEnded() {
@@ -141,15 +141,15 @@ final class OpenQuery {
   }
 
   /// What its client may have seen before it asked.
-  void comesAfter(SeenEdits.Seen newest) {
+  void setNewestSeen(SeenEdits.Seen newest) {
     seen = newest;
   }
 
   /// Who has what its client may have seen, if an answer with this last edit has not; else
   /// [Router#NOBODY]. Once only: the next answer counts, whatever it has.
-  int mustAskFor(long edit) {
-    return seen != null && older == null && !ended && edit < seen.edit()
-        ? seen.by()
+  int slotWithNewerEdit(long edit) {
+    return seen != null && fallback == null && !ended && edit < seen.edit()
+        ? seen.slot()
         : Router.NOBODY;
   }
 
@@ -159,14 +159,14 @@ final class OpenQuery {
   }
 
   /// Keeps the newest of the answers that may be out of date, in case no better one arrives.
-  void keepOlder(Reply candidate) {
-    if (older == null || candidate.edit() > older.edit()) {
-      older = candidate;
+  void keepFallback(Reply candidate) {
+    if (fallback == null || candidate.edit() > fallback.edit()) {
+      fallback = candidate;
     }
   }
 
-  @Nullable Reply older() {
-    return older;
+  @Nullable Reply fallback() {
+    return fallback;
   }
 
   /// The client gets this answer, or none where none is due. This and the other do nothing once
@@ -189,7 +189,7 @@ final class OpenQuery {
       return;
     }
     ended = true;
-    openBytes.addAndGet(-bytesOf(query));
+    pendingBytes.addAndGet(-bytesOf(query));
     try {
       outcome.accept(reply);
     } catch (RuntimeException e) {

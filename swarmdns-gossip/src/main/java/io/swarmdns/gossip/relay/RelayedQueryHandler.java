@@ -4,7 +4,7 @@ import java.util.List;
 
 /// Answers queries that other nodes relay here, from what this node has: it asks nobody in turn.
 @FunctionalInterface
-public interface Answering {
+public interface RelayedQueryHandler {
   /// Answers the queries of one message. Called by several threads at a time, which carry other
   /// connections, too: it must not block.
   ///
@@ -18,7 +18,7 @@ public interface Answering {
     record Answer(byte[] message) implements Outcome {}
 
     /// The client gets no answer, by the rules of this node.
-    record NoneDue() implements Outcome {}
+    record NoResponse() implements Outcome {}
 
     /// This node has no zone for it.
     record NotHere() implements Outcome {}

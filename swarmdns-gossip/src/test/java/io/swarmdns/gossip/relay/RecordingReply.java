@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Keeps what became of one query.
-final class Outcomes implements RelayReply {
+final class RecordingReply implements RelayReply {
   private final List<String> all = new CopyOnWriteArrayList<>();
 
   @Override

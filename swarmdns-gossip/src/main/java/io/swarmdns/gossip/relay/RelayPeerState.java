@@ -9,52 +9,52 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A peer, over all links that there are to it in time. Confined to the relaying thread.
-final class Neighbour {
-  private static final long PAUSE_MIN_NANOS = 250_000_000;
-  private static final int PAUSE_DOUBLINGS_MAX = 2;
+final class RelayPeerState {
+  private static final long BACKOFF_MIN_NANOS = 250_000_000;
+  private static final int BACKOFF_DOUBLINGS_MAX = 2;
 
   /// A link that lasts for this time was worth opening.
-  private static final long GOOD_NANOS = 10_000_000_000L;
+  private static final long STABLE_LINK_NANOS = 10_000_000_000L;
 
   /// From opening a link until the peer has answered once.
-  static final long JOINS_MAX_NANOS = 10_000_000_000L;
+  static final long JOIN_TIMEOUT_NANOS = 10_000_000_000L;
 
   /// Of a peer that has answered before: longer than any query waits.
-  static final long SILENCE_MAX_NANOS = 2_000_000_000L;
+  static final long REPLY_TIMEOUT_NANOS = 2_000_000_000L;
 
   /// How long a first link, or the replacement of a working one, is awaited by queries that the
   /// local copy could answer.
   static final long LINK_AWAITED_NANOS = 2_000_000_000L;
 
   /// Messages and answers on one link that fit nothing which this node has asked.
-  private static final int UNFIT_MAX = 100;
+  private static final int UNEXPECTED_MAX = 100;
 
-  private static final double NANOS_A_MICROSECOND = 1_000;
+  private static final double NANOS_PER_MICRO = 1_000;
 
   private RelayPeer peer;
-  private @Nullable Line line;
+  private @Nullable RelayConnection connection;
   private int slot = Router.NOBODY;
   private boolean draining;
-  private int unfit;
+  private int unexpected;
   private int linksLost;
   private long openedNanos;
-  private long openAgainNanos;
+  private long reconnectNanos;
   private OptionalLong awaitedUntilNanos = OptionalLong.empty();
   private Map<Integer, Long> edits = Map.of();
   private long answers;
   private long failures;
 
   /// It is to be linked at once.
-  Neighbour(RelayPeer peer, long nowNanos) {
+  RelayPeerState(RelayPeer peer, long nowNanos) {
     this.peer = peer;
-    openAgainNanos = nowNanos;
+    reconnectNanos = nowNanos;
   }
 
   RelayPeer peer() {
     return peer;
   }
 
-  void become(RelayPeer changed) {
+  void update(RelayPeer changed) {
     peer = changed;
   }
 
@@ -95,8 +95,8 @@ final class Neighbour {
   }
 
   /// The messages on the link that there is; null where there is none.
-  @Nullable Line line() {
-    return line;
+  @Nullable RelayConnection connection() {
+    return connection;
   }
 
   /// The router's number of it; [Router#NOBODY] until it has answered on the link that there is.
@@ -105,21 +105,21 @@ final class Neighbour {
   }
 
   boolean mayOpen(long nowNanos) {
-    return line == null && nowNanos - openAgainNanos >= 0;
+    return connection == null && nowNanos - reconnectNanos >= 0;
   }
 
-  void opened(Line newLine, long nowNanos) {
-    line = newLine;
+  void opened(RelayConnection newConnection, long nowNanos) {
+    connection = newConnection;
     openedNanos = nowNanos;
-    unfit = 0;
+    unexpected = 0;
   }
 
   /// Whether the link is of no use: the peer has not answered once, or not for a while.
-  boolean isMute(long nowNanos) {
-    return line != null
+  boolean isUnresponsive(long nowNanos) {
+    return connection != null
         && (slot == Router.NOBODY
-            ? nowNanos - openedNanos >= JOINS_MAX_NANOS
-            : line.isSilentFor(SILENCE_MAX_NANOS, nowNanos));
+            ? nowNanos - openedNanos >= JOIN_TIMEOUT_NANOS
+            : connection.isSilentFor(REPLY_TIMEOUT_NANOS, nowNanos));
   }
 
   void joined(int newSlot) {
@@ -131,25 +131,25 @@ final class Neighbour {
   void lost(long nowNanos, RandomGenerator random) {
     awaitedUntilNanos =
         OptionalLong.of(slot == Router.NOBODY ? nowNanos : nowNanos + LINK_AWAITED_NANOS);
-    line = null;
+    connection = null;
     slot = Router.NOBODY;
-    linksLost = nowNanos - openedNanos >= GOOD_NANOS ? 0 : linksLost + 1;
-    long pause = PAUSE_MIN_NANOS << Math.min(linksLost, PAUSE_DOUBLINGS_MAX);
-    openAgainNanos = nowNanos + pause / 2 + random.nextLong(pause / 2);
+    linksLost = nowNanos - openedNanos >= STABLE_LINK_NANOS ? 0 : linksLost + 1;
+    long pause = BACKOFF_MIN_NANOS << Math.min(linksLost, BACKOFF_DOUBLINGS_MAX);
+    reconnectNanos = nowNanos + pause / 2 + random.nextLong(pause / 2);
   }
 
   /// @return whether that is news
-  boolean drains(boolean leaving) {
-    boolean news = leaving != draining;
+  boolean updateDraining(boolean leaving) {
+    boolean changed = leaving != draining;
     draining = leaving;
-    return news;
+    return changed;
   }
 
   /// It has said something that fits nothing.
   ///
   /// @return whether that was once too often
-  boolean saidUnfit() {
-    return ++unfit > UNFIT_MAX;
+  boolean countUnexpected() {
+    return ++unexpected > UNEXPECTED_MAX;
   }
 
   void answered() {
@@ -160,22 +160,22 @@ final class Neighbour {
     failures++;
   }
 
-  /// @param trail what the router knows of it; null while it knows nothing
-  PeerTrail trail(@Nullable Trail trail, long nowNanos) {
-    return trail == null
-        ? new PeerTrail(
+  /// @param pheromone what the router knows of it; null while it knows nothing
+  PeerPheromone pheromone(@Nullable Trail pheromone, long nowNanos) {
+    return pheromone == null
+        ? new PeerPheromone(
             peer.name(), false, 0, 0, 0, 0, 0, 0, false, false, answers, failures, peer.groups())
-        : new PeerTrail(
+        : new PeerPheromone(
             peer.name(),
             true,
-            trail.expectedNanos() / NANOS_A_MICROSECOND,
-            trail.networkNanos() / NANOS_A_MICROSECOND,
-            trail.serviceNanos() / NANOS_A_MICROSECOND,
-            trail.queue(),
-            trail.outstanding(),
-            trail.failureRate(),
-            trail.ejectedUntilNanos() - nowNanos > 0,
-            trail.draining(),
+            pheromone.expectedNanos() / NANOS_PER_MICRO,
+            pheromone.networkNanos() / NANOS_PER_MICRO,
+            pheromone.serviceNanos() / NANOS_PER_MICRO,
+            pheromone.queue(),
+            pheromone.outstanding(),
+            pheromone.failureRate(),
+            pheromone.ejectedUntilNanos() - nowNanos > 0,
+            pheromone.draining(),
             answers,
             failures,
             peer.groups());

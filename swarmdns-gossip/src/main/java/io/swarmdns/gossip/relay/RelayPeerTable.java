@@ -20,29 +20,29 @@ import org.jspecify.annotations.Nullable;
 /// The peers that queries can be relayed to, and the links to them, opened again when they end. A
 /// peer greets first, and is then asked for its load. When it has answered, the router knows it,
 /// and how far away it is, until the link ends. Confined to the relaying thread.
-final class Neighbours {
+final class RelayPeerTable {
   private static final int[] NONE = {};
 
   private final Router router;
-  private final Link.Opener opener;
+  private final RelayLink.Opener opener;
   private final LongSupplier clock;
   private final RandomGenerator random;
-  private final BiConsumer<Neighbour, RelayedAnswers> received;
-  private final Consumer<List<OpenQuery>> lost;
+  private final BiConsumer<RelayPeerState, RelayedAnswers> received;
+  private final Consumer<List<PendingQuery>> lost;
 
-  private final Map<String, Neighbour> byName = new TreeMap<>();
-  private @Nullable Neighbour[] bySlot = new @Nullable Neighbour[0];
+  private final Map<String, RelayPeerState> byName = new TreeMap<>();
+  private @Nullable RelayPeerState[] bySlot = new @Nullable RelayPeerState[0];
   private Map<Integer, int[]> candidates = Map.of();
 
   /// @param received takes what a peer says
   /// @param lost takes the queries that had no answer when a link ended
-  Neighbours(
+  RelayPeerTable(
       Router router,
-      Link.Opener opener,
+      RelayLink.Opener opener,
       LongSupplier clock,
       RandomGenerator random,
-      BiConsumer<Neighbour, RelayedAnswers> received,
-      Consumer<List<OpenQuery>> lost) {
+      BiConsumer<RelayPeerState, RelayedAnswers> received,
+      Consumer<List<PendingQuery>> lost) {
     this.router = router;
     this.opener = opener;
     this.clock = clock;
@@ -51,7 +51,7 @@ final class Neighbours {
     this.lost = lost;
   }
 
-  Collection<Neighbour> all() {
+  Collection<RelayPeerState> all() {
     return byName.values();
   }
 
@@ -70,7 +70,7 @@ final class Neighbours {
   int[] holders(int group) {
     return byName.values().stream()
         .filter(each -> each.slot() != Router.NOBODY && each.mayHold(group))
-        .mapToInt(Neighbour::slot)
+        .mapToInt(RelayPeerState::slot)
         .toArray();
   }
 
@@ -89,42 +89,42 @@ final class Neighbours {
   }
 
   /// The peer that the router knows by this number.
-  Neighbour at(int slot) {
+  RelayPeerState at(int slot) {
     return Objects.requireNonNull(bySlot[slot]);
   }
 
   /// The link to it.
-  Line lineTo(int slot) {
-    return Objects.requireNonNull(at(slot).line());
+  RelayConnection connectionTo(int slot) {
+    return Objects.requireNonNull(at(slot).connection());
   }
 
   /// These are the peers from now on.
   void set(Collection<RelayPeer> peers) {
     var wanted =
         peers.stream().collect(Collectors.toMap(RelayPeer::name, peer -> peer, (one, _) -> one));
-    var gone = new ArrayList<Neighbour>();
+    var gone = new ArrayList<RelayPeerState>();
     for (var known : byName.values()) {
       var peer = wanted.get(known.peer().name());
       if (peer == null || !peer.address().equals(known.peer().address())) {
         gone.add(known);
       } else {
-        known.become(peer);
+        known.update(peer);
         if (known.slot() != Router.NOBODY) {
           router.resize(known.slot(), peer.cores());
         }
       }
     }
     byName.values().removeAll(gone);
-    sortIntoGroups(); // what is on its way to them must go to one that stays
-    gone.forEach(this::end);
+    indexByGroup(); // what is on its way to them must go to one that stays
+    gone.forEach(this::disconnect);
     long now = clock.getAsLong();
-    wanted.forEach((name, peer) -> byName.computeIfAbsent(name, _ -> new Neighbour(peer, now)));
+    wanted.forEach((name, peer) -> byName.computeIfAbsent(name, _ -> new RelayPeerState(peer, now)));
     router.relays(byName.size() + 1);
-    sortIntoGroups();
+    indexByGroup();
     openLinks(now);
   }
 
-  private void sortIntoGroups() {
+  private void indexByGroup() {
     var slots = new HashMap<Integer, List<Integer>>();
     for (var neighbour : byName.values()) {
       if (neighbour.slot() != Router.NOBODY) {
@@ -144,32 +144,32 @@ final class Neighbours {
   /// Opens links where there are none, and gives up those on which nobody answers.
   void openLinks(long nowNanos) {
     for (var neighbour : byName.values()) {
-      if (neighbour.isMute(nowNanos)) {
-        end(neighbour);
+      if (neighbour.isUnresponsive(nowNanos)) {
+        disconnect(neighbour);
       }
       if (neighbour.mayOpen(nowNanos)) {
-        var link = opener.open(neighbour.peer(), new EventsOf(neighbour));
-        neighbour.opened(new Line(link), nowNanos);
+        var link = opener.open(neighbour.peer(), new PeerListener(neighbour));
+        neighbour.opened(new RelayConnection(link), nowNanos);
       }
     }
   }
 
-  private final class EventsOf implements Link.Events {
-    private final Neighbour neighbour;
+  private final class PeerListener implements RelayLink.Listener {
+    private final RelayPeerState neighbour;
 
-    EventsOf(Neighbour neighbour) {
+    PeerListener(RelayPeerState neighbour) {
       this.neighbour = neighbour;
     }
 
     @Override
     public void received(RelayedAnswers answers) {
-      Objects.requireNonNull(neighbour.line()).heard();
+      Objects.requireNonNull(neighbour.connection()).markReceived();
       if (neighbour.slot() == Router.NOBODY && answers.getNumber() == 0) {
         greeted(neighbour);
         return;
       }
       if (answers.getEditsCount() > 0 && neighbour.reported(answers.getEditsMap())) {
-        sortIntoGroups();
+        indexByGroup();
       }
       if (neighbour.slot() == Router.NOBODY) {
         join(neighbour);
@@ -179,41 +179,41 @@ final class Neighbours {
 
     @Override
     public void ended() {
-      forget(neighbour);
+      linkClosed(neighbour);
     }
   }
 
-  private void greeted(Neighbour by) {
-    var line = Objects.requireNonNull(by.line());
-    if (by.saidUnfit()) {
-      end(by);
-    } else if (!line.awaitsAnswers()) {
-      line.send(clock.getAsLong());
+  private void greeted(RelayPeerState by) {
+    var connection = Objects.requireNonNull(by.connection());
+    if (by.countUnexpected()) {
+      disconnect(by);
+    } else if (!connection.awaitsAnswers()) {
+      connection.send(clock.getAsLong());
     }
   }
 
-  private void join(Neighbour neighbour) {
+  private void join(RelayPeerState neighbour) {
     int slot = router.add(neighbour.peer().cores(), clock.getAsLong());
     if (slot >= bySlot.length) {
       bySlot = Arrays.copyOf(bySlot, Math.max(4, 2 * slot));
     }
     bySlot[slot] = neighbour;
     neighbour.joined(slot);
-    sortIntoGroups();
+    indexByGroup();
   }
 
   /// Ends the link to a peer, if there is one.
-  void end(Neighbour neighbour) {
-    var line = neighbour.line();
-    if (line != null) {
-      line.end();
-      forget(neighbour);
+  void disconnect(RelayPeerState neighbour) {
+    var connection = neighbour.connection();
+    if (connection != null) {
+      connection.close();
+      linkClosed(neighbour);
     }
   }
 
-  private void forget(Neighbour neighbour) {
-    var line = neighbour.line();
-    if (line == null) {
+  private void linkClosed(RelayPeerState neighbour) {
+    var connection = neighbour.connection();
+    if (connection == null) {
       return;
     }
     if (neighbour.slot() != Router.NOBODY) {
@@ -221,7 +221,7 @@ final class Neighbours {
       bySlot[neighbour.slot()] = null;
     }
     neighbour.lost(clock.getAsLong(), random);
-    sortIntoGroups();
-    lost.accept(line.queries());
+    indexByGroup();
+    lost.accept(connection.queries());
   }
 }

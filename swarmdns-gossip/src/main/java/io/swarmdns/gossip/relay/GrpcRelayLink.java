@@ -14,26 +14,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A stream to a peer over gRPC, on a connection that belongs to the relaying thread.
-final class GrpcLink implements Link, ClientResponseObserver<RelayedQueries, RelayedAnswers> {
-  private static final Logger LOG = LoggerFactory.getLogger(GrpcLink.class);
+final class GrpcRelayLink implements RelayLink, ClientResponseObserver<RelayedQueries, RelayedAnswers> {
+  private static final Logger LOG = LoggerFactory.getLogger(GrpcRelayLink.class);
 
   /// Bytes that wait here at most while the peer takes none.
   private static final int UNSENT_MAX_BYTES = 1 << 20;
 
   private final ChannelLoop loop;
   private final RelayPeer peer;
-  private final Events events;
+  private final Listener events;
   private @Nullable ClientCallStreamObserver<RelayedQueries> call;
   private boolean ended;
 
-  private GrpcLink(ChannelLoop loop, RelayPeer peer, Events events) {
+  private GrpcRelayLink(ChannelLoop loop, RelayPeer peer, Listener events) {
     this.loop = loop;
     this.peer = peer;
     this.events = events;
   }
 
-  static Link open(ChannelLoop loop, RelayPeer peer, Events events) {
-    var link = new GrpcLink(loop, peer, events);
+  static RelayLink open(ChannelLoop loop, RelayPeer peer, Listener events) {
+    var link = new GrpcRelayLink(loop, peer, events);
     var channel = loop.channels().toNode(peer.name(), peer.address());
     var _ = RelayGrpc.newStub(channel).withOnReadyThreshold(UNSENT_MAX_BYTES).exchange(link);
     return link;
@@ -60,7 +60,7 @@ final class GrpcLink implements Link, ClientResponseObserver<RelayedQueries, Rel
 
   /// Each link has a connection of its own: what is wrong with one does not outlast it.
   @Override
-  public void end() {
+  public void close() {
     ended = true;
     loop.channels().disconnect(Optional.of(peer.name()), peer.address());
   }
@@ -83,7 +83,7 @@ final class GrpcLink implements Link, ClientResponseObserver<RelayedQueries, Rel
   private void ended(String reason) {
     onLoop(() -> {
       LOG.debug("no queries are relayed to {} now: {}", peer.name(), reason);
-      end();
+      close();
       events.ended();
     });
   }

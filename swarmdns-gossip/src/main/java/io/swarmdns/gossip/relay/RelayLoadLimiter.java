@@ -6,7 +6,7 @@ import io.swarmdns.proto.LoadReport;
 /// What this node does for others' clients, and may do: beyond a share of one core it declines.
 /// Declining costs something, too, and has a share of its own, beyond which nothing more is read:
 /// else much to decline would leave nothing to answer with. Thread-safe.
-final class HostLoad {
+final class RelayLoadLimiter {
   /// What gRPC, TLS and the system work on a message, beside what is measured: 20 µs where a thread
   /// is woken for each, 5 where they come one after the other.
   private static final long MESSAGE_NANOS = 10_000;
@@ -18,19 +18,19 @@ final class HostLoad {
   private static final long WORK_MAX_NANOS = 100_000;
 
   private final LoadMeter meter = new LoadMeter();
-  private final WorkBudget answering;
-  private final WorkBudget declining;
+  private final CpuBudget answerBudget;
+  private final CpuBudget rejectBudget;
 
   /// @param share of one core for each kind of work
-  HostLoad(double share, long nowNanos) {
-    answering = new WorkBudget(share, nowNanos);
-    declining = new WorkBudget(share, nowNanos);
+  RelayLoadLimiter(double share, long nowNanos) {
+    answerBudget = new CpuBudget(share, nowNanos);
+    rejectBudget = new CpuBudget(share, nowNanos);
   }
 
   /// Whether queries that have come may be answered: then [#answered] follows.
-  synchronized boolean admits(int queries, long nowNanos) {
-    if (queries == 0 || answering.fullForNanos(nowNanos) > 0) {
-      declining.spend(MESSAGE_NANOS + queries * QUERY_NANOS, nowNanos);
+  synchronized boolean tryAdmit(int queries, long nowNanos) {
+    if (queries == 0 || answerBudget.delayNanos(nowNanos) > 0) {
+      rejectBudget.spend(MESSAGE_NANOS + queries * QUERY_NANOS, nowNanos);
       return false;
     }
     for (int i = 0; i < queries; i++) {
@@ -46,13 +46,13 @@ final class HostLoad {
     for (int i = 0; i < queries; i++) {
       meter.answered(workedNanos / queries);
     }
-    answering.spend(MESSAGE_NANOS + queries * QUERY_NANOS + workedNanos, nowNanos);
+    answerBudget.spend(MESSAGE_NANOS + queries * QUERY_NANOS + workedNanos, nowNanos);
     return workedNanos;
   }
 
   /// Time until another message may be read.
-  synchronized long fullForNanos(long nowNanos) {
-    return declining.fullForNanos(nowNanos);
+  synchronized long readDelayNanos(long nowNanos) {
+    return rejectBudget.delayNanos(nowNanos);
   }
 
   /// What to tell. Work done ahead of the share counts as a queue: others go elsewhere before this
@@ -62,7 +62,7 @@ final class HostLoad {
     return LoadReport.newBuilder()
         .setHeldNanos(heldNanos)
         .setServiceNanos(meter.serviceNanos())
-        .setQueue(meter.queue() + (int) (answering.aheadNanos(nowNanos) / queryNanos))
+        .setQueue(meter.queue() + (int) (answerBudget.debtNanos(nowNanos) / queryNanos))
         .build();
   }
 }

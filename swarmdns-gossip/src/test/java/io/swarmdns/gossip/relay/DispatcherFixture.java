@@ -10,27 +10,27 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A dispatcher with a clock of its own and peers that do as they are told.
-final class RelayingSide {
+final class DispatcherFixture {
   static final long MS = 1_000_000;
   static final int GROUP = 3;
 
   final FakeLinks links = new FakeLinks();
   final RelayCounters counters = new RelayCounters();
-  final AtomicLong openBytes = new AtomicLong();
+  final AtomicLong pendingBytes = new AtomicLong();
   private long now = 5_000 * MS;
-  final UnprovenRoom room = new UnprovenRoom(20_000, now);
+  final UnverifiedLimiter limiter = new UnverifiedLimiter(20_000, now);
   final FakeCopies local = new FakeCopies();
   final SeenEdits seen = new SeenEdits(local, this::now);
-  final Dispatcher dispatcher;
+  final RelayDispatcher dispatcher;
 
   /// @param retries that may be made in all, beside those that need no budget
-  RelayingSide(long seed, int retries) {
+  DispatcherFixture(long seed, int retries) {
     dispatcher =
-        new Dispatcher(
+        new RelayDispatcher(
             new Router(
                 RouterConstants.STANDARD, new SplittableRandom(seed), new RetryBudget(0, retries)),
             links,
-            room,
+            limiter,
             counters,
             seen,
             this::now,
@@ -42,7 +42,7 @@ final class RelayingSide {
   }
 
   void peers(Collection<String> names) {
-    dispatcher.peers(names.stream().map(RelayingSide::peer).toList());
+    dispatcher.peers(names.stream().map(DispatcherFixture::peer).toList());
   }
 
   static RelayPeer peer(String name) {
@@ -50,31 +50,31 @@ final class RelayingSide {
   }
 
   /// Takes a query, which is not sent before the next flush.
-  Outcomes take(int id) {
-    var outcomes = new Outcomes();
-    take(id, outcomes);
+  RecordingReply enqueue(int id) {
+    var outcomes = new RecordingReply();
+    enqueue(id, outcomes);
     return outcomes;
   }
 
-  void take(int id, RelayReply reply) {
+  void enqueue(int id, RelayReply reply) {
     byte[] message = {(byte) (id >> 8), (byte) id, 1, 2, 3};
-    var query = new ClientQuery(message, 0, 0, 53, ClientQuery.Way.UDP);
-    openBytes.addAndGet(OpenQuery.bytesOf(query));
+    var query = new ClientQuery(message, 0, 0, 53, ClientQuery.Transport.UDP);
+    pendingBytes.addAndGet(PendingQuery.bytesOf(query));
     dispatcher.relay(
-        new OpenQuery(GROUP, query, reply, openBytes, now + Dispatcher.QUERY_MAX_NANOS));
+        new PendingQuery(GROUP, query, reply, pendingBytes, now + RelayDispatcher.QUERY_TIMEOUT_NANOS));
   }
 
-  Outcomes relay() {
-    var outcomes = take(7);
+  RecordingReply relay() {
+    var outcomes = enqueue(7);
     dispatcher.flush();
     return outcomes;
   }
 
   /// Time goes by, and the dispatcher looks each hundredth of a second.
-  void pass(long millis) {
+  void advance(long millis) {
     for (long end = now + millis * MS; now < end; ) {
       now += 10 * MS;
-      dispatcher.look();
+      dispatcher.poll();
     }
   }
 }

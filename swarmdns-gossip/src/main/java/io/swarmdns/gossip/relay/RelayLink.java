@@ -4,17 +4,17 @@ import io.swarmdns.proto.RelayedAnswers;
 import io.swarmdns.proto.RelayedQueries;
 
 /// A stream to a peer. It belongs to the relaying thread, which alone calls it and is called by it.
-interface Link {
+interface RelayLink {
   /// Whether it takes more: false where what was sent before is still here.
   boolean isReady();
 
   void send(RelayedQueries queries);
 
   /// Ends it. Nothing comes from it any more.
-  void end();
+  void close();
 
   /// What comes from a link, never before it is given to whoever has opened it.
-  interface Events {
+  interface Listener {
     void received(RelayedAnswers answers);
 
     /// It has ended by itself, and says nothing more.
@@ -24,6 +24,6 @@ interface Link {
   /// Opens links.
   @FunctionalInterface
   interface Opener {
-    Link open(RelayPeer peer, Events events);
+    RelayLink open(RelayPeer peer, Listener events);
   }
 }

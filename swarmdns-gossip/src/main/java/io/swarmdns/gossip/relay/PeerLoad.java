@@ -8,12 +8,12 @@ import io.swarmdns.proto.LoadReport;
 /// @param heldNanos the part of it that the peer had them
 /// @param serviceNanos the work on one query; 0: unknown
 /// @param queue queries that wait there or are worked on
-record Report(long roundTripNanos, long heldNanos, long serviceNanos, int queue) {
+record PeerLoad(long roundTripNanos, long heldNanos, long serviceNanos, int queue) {
   private static final long SERVICE_MAX_NANOS = 1_000_000_000;
   private static final int QUEUE_MAX = 100_000;
 
-  static Report of(LoadReport load, long roundTripNanos) {
-    return new Report(
+  static PeerLoad of(LoadReport load, long roundTripNanos) {
+    return new PeerLoad(
         roundTripNanos,
         atMost(roundTripNanos, load.getHeldNanos()),
         atMost(SERVICE_MAX_NANOS, load.getServiceNanos()),

@@ -3,18 +3,18 @@ package io.swarmdns.gossip.relay;
 import java.util.List;
 
 /// A message on its way to a peer and back. Confined to the relaying thread.
-final class Sent {
-  private final List<OpenQuery> queries;
+final class SentBatch {
+  private final List<PendingQuery> queries;
   private final long sentNanos;
   private boolean overdue;
 
   /// @param queries none: it is a scout
-  Sent(List<OpenQuery> queries, long sentNanos) {
+  SentBatch(List<PendingQuery> queries, long sentNanos) {
     this.queries = queries;
     this.sentNanos = sentNanos;
   }
 
-  List<OpenQuery> queries() {
+  List<PendingQuery> queries() {
     return queries;
   }
 
@@ -26,7 +26,7 @@ final class Sent {
     return sentNanos;
   }
 
-  void becomeOverdue() {
+  void markOverdue() {
     overdue = true;
   }
 

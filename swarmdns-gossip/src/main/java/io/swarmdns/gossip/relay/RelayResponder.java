@@ -13,30 +13,30 @@ import org.slf4j.LoggerFactory;
 
 /// Turns messages with queries into messages with their answers, as long as others' queries have
 /// not taken their share of this node. Thread-safe.
-final class Answerer {
-  private static final Logger LOG = LoggerFactory.getLogger(Answerer.class);
+final class RelayResponder {
+  private static final Logger LOG = LoggerFactory.getLogger(RelayResponder.class);
   private static final double FAULTS_LOGGED_PER_SECOND = 1 / 60.0;
 
-  private static final RelayedAnswer NONE_DUE = without(RelayedAnswer.Outcome.NONE_DUE);
+  private static final RelayedAnswer NO_RESPONSE = without(RelayedAnswer.Outcome.NONE_DUE);
   private static final RelayedAnswer NOT_HERE = without(RelayedAnswer.Outcome.NOT_HERE);
   private static final RelayedAnswer OVERLOADED = without(RelayedAnswer.Outcome.OVERLOADED);
   private static final RelayedAnswer FAILED = without(RelayedAnswer.Outcome.FAILED);
 
-  private final Answering answering;
+  private final RelayedQueryHandler handler;
   private final LocalCopies local;
-  private final HostLoad load;
-  private final HostCounters counters;
+  private final RelayLoadLimiter load;
+  private final RelayServiceCounters counters;
   private final LongSupplier clock;
   private final TokenBucket faultsLogged;
 
   /// @param clock nanoseconds that never go back
-  Answerer(
-      Answering answering,
+  RelayResponder(
+      RelayedQueryHandler handler,
       LocalCopies local,
-      HostLoad load,
-      HostCounters counters,
+      RelayLoadLimiter load,
+      RelayServiceCounters counters,
       LongSupplier clock) {
-    this.answering = answering;
+    this.handler = handler;
     this.local = local;
     this.load = load;
     this.counters = counters;
@@ -53,7 +53,7 @@ final class Answerer {
     long arrived = clock.getAsLong();
     int count = message.getQueriesCount();
     var answers = RelayedAnswers.newBuilder().setNumber(message.getNumber());
-    if (load.admits(count, arrived)) {
+    if (load.tryAdmit(count, arrived)) {
       boolean behind = !local.isCurrent();
       var before = local.appliedEdits();
       answers.setBehind(behind).putAllEdits(before);
@@ -61,7 +61,7 @@ final class Answerer {
         counters.notHere().add(count);
         answers.addAllAnswers(Collections.nCopies(count, NOT_HERE));
       } else {
-        answers.addAllAnswers(work(message));
+        answers.addAllAnswers(answerAll(message));
       }
       local
           .visibleEdits()
@@ -80,10 +80,10 @@ final class Answerer {
         .setLoad(load.report(0, arrived));
   }
 
-  private List<RelayedAnswer> work(RelayedQueries message) {
+  private List<RelayedAnswer> answerAll(RelayedQueries message) {
     int count = message.getQueriesCount();
     try {
-      var outcomes = answering.answer(RelayMessages.queries(message));
+      var outcomes = handler.answer(RelayMessages.queries(message));
       if (outcomes.size() == count) {
         return outcomes.stream().map(this::toMessage).toList();
       }
@@ -98,23 +98,23 @@ final class Answerer {
     }
   }
 
-  private RelayedAnswer toMessage(Answering.Outcome outcome) {
+  private RelayedAnswer toMessage(RelayedQueryHandler.Outcome outcome) {
     return switch (outcome) {
-      case Answering.Outcome.Answer(byte[] message) -> {
+      case RelayedQueryHandler.Outcome.Answer(byte[] message) -> {
         counters.answered().increment();
         yield RelayedAnswer.newBuilder()
             .setMessage(UnsafeByteOperations.unsafeWrap(message))
             .build();
       }
-      case Answering.Outcome.NoneDue() -> {
+      case RelayedQueryHandler.Outcome.NoResponse() -> {
         counters.answered().increment();
-        yield NONE_DUE;
+        yield NO_RESPONSE;
       }
-      case Answering.Outcome.NotHere() -> {
+      case RelayedQueryHandler.Outcome.NotHere() -> {
         counters.notHere().increment();
         yield NOT_HERE;
       }
-      case Answering.Outcome.Overloaded() -> {
+      case RelayedQueryHandler.Outcome.Overloaded() -> {
         counters.overloaded().increment();
         yield OVERLOADED;
       }
@@ -122,12 +122,12 @@ final class Answerer {
   }
 
   /// Time until another message may be read.
-  long fullForNanos() {
-    return load.fullForNanos(clock.getAsLong());
+  long readDelayNanos() {
+    return load.readDelayNanos(clock.getAsLong());
   }
 
   /// What to say without being asked.
-  RelayedAnswers.Builder unasked() {
+  RelayedAnswers.Builder loadReport() {
     return RelayedAnswers.newBuilder().setLoad(load.report(0, clock.getAsLong()));
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.swarmdns.gossip.relay.Answering.Outcome;
+import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.proto.RelayedAnswer;
 import io.swarmdns.proto.RelayedQueries;
 import io.swarmdns.proto.RelayedQuery;
@@ -15,18 +15,18 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The answering side, with a clock that only the work moves.
-class AnswererTest {
+class RelayResponderTest {
   private static final long MS = 1_000_000;
   private static final double SHARE = 0.25;
   private static final int QUERIES = 32;
 
-  private final HostCounters counters = new HostCounters();
+  private final RelayServiceCounters counters = new RelayServiceCounters();
   private long now = 5_000 * MS;
   private long workNanos = 5_000;
   private final FakeCopies local = new FakeCopies();
-  private Outcome outcome = new Outcome.NoneDue();
-  private final Answerer answerer =
-      new Answerer(this::answer, local, new HostLoad(SHARE, now), counters, () -> now);
+  private Outcome outcome = new Outcome.NoResponse();
+  private final RelayResponder responder =
+      new RelayResponder(this::answer, local, new RelayLoadLimiter(SHARE, now), counters, () -> now);
 
   private List<Outcome> answer(List<ClientQuery> queries) {
     now += workNanos * queries.size();
@@ -46,31 +46,31 @@ class AnswererTest {
     return message.build();
   }
 
-  private RelayedAnswer.Outcome ask(int queries) {
-    var answers = answerer.answer(message(queries));
+  private RelayedAnswer.Outcome send(int queries) {
+    var answers = responder.answer(message(queries));
     assertEquals(9, answers.getNumber());
     assertEquals(queries, answers.getAnswersCount());
     return answers.getAnswers(0).getOutcome();
   }
 
   @Test
-  void eachOutcomeHasItsWordOnTheWire() {
+  void eachOutcomeHasAWireValue() {
     outcome = new Outcome.Answer(new byte[] {1, 2, 3});
-    var answer = answerer.answer(message(1)).getAnswers(0);
+    var answer = responder.answer(message(1)).getAnswers(0);
     assertEquals(RelayedAnswer.Outcome.ANSWERED, answer.getOutcome());
     assertEquals(ByteString.copyFrom(new byte[] {1, 2, 3}), answer.getMessage());
-    outcome = new Outcome.NoneDue();
-    assertEquals(RelayedAnswer.Outcome.NONE_DUE, ask(1));
+    outcome = new Outcome.NoResponse();
+    assertEquals(RelayedAnswer.Outcome.NONE_DUE, send(1));
     outcome = new Outcome.NotHere();
-    assertEquals(RelayedAnswer.Outcome.NOT_HERE, ask(1));
+    assertEquals(RelayedAnswer.Outcome.NOT_HERE, send(1));
     outcome = new Outcome.Overloaded();
-    assertEquals(RelayedAnswer.Outcome.OVERLOADED, ask(1));
+    assertEquals(RelayedAnswer.Outcome.OVERLOADED, send(1));
   }
 
   @Test
-  void anAnswerHasAtLeastTheEditThatItTells() {
+  void anAnswerIncludesAtLeastTheReportedEdit() {
     local.applied.put(7, 41L);
-    var answers = answerer.answer(message(1));
+    var answers = responder.answer(message(1));
     assertEquals(Map.of(7, 41L), answers.getEditsMap());
     assertEquals(Map.of(7, 42L), answers.getNewerEditsMap());
   }
@@ -79,27 +79,27 @@ class AnswererTest {
   void anEditThatIsStillBeingAppliedIsReportedAsPossiblyIncluded() {
     local.applied.put(7, 41L);
     local.applying.put(7, 43L);
-    assertEquals(Map.of(7, 43L), answerer.answer(message(1)).getNewerEditsMap());
+    assertEquals(Map.of(7, 43L), responder.answer(message(1)).getNewerEditsMap());
   }
 
   @Test
   void aNodeThatIsBehindAnswersOnlyPeersThatUnderstandTheFlag() {
     var fromThisVersion = message(1).toBuilder().setUnderstandsBehind(true).build();
-    assertFalse(answerer.answer(fromThisVersion).getBehind());
+    assertFalse(responder.answer(fromThisVersion).getBehind());
     local.current = false;
-    var answers = answerer.answer(fromThisVersion);
+    var answers = responder.answer(fromThisVersion);
     assertTrue(answers.getBehind());
     assertEquals(RelayedAnswer.Outcome.NONE_DUE, answers.getAnswers(0).getOutcome());
-    assertEquals(RelayedAnswer.Outcome.NOT_HERE, ask(1));
+    assertEquals(RelayedAnswer.Outcome.NOT_HERE, send(1));
   }
 
   @Test
-  void othersQueriesTakeTheirShareOfACoreAndNoMore() {
+  void relayedQueriesAreLimitedToTheirCpuShare() {
     long start = now;
     long worked = 0;
     while (now < start + 2_000 * MS) {
       long before = now;
-      ask(QUERIES);
+      send(QUERIES);
       worked += now - before;
       now += 20_000;
     }
@@ -110,43 +110,43 @@ class AnswererTest {
   }
 
   @Test
-  void whatIsDeclinedIsBoundedByReadingLater() {
+  void rejectionsAreBoundedByDelayingReads() {
     long start = now;
     long declined = 0;
     while (now < start + 2_000 * MS) {
-      now += answerer.fullForNanos();
-      declined += ask(QUERIES) == RelayedAnswer.Outcome.OVERLOADED ? 1 : 0;
+      now += responder.readDelayNanos();
+      declined += send(QUERIES) == RelayedAnswer.Outcome.OVERLOADED ? 1 : 0;
     }
     long each = 26_000; // nanoseconds, by the constants
     assertTrue(declined * each < (now - start) * (SHARE + 0.01), declined + " messages declined");
   }
 
   @Test
-  void othersAreToldOfAQueueBeforeAnythingIsDeclined() {
-    int idle = answerer.answer(message(1)).getLoad().getQueue();
-    while (ask(QUERIES) != RelayedAnswer.Outcome.OVERLOADED) {
-      int queue = answerer.unasked().getLoad().getQueue();
+  void aQueueIsReportedBeforeQueriesAreRejected() {
+    int idle = responder.answer(message(1)).getLoad().getQueue();
+    while (send(QUERIES) != RelayedAnswer.Outcome.OVERLOADED) {
+      int queue = responder.loadReport().getLoad().getQueue();
       assertTrue(queue > idle);
       idle = queue;
     }
     assertTrue(idle > 1_000);
     now += 1_000 * MS;
-    assertEquals(0, answerer.unasked().getLoad().getQueue());
+    assertEquals(0, responder.loadReport().getLoad().getQueue());
   }
 
   @Test
   void waitingForAProcessorIsNotWork() {
     workNanos = 50 * MS;
-    ask(1);
+    send(1);
     workNanos = 5_000;
-    assertEquals(RelayedAnswer.Outcome.NONE_DUE, ask(1));
-    assertTrue(answerer.unasked().getLoad().getServiceNanos() <= 100_000);
+    assertEquals(RelayedAnswer.Outcome.NONE_DUE, send(1));
+    assertTrue(responder.loadReport().getLoad().getServiceNanos() <= 100_000);
   }
 
   @Test
   void aFaultFailsTheQueriesOfOneMessage() {
     var faulty =
-        new Answerer(
+        new RelayResponder(
             queries -> {
               if (queries.size() == 2) {
                 throw new IllegalStateException("thrown by the test");
@@ -154,7 +154,7 @@ class AnswererTest {
               return List.of();
             },
             local,
-            new HostLoad(SHARE, now),
+            new RelayLoadLimiter(SHARE, now),
             counters,
             () -> now);
     for (int queries : List.of(2, 3)) {
@@ -166,13 +166,13 @@ class AnswererTest {
   }
 
   private static Optional<String> broken(RelayedQuery.Builder query) {
-    return RelayMessages.brokenRule(RelayedQueries.newBuilder().addQueries(query).build());
+    return RelayMessages.violation(RelayedQueries.newBuilder().addQueries(query).build());
   }
 
   @Test
-  void messagesThatBreakARuleAreToldFromOthers() {
-    assertEquals(Optional.empty(), RelayMessages.brokenRule(message(QUERIES)));
-    assertTrue(RelayMessages.brokenRule(message(QUERIES + 1)).isPresent());
+  void invalidMessagesAreDetected() {
+    assertEquals(Optional.empty(), RelayMessages.violation(message(QUERIES)));
+    assertTrue(RelayMessages.violation(message(QUERIES + 1)).isPresent());
     assertTrue(broken(query(1)).isPresent());
     assertEquals(Optional.empty(), broken(query(65_535)));
     assertTrue(broken(query(65_536)).isPresent());
@@ -185,13 +185,13 @@ class AnswererTest {
 
   @Test
   void aQueryArrivesAsItWasSent() {
-    var query = new ClientQuery(new byte[] {1, 2, 3}, -2, 3, 65_535, ClientQuery.Way.TLS);
+    var query = new ClientQuery(new byte[] {1, 2, 3}, -2, 3, 65_535, ClientQuery.Transport.TLS);
     var message = RelayedQueries.newBuilder().addQueries(RelayMessages.of(query)).build();
     var arrived = RelayMessages.queries(message).getFirst();
     assertEquals(ByteString.copyFrom(query.message()), ByteString.copyFrom(arrived.message()));
     assertEquals(
-        List.of(query.clientHigh(), query.clientLow(), (long) query.clientPort(), query.way()),
+        List.of(query.clientHigh(), query.clientLow(), (long) query.clientPort(), query.transport()),
         List.of(
-            arrived.clientHigh(), arrived.clientLow(), (long) arrived.clientPort(), arrived.way()));
+            arrived.clientHigh(), arrived.clientLow(), (long) arrived.clientPort(), arrived.transport()));
   }
 }

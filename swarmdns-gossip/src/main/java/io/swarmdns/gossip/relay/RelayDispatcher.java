@@ -23,15 +23,15 @@ import org.slf4j.LoggerFactory;
 /// A query that the local copy could answer is relayed because that copy may be out of date. It
 /// goes to one peer after another until a current peer answers. If none does, the newest of their
 /// answers and the local one is used. Confined to the relaying thread.
-final class Dispatcher {
-  private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+final class RelayDispatcher {
+  private static final Logger LOG = LoggerFactory.getLogger(RelayDispatcher.class);
 
   /// How long a query may take in all.
-  static final long QUERY_MAX_NANOS = 1_500_000_000;
+  static final long QUERY_TIMEOUT_NANOS = 1_500_000_000;
 
   /// How much longer it may take where there is no link yet. Clients have asked elsewhere by then,
   /// or would have nothing from a failure either.
-  static final long LINK_MAX_NANOS = 1_500_000_000;
+  static final long LINK_TIMEOUT_NANOS = 1_500_000_000;
 
   /// An answer is not overdue before: peers may pause for a moment without being ill.
   static final long OVERDUE_MIN_NANOS = 50_000_000;
@@ -43,33 +43,33 @@ final class Dispatcher {
   private static final int UNLINKED_MAX = 1_000;
 
   /// Who declines is taken to have a queue at least as long.
-  private static final int DECLINING_QUEUE = 1_000;
+  private static final int OVERLOADED_QUEUE = 1_000;
 
   private final Router router;
-  private final Neighbours neighbours;
-  private final UnprovenRoom room;
+  private final RelayPeerTable neighbours;
+  private final UnverifiedLimiter limiter;
   private final RelayCounters counters;
   private final SeenEdits seen;
   private final LongSupplier clock;
 
   /// For which there are peers, but no link: after a cut, or a start.
-  private final Queue<OpenQuery> unlinked = new ArrayDeque<>();
+  private final Queue<PendingQuery> unlinked = new ArrayDeque<>();
 
   /// @param clock nanoseconds that never go back
-  Dispatcher(
+  RelayDispatcher(
       Router router,
-      Link.Opener opener,
-      UnprovenRoom room,
+      RelayLink.Opener opener,
+      UnverifiedLimiter limiter,
       RelayCounters counters,
       SeenEdits seen,
       LongSupplier clock,
       RandomGenerator random) {
     this.router = router;
-    this.room = room;
+    this.limiter = limiter;
     this.counters = counters;
     this.seen = seen;
     this.clock = clock;
-    neighbours = new Neighbours(router, opener, clock, random, this::received, this::lost);
+    neighbours = new RelayPeerTable(router, opener, clock, random, this::received, this::linkLost);
   }
 
   /// These are the peers from now on. Without any, every query fails at once.
@@ -83,27 +83,27 @@ final class Dispatcher {
   }
 
   /// Takes a query. It goes out with the next [#flush], if its message is not full before.
-  void relay(OpenQuery query) {
-    query.comesAfter(seen.newest(query.group()));
+  void relay(PendingQuery query) {
+    query.setNewestSeen(seen.newest(query.group()));
     if (query.hasLocalAnswer() && seen.isLocalCopySufficient(query.group())) {
       query.failed(); // the local copy has just caught up
-    } else if (!ask(query, clock.getAsLong())) {
+    } else if (!dispatch(query, clock.getAsLong())) {
       awaitLink(query);
     }
   }
 
   /// Nobody can be asked at this moment.
-  private void awaitLink(OpenQuery query) {
+  private void awaitLink(PendingQuery query) {
     if (unlinked.size() < UNLINKED_MAX && expectsLink(query, clock.getAsLong())) {
-      query.mayTakeLonger(
-          query.hasLocalAnswer() ? Neighbour.LINK_AWAITED_NANOS - QUERY_MAX_NANOS : LINK_MAX_NANOS);
+      query.extendDeadline(
+          query.hasLocalAnswer() ? RelayPeerState.LINK_AWAITED_NANOS - QUERY_TIMEOUT_NANOS : LINK_TIMEOUT_NANOS);
       unlinked.add(query);
     } else {
       fail(query);
     }
   }
 
-  private boolean expectsLink(OpenQuery query, long now) {
+  private boolean expectsLink(PendingQuery query, long now) {
     return neighbours.isAwaited(query.group(), now)
         || (!query.hasLocalAnswer() && neighbours.isLinking(query.group()));
   }
@@ -112,10 +112,10 @@ final class Dispatcher {
     // A query may return to the queue during this loop.
     for (int left = unlinked.size(); left > 0; left--) {
       var query = unlinked.remove();
-      if (query.isOver(now)) {
+      if (query.isTimedOut(now)) {
         fail(query);
-      } else if (ask(query, now)) {
-        query.endsBy(now + QUERY_MAX_NANOS); // a peer is not awaited for longer
+      } else if (dispatch(query, now)) {
+        query.limitDeadline(now + QUERY_TIMEOUT_NANOS); // a peer is not awaited for longer
       } else {
         awaitLink(query);
       }
@@ -125,28 +125,28 @@ final class Dispatcher {
   /// Sends a query to the best peer but the one that has been asked already.
   ///
   /// @return whether there is one
-  private boolean ask(OpenQuery query, long now) {
+  private boolean dispatch(PendingQuery query, long now) {
     int slot =
-        router.choose(query.untried(neighbours.candidates(query.group())), query.asked(), now);
+        router.choose(query.untried(neighbours.candidates(query.group())), query.lastSlot(), now);
     if (slot == Router.NOBODY && query.hasLocalAnswer()) {
       // Gossip may not have reported yet that a peer has caught up.
-      slot = router.choose(query.untried(neighbours.holders(query.group())), query.asked(), now);
+      slot = router.choose(query.untried(neighbours.holders(query.group())), query.lastSlot(), now);
     }
     if (slot == Router.NOBODY) {
       return false;
     }
-    ask(query, slot, now);
+    dispatch(query, slot, now);
     return true;
   }
 
-  private void ask(OpenQuery query, int slot, long now) {
-    query.ask(slot);
+  private void dispatch(PendingQuery query, int slot, long now) {
+    query.sentTo(slot);
     router.sent(slot, now);
-    var line = neighbours.lineTo(slot);
-    if (!line.isOpen()) {
+    var connection = neighbours.connectionTo(slot);
+    if (!connection.hasCapacity()) {
       countFailure(slot, Failure.OVERLOAD, now);
-      unanswerable(query, now);
-    } else if (line.add(query)) {
+      peerFailed(query, now);
+    } else if (connection.add(query)) {
       send(slot, now);
     }
   }
@@ -157,43 +157,43 @@ final class Dispatcher {
   }
 
   /// A peer that was asked will not answer, because it is ill or has too much to do.
-  private void unanswerable(OpenQuery query, long now) {
-    query.unawait();
-    askAnother(query, now);
-    failIfForsaken(query);
+  private void peerFailed(PendingQuery query, long now) {
+    query.attemptFailed();
+    retryWithinBudget(query, now);
+    failIfAbandoned(query);
   }
 
   /// A peer will not answer, and that is nobody's being slow or ill: asking another one puts no
   /// load on top of too much, so the router's budget is left alone.
-  private void misdirected(OpenQuery query, long now) {
-    query.unawait();
-    askAnew(query, now);
+  private void misdirected(PendingQuery query, long now) {
+    query.attemptFailed();
+    retry(query, now);
   }
 
-  private void askAnew(OpenQuery query, long now) {
-    if (query.mayAskAnother() && ask(query, now)) {
+  private void retry(PendingQuery query, long now) {
+    if (query.mayRetry() && dispatch(query, now)) {
       counters.retried().increment();
-    } else if (query.mayAskAnother() && query.isForsaken()) {
+    } else if (query.mayRetry() && query.isAbandoned()) {
       awaitLink(query); // all links may have ended at once, and are being opened again
     } else {
-      failIfForsaken(query);
+      failIfAbandoned(query);
     }
   }
 
-  private void askAnother(OpenQuery query, long now) {
-    if (query.mayAskAnother() && router.mayRetry() && ask(query, now)) {
+  private void retryWithinBudget(PendingQuery query, long now) {
+    if (query.mayRetry() && router.mayRetry() && dispatch(query, now)) {
       counters.retried().increment();
     }
   }
 
-  private void failIfForsaken(OpenQuery query) {
-    if (query.isForsaken()) {
+  private void failIfAbandoned(PendingQuery query) {
+    if (query.isAbandoned()) {
       fail(query);
     }
   }
 
-  private void fail(OpenQuery query) {
-    var older = query.older();
+  private void fail(PendingQuery query) {
+    var older = query.fallback();
     if (older != null) {
       deliver(query, older);
     } else {
@@ -203,7 +203,7 @@ final class Dispatcher {
   }
 
   /// Ends a query with a peer's answer, unless the local copy is the better source.
-  private void deliver(OpenQuery query, OpenQuery.Reply reply) {
+  private void deliver(PendingQuery query, PendingQuery.Reply reply) {
     if (query.hasEnded()) {
       counters.lateAnswers().increment();
       return;
@@ -219,7 +219,7 @@ final class Dispatcher {
 
   /// A copy that has caught up is preferred even to a newer answer. Otherwise the answers that are
   /// still in flight would make the copy outdated again, for as long as edits keep arriving.
-  private boolean prefersLocalCopy(int group, OpenQuery.Reply reply) {
+  private boolean prefersLocalCopy(int group, PendingQuery.Reply reply) {
     boolean comparable = reply.edit() != SeenEdits.NONE || reply.message().getBehind();
     return seen.isLocalCopySufficient(group)
         || (comparable && seen.isLocalCopyNewer(group, reply.edit()));
@@ -229,31 +229,31 @@ final class Dispatcher {
   void flush() {
     long now = clock.getAsLong();
     for (var neighbour : neighbours.all()) {
-      var line = neighbour.line();
-      if (line != null && line.hasUnsent()) {
+      var connection = neighbour.connection();
+      if (connection != null && connection.hasUnsent()) {
         send(neighbour.slot(), now);
       }
     }
   }
 
   private void send(int slot, long now) {
-    neighbours.lineTo(slot).send(now);
+    neighbours.connectionTo(slot).send(now);
   }
 
   /// To be called often: asks others where answers are overdue, opens links, sends scouts.
-  void look() {
+  void poll() {
     long now = clock.getAsLong();
     for (var neighbour : neighbours.all()) {
-      var line = neighbour.line();
-      if (line != null) {
-        findOverdue(neighbour.slot(), line, now);
-        line.queries().stream().filter(query -> query.isOver(now)).forEach(this::fail);
-        line.forgetOld(now);
+      var connection = neighbour.connection();
+      if (connection != null) {
+        findOverdue(neighbour.slot(), connection, now);
+        connection.queries().stream().filter(query -> query.isTimedOut(now)).forEach(this::fail);
+        connection.expire(now);
       }
     }
     neighbours.openLinks(now);
     relayUnlinked(now);
-    seen.review(neighbours::mayHave);
+    seen.prune(neighbours::mayHave);
     // One at a time: where there are many queries, their answers tell of the load, too.
     int scouted = router.nextScout(now);
     if (scouted != Router.NOBODY) {
@@ -262,34 +262,34 @@ final class Dispatcher {
     flush();
   }
 
-  private void findOverdue(int slot, Line line, long now) {
+  private void findOverdue(int slot, RelayConnection connection, long now) {
     if (slot != Router.NOBODY) { // else it has yet to answer for the first time
-      line.newlyOverdue(sentNanos -> isOverdue(slot, sentNanos, now))
+      connection.newlyOverdue(sentNanos -> isOverdue(slot, sentNanos, now))
           .forEach(message -> overdue(slot, message, now));
     }
   }
 
   private boolean isOverdue(int slot, long sentNanos, long now) {
-    long patience = router.lateNanos(slot, sentNanos, now) - sentNanos;
-    return now - sentNanos >= Math.clamp(patience, OVERDUE_MIN_NANOS, OVERDUE_MAX_NANOS);
+    long timeout = router.lateNanos(slot, sentNanos, now) - sentNanos;
+    return now - sentNanos >= Math.clamp(timeout, OVERDUE_MIN_NANOS, OVERDUE_MAX_NANOS);
   }
 
-  private void overdue(int slot, Sent message, long now) {
+  private void overdue(int slot, SentBatch message, long now) {
     if (message.isScout()) {
       router.scoutFailed(slot, now, Failure.SILENCE);
     }
     for (var query : message.queries()) {
       countFailure(slot, Failure.SILENCE, now);
-      askAnother(query, now);
+      retryWithinBudget(query, now);
     }
   }
 
-  /// Whether answers are awaited, so that [#look] has something to look for.
+  /// Whether answers are awaited, so that [#poll] has something to look for.
   boolean awaitsAnswers() {
     return !unlinked.isEmpty()
         || neighbours.all().stream()
-            .map(Neighbour::line)
-            .anyMatch(line -> line != null && line.awaitsAnswers());
+            .map(RelayPeerState::connection)
+            .anyMatch(connection -> connection != null && connection.awaitsAnswers());
   }
 
   /// Whether there is a link to each peer, on which it has answered.
@@ -297,17 +297,17 @@ final class Dispatcher {
     return neighbours.all().stream().allMatch(neighbour -> neighbour.slot() != Router.NOBODY);
   }
 
-  private void lost(List<OpenQuery> queries) {
+  private void linkLost(List<PendingQuery> queries) {
     long now = clock.getAsLong();
     for (var query : queries) {
       query.lostLink();
-      askAnew(query, now);
+      retry(query, now);
     }
   }
 
-  private void received(Neighbour from, RelayedAnswers message) {
+  private void received(RelayPeerState from, RelayedAnswers message) {
     long now = clock.getAsLong();
-    if (from.drains(message.getDraining())) {
+    if (from.updateDraining(message.getDraining())) {
       if (message.getDraining()) {
         router.drain(from.slot());
       } else {
@@ -315,44 +315,44 @@ final class Dispatcher {
       }
     }
     if (message.getNumber() == 0) {
-      countUnfit(from); // a few are its right
+      countUnexpected(from); // a few are its right
     } else {
-      switch (neighbours.lineTo(from.slot()).take(message.getNumber())) {
-        case Line.Match.Awaited(Sent sent) -> take(from, sent, message, now);
-        case Line.Match.Late() -> counters.lateAnswers().increment();
-        case Line.Match.Unknown() -> {
+      switch (neighbours.connectionTo(from.slot()).match(message.getNumber())) {
+        case RelayConnection.Match.Awaited(SentBatch sent) -> handleReply(from, sent, message, now);
+        case RelayConnection.Match.Late() -> counters.lateAnswers().increment();
+        case RelayConnection.Match.Unknown() -> {
           counters.wrongAnswers().increment();
           router.scoutFailed(from.slot(), now, Failure.ERROR);
-          countUnfit(from);
+          countUnexpected(from);
         }
       }
     }
     flush();
   }
 
-  private void countUnfit(Neighbour from) {
-    if (from.saidUnfit()) {
-      hangUp(from, "it says too much that fits nothing which it was asked");
+  private void countUnexpected(RelayPeerState from) {
+    if (from.countUnexpected()) {
+      disconnect(from, "it says too much that fits nothing which it was asked");
     }
   }
 
-  private void hangUp(Neighbour on, String reason) {
+  private void disconnect(RelayPeerState on, String reason) {
     LOG.warn("no queries are relayed to {} for a while: {}", on.peer().name(), reason);
-    neighbours.end(on);
+    neighbours.disconnect(on);
   }
 
-  private void take(Neighbour from, Sent sent, RelayedAnswers message, long now) {
+  private void handleReply(RelayPeerState from, SentBatch sent, RelayedAnswers message, long now) {
     var queries = sent.queries();
     if (message.getAnswersCount() != queries.size()) {
       counters.wrongAnswers().increment();
-      hangUp(from, "a message has one answer for each query");
-      lost(queries);
+      disconnect(from, "a message has one answer for each query");
+      linkLost(queries);
       return;
     }
     if (sent.isScout()) {
       seen.scouted(message, from.slot());
     }
-    var report = Report.of(message.getLoad(), now - sent.sentNanos());
+    var report = PeerLoad.of(message.getLoad(), now - sent.sentNanos());
     boolean overloaded = false;
     for (int i = 0; i < queries.size(); i++) {
       var answer = message.getAnswers(i);
@@ -362,25 +362,25 @@ final class Dispatcher {
         count(from, failure, report, now);
       }
       if (failure == null) {
-        take(from, queries.get(i), answer, message, now);
+        handleReply(from, queries.get(i), answer, message, now);
       } else {
-        unanswerable(queries.get(i), now);
+        peerFailed(queries.get(i), now);
       }
     }
     if (overloaded) {
-      room.overloaded(now);
+      limiter.overloaded(now);
     }
     if (overloaded || sent.isScout() || sent.isOverdue()) {
-      int queue = overloaded ? Math.max(DECLINING_QUEUE, report.queue()) : report.queue();
+      int queue = overloaded ? Math.max(OVERLOADED_QUEUE, report.queue()) : report.queue();
       router.scouted(from.slot(), now, report.networkNanos(), report.serviceNanos(), queue);
     }
   }
 
   /// Null where the peer is well.
-  private @Nullable Failure failureIn(RelayedAnswer answer, OpenQuery query) {
+  private @Nullable Failure failureIn(RelayedAnswer answer, PendingQuery query) {
     return switch (answer.getOutcome()) {
       case ANSWERED -> {
-        if (RelayMessages.answers(answer.getMessage(), query.query())) {
+        if (RelayMessages.isAnswerTo(answer.getMessage(), query.query())) {
           yield null;
         }
         counters.wrongAnswers().increment();
@@ -392,7 +392,7 @@ final class Dispatcher {
     };
   }
 
-  private void count(Neighbour from, @Nullable Failure failure, Report report, long now) {
+  private void count(RelayPeerState from, @Nullable Failure failure, PeerLoad report, long now) {
     if (failure != null) {
       countFailure(from.slot(), failure, now);
       return;
@@ -409,48 +409,48 @@ final class Dispatcher {
 
   /// A peer has answered with older zones than another. That one is asked whatever the budget says:
   /// nobody is ill, and each query makes one more at most.
-  private void askForNewer(OpenQuery query, int slot, long now) {
-    query.unawait();
+  private void retryForNewer(PendingQuery query, int slot, long now) {
+    query.attemptFailed();
     boolean isThere = IntStream.of(neighbours.candidates(query.group())).anyMatch(it -> it == slot);
-    if (isThere && slot != query.asked()) {
+    if (isThere && slot != query.lastSlot()) {
       counters.retried().increment();
-      ask(query, slot, now);
+      dispatch(query, slot, now);
     } else {
-      askAnother(query, now);
+      retryWithinBudget(query, now);
     }
-    failIfForsaken(query);
+    failIfAbandoned(query);
   }
 
-  private void take(
-      Neighbour from, OpenQuery query, RelayedAnswer answer, RelayedAnswers message, long now) {
+  private void handleReply(
+      RelayPeerState from, PendingQuery query, RelayedAnswer answer, RelayedAnswers message, long now) {
     long edit = message.getEditsOrDefault(query.group(), SeenEdits.NONE);
-    var reply = new OpenQuery.Reply(answer, message, from.slot(), edit);
+    var reply = new PendingQuery.Reply(answer, message, from.slot(), edit);
     boolean notHere = answer.getOutcome() == RelayedAnswer.Outcome.NOT_HERE;
-    int newer = edit == SeenEdits.NONE ? Router.NOBODY : query.mustAskFor(edit);
+    int newer = edit == SeenEdits.NONE ? Router.NOBODY : query.slotWithNewerEdit(edit);
     if (query.hasLocalAnswer()
         && (notHere || message.getBehind() || query.hasSeenLaterThan(edit))) {
       if (!notHere) {
-        query.keepOlder(reply);
+        query.keepFallback(reply);
       }
-      query.foundBehind(from.slot());
+      query.markBehind(from.slot());
       misdirected(query, now);
     } else if (notHere || message.getBehind()) {
       misdirected(query, now); // without a local copy, nothing shows how old the answer is
     } else if (newer != Router.NOBODY) {
-      query.keepOlder(reply);
-      askForNewer(query, newer, now);
+      query.keepFallback(reply);
+      retryForNewer(query, newer, now);
     } else {
       deliver(query, reply);
     }
   }
 
   /// All peers, for people.
-  List<PeerTrail> trails() {
+  List<PeerPheromone> pheromones() {
     long now = clock.getAsLong();
     var bySlot = new HashMap<Integer, Trail>();
     router.trails(now).forEach(trail -> bySlot.put(trail.peer(), trail));
     return neighbours.all().stream()
-        .map(neighbour -> neighbour.trail(bySlot.get(neighbour.slot()), now))
+        .map(neighbour -> neighbour.pheromone(bySlot.get(neighbour.slot()), now))
         .toList();
   }
 }

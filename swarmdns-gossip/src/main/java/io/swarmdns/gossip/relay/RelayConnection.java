@@ -10,17 +10,17 @@ import java.util.stream.Stream;
 
 /// The messages on one link that have no answer yet, and the queries that go with the next.
 /// Confined to the relaying thread.
-final class Line {
+final class RelayConnection {
   /// Queries without an answer at most, as many as 100,000 a second are over 160 ms. More go
   /// elsewhere.
   static final int OUTSTANDING_MAX = 16_384;
 
   /// How long a message is remembered.
-  private static final long REMEMBERED_NANOS = Dispatcher.QUERY_MAX_NANOS;
+  private static final long RETENTION_NANOS = RelayDispatcher.QUERY_TIMEOUT_NANOS;
 
   /// What a peer's message with some number answers.
   sealed interface Match {
-    record Awaited(Sent sent) implements Match {}
+    record Awaited(SentBatch sent) implements Match {}
 
     /// It is forgotten.
     record Late() implements Match {}
@@ -29,31 +29,31 @@ final class Line {
     record Unknown() implements Match {}
   }
 
-  private final Link link;
-  private final Map<Long, Sent> sent = new LinkedHashMap<>();
-  private List<OpenQuery> unsent = new ArrayList<>();
+  private final RelayLink link;
+  private final Map<Long, SentBatch> sent = new LinkedHashMap<>();
+  private List<PendingQuery> unsent = new ArrayList<>();
   private int outstanding;
 
   /// Since when it has been silent though it was asked; of no meaning while it was not.
   private long silentSinceNanos;
 
-  private boolean isAsked;
+  private boolean awaitsReply;
   private long lastNumber;
-  private int forgotten;
+  private int expired;
 
-  Line(Link link) {
+  RelayConnection(RelayLink link) {
     this.link = link;
   }
 
   /// Whether another query can go here.
-  boolean isOpen() {
+  boolean hasCapacity() {
     return outstanding < OUTSTANDING_MAX && link.isReady();
   }
 
   /// Takes a query along with the next message.
   ///
   /// @return whether that is full
-  boolean add(OpenQuery query) {
+  boolean add(PendingQuery query) {
     unsent.add(query);
     outstanding++;
     return unsent.size() == RelayMessages.QUERIES_MAX;
@@ -65,50 +65,50 @@ final class Line {
 
   /// Sends the queries that were added; where there are none, a scout.
   void send(long nowNanos) {
-    if (!isAsked) {
-      isAsked = true;
+    if (!awaitsReply) {
+      awaitsReply = true;
       silentSinceNanos = nowNanos;
     }
     var message = RelayedQueries.newBuilder().setNumber(++lastNumber).setUnderstandsBehind(true);
     unsent.forEach(query -> message.addQueries(RelayMessages.of(query.query())));
-    sent.put(lastNumber, new Sent(unsent, nowNanos));
+    sent.put(lastNumber, new SentBatch(unsent, nowNanos));
     unsent = new ArrayList<>();
     link.send(message.build());
   }
 
   /// The peer has said something.
-  void heard() {
-    isAsked = false;
+  void markReceived() {
+    awaitsReply = false;
   }
 
   /// Whether nothing has come for this time since the peer was asked. After a cut TCP may wait for
   /// as long as that took before it sends again: another connection is quicker.
   boolean isSilentFor(long nanos, long nowNanos) {
-    return isAsked && nowNanos - silentSinceNanos >= nanos;
+    return awaitsReply && nowNanos - silentSinceNanos >= nanos;
   }
 
   /// A message has come that answers the one with this number.
-  Match take(long number) {
+  Match match(long number) {
     var awaited = sent.remove(number);
     if (awaited != null) {
       outstanding -= awaited.queries().size();
       return new Match.Awaited(awaited);
     }
-    if (forgotten == 0 || number > lastNumber) {
+    if (expired == 0 || number > lastNumber) {
       return new Match.Unknown();
     }
-    forgotten--;
+    expired--;
     return new Match.Late();
   }
 
   /// The messages that are overdue from now on. Their answers are still taken.
   ///
   /// @param isOverdue tells it by the time at which a message was sent
-  List<Sent> newlyOverdue(LongPredicate isOverdue) {
-    var overdue = new ArrayList<Sent>();
+  List<SentBatch> newlyOverdue(LongPredicate isOverdue) {
+    var overdue = new ArrayList<SentBatch>();
     for (var message : sent.values()) {
       if (!message.isOverdue() && isOverdue.test(message.sentNanos())) {
-        message.becomeOverdue();
+        message.markOverdue();
         overdue.add(message);
       }
     }
@@ -116,21 +116,21 @@ final class Line {
   }
 
   /// Forgets the messages that were sent so long ago that none of their queries waits any more.
-  void forgetOld(long nowNanos) {
+  void expire(long nowNanos) {
     var each = sent.values().iterator();
     while (each.hasNext()) {
       var oldest = each.next();
-      if (nowNanos - oldest.sentNanos() < REMEMBERED_NANOS) {
+      if (nowNanos - oldest.sentNanos() < RETENTION_NANOS) {
         return;
       }
       each.remove();
       outstanding -= oldest.queries().size();
-      forgotten++;
+      expired++;
     }
   }
 
   /// All queries that have no answer from here, sent or not.
-  List<OpenQuery> queries() {
+  List<PendingQuery> queries() {
     return Stream.concat(
             sent.values().stream().flatMap(message -> message.queries().stream()), unsent.stream())
         .toList();
@@ -140,7 +140,7 @@ final class Line {
     return !sent.isEmpty();
   }
 
-  void end() {
-    link.end();
+  void close() {
+    link.close();
   }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 /// @param answers queries answered so far
 /// @param failures queries failed so far
 /// @param groups the placement groups that it can answer for
-public record PeerTrail(
+public record PeerPheromone(
     String name,
     boolean connected,
     double expectedMicros,

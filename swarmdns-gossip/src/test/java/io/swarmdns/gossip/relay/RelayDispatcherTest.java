@@ -19,22 +19,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The relaying side, with a clock and peers that do as the test says.
-class DispatcherTest {
+class RelayDispatcherTest {
   private static final int RETRIES = 20;
 
-  private final RelayingSide side = new RelayingSide(1, RETRIES);
-  private final FakeLinks links = side.links;
-  private final RelayCounters counters = side.counters;
+  private final DispatcherFixture fixture = new DispatcherFixture(1, RETRIES);
+  private final FakeLinks links = fixture.links;
+  private final RelayCounters counters = fixture.counters;
 
   @BeforeEach
   void twoPeers() {
-    side.peers(List.of("a", "b"));
+    fixture.peers(List.of("a", "b"));
     links.to("a").join();
     links.to("b").join();
   }
 
   /// The peer that the one query on its way is at.
-  private FakeLink asked() {
+  private FakeLink chosenPeer() {
     var asked = new ArrayList<>(List.of(links.to("a"), links.to("b")));
     asked.removeIf(link -> link.sent.isEmpty());
     assertEquals(1, asked.size());
@@ -46,34 +46,34 @@ class DispatcherTest {
   }
 
   @Test
-  void anAnswerGoesToWhoAsked() {
-    var outcomes = side.relay();
-    asked().answer(Outcome.ANSWERED);
+  void anAnswerReachesItsClient() {
+    var outcomes = fixture.relay();
+    chosenPeer().answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
-    var none = side.relay();
-    asked().answer(Outcome.NONE_DUE);
+    var none = fixture.relay();
+    chosenPeer().answer(Outcome.NONE_DUE);
     assertEquals(List.of("unanswered"), none.all());
-    assertEquals(0, side.openBytes.get());
+    assertEquals(0, fixture.pendingBytes.get());
   }
 
   @Test
-  void queriesThatComeTogetherGoInOneMessageAsLongAsItIsNotFull() {
-    side.peers(List.of("a"));
-    var all = new ArrayList<Outcomes>();
+  void queriesAreBatchedUntilAMessageIsFull() {
+    fixture.peers(List.of("a"));
+    var all = new ArrayList<RecordingReply>();
     for (int i = 0; i < 40; i++) {
-      all.add(side.take(i));
+      all.add(fixture.enqueue(i));
     }
-    side.dispatcher.flush();
+    fixture.dispatcher.flush();
     assertEquals(32, links.to("a").answer(Outcome.ANSWERED).getQueriesCount());
     assertEquals(8, links.to("a").answer(Outcome.ANSWERED).getQueriesCount());
     all.forEach(outcomes -> assertEquals(List.of("answered"), outcomes.all()));
   }
 
   @Test
-  void whereAnAnswerIsOverdueAnotherPeerIsAskedAndTheFirstAnswerCounts() {
-    var outcomes = side.relay();
-    var silent = asked();
-    side.pass(70);
+  void anOverdueQueryIsHedgedAndTheFirstAnswerWins() {
+    var outcomes = fixture.relay();
+    var silent = chosenPeer();
+    fixture.advance(70);
     assertEquals(1, other(silent).sent.size());
     silent.answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
@@ -84,9 +84,9 @@ class DispatcherTest {
 
   @Test
   void withoutAnotherPeerAnOverdueAnswerIsStillAwaited() {
-    side.peers(List.of("a"));
-    var outcomes = side.relay();
-    side.pass(1_400);
+    fixture.peers(List.of("a"));
+    var outcomes = fixture.relay();
+    fixture.advance(1_400);
     assertEquals(List.of(), outcomes.all());
     links.to("a").answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
@@ -94,22 +94,22 @@ class DispatcherTest {
 
   @Test
   void aQueryFailsAfterAtMostOneAndAHalfSeconds() {
-    var outcomes = side.relay();
-    side.pass(1_490);
+    var outcomes = fixture.relay();
+    fixture.advance(1_490);
     assertEquals(List.of(), outcomes.all());
-    side.pass(20);
+    fixture.advance(20);
     assertEquals(List.of("failed"), outcomes.all());
     links.to("a").answer(Outcome.ANSWERED);
     links.to("b").answer(Outcome.ANSWERED);
     assertEquals(List.of("failed"), outcomes.all());
-    assertEquals(0, side.openBytes.get());
+    assertEquals(0, fixture.pendingBytes.get());
   }
 
   @Test
-  void oneOtherPeerIsAskedWhereTheFirstHasNotGotTheZoneAndNoThird() {
-    side.peers(List.of("a", "b", "c"));
+  void aQueryIsRetriedOnceIfThePeerLacksTheZone() {
+    fixture.peers(List.of("a", "b", "c"));
     links.to("c").join();
-    var outcomes = side.relay();
+    var outcomes = fixture.relay();
     int asked = 0;
     for (int i = 0; i < 5; i++) {
       for (var name : List.of("a", "b", "c")) {
@@ -124,13 +124,13 @@ class DispatcherTest {
   }
 
   @Test
-  void clientsDoNotLoseSightOfAnEditAgain() {
+  void laterAnswersIncludeAnEditThatClientsHaveSeen() {
     links.to("a").edit = OptionalLong.of(12);
     links.to("b").edit = OptionalLong.of(11);
     boolean passedBy = false;
     for (int i = 0; i < 40; i++) {
-      var outcomes = side.relay();
-      var first = asked();
+      var outcomes = fixture.relay();
+      var first = chosenPeer();
       first.answer(Outcome.ANSWERED);
       if (first == links.to("b") && outcomes.all().isEmpty()) {
         passedBy = true;
@@ -142,20 +142,20 @@ class DispatcherTest {
     // What may have been in an answer counts as seen.
     links.to("b").edit = OptionalLong.of(12);
     links.to("b").newerEdit = OptionalLong.of(13);
-    side.peers(List.of("b"));
-    side.relay();
+    fixture.peers(List.of("b"));
+    fixture.relay();
     links.to("b").answer(Outcome.ANSWERED);
-    assertEquals(13, side.seen.newest(RelayingSide.GROUP).edit());
+    assertEquals(13, fixture.seen.newest(DispatcherFixture.GROUP).edit());
     // Old zones are better than none.
-    var outcomes = side.relay();
+    var outcomes = fixture.relay();
     links.to("b").answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
-    assertEquals(0, side.openBytes.get());
+    assertEquals(0, fixture.pendingBytes.get());
   }
 
   @Test
-  void whoHasANewerEditIsAskedForItWhateverTheBudget() {
-    var poor = new RelayingSide(1, 0);
+  void aPeerWithANewerEditIsQueriedDespiteTheRetryBudget() {
+    var poor = new DispatcherFixture(1, 0);
     var names = List.of("a", "b", "c");
     poor.peers(names);
     names.forEach(name -> poor.links.to(name).join());
@@ -177,25 +177,25 @@ class DispatcherTest {
   }
 
   @Test
-  void aQueryThatIsDeclinedGoesElsewhereAtOnceAndForgedOnesGetLessRoom() {
-    var outcomes = side.relay();
-    var full = asked();
-    int before = side.room.left(side.now());
+  void overloadCausesARetryAndLowersTheUnverifiedLimit() {
+    var outcomes = fixture.relay();
+    var full = chosenPeer();
+    int before = fixture.limiter.available(fixture.now());
     full.answer(Outcome.OVERLOADED);
     other(full).answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
-    assertTrue(side.room.left(side.now()) <= before / 2);
+    assertTrue(fixture.limiter.available(fixture.now()) <= before / 2);
   }
 
   @Test
-  void whoDeclinesIsLeftAloneForAWhile() {
-    side.relay();
-    var full = asked();
+  void anOverloadedPeerIsAvoidedForAWhile() {
+    fixture.relay();
+    var full = chosenPeer();
     full.answer(Outcome.OVERLOADED);
     other(full).answer(Outcome.ANSWERED);
     for (int i = 0; i < 50; i++) {
-      side.relay();
-      assertEquals(other(full), asked());
+      fixture.relay();
+      assertEquals(other(full), chosenPeer());
       other(full).answer(Outcome.ANSWERED);
     }
   }
@@ -204,11 +204,11 @@ class DispatcherTest {
   void retriesEndWithTheBudget() {
     int answered = 0;
     for (int i = 0; i < 3 * RETRIES; i++) {
-      var outcomes = side.relay();
-      var ill = asked();
+      var outcomes = fixture.relay();
+      var ill = chosenPeer();
       ill.answer(Outcome.FAILED);
       if (outcomes.all().isEmpty()) {
-        asked().answer(Outcome.ANSWERED);
+        chosenPeer().answer(Outcome.ANSWERED);
         answered++;
       }
     }
@@ -216,13 +216,13 @@ class DispatcherTest {
   }
 
   @Test
-  void whatIsOnTheWayWhenALinkBreaksGoesElsewhereAllOfIt() {
-    var all = new ArrayList<Outcomes>();
+  void allQueriesInFlightAreRetriedWhenALinkBreaks() {
+    var all = new ArrayList<RecordingReply>();
     for (int i = 0; i < 10 * RETRIES; i++) {
-      all.add(side.take(i));
+      all.add(fixture.enqueue(i));
     }
-    side.dispatcher.flush();
-    links.to("a").breakOff();
+    fixture.dispatcher.flush();
+    links.to("a").disconnect();
     while (!links.to("b").sent.isEmpty()) {
       links.to("b").answer(Outcome.ANSWERED);
     }
@@ -230,17 +230,17 @@ class DispatcherTest {
   }
 
   @Test
-  void whatIsOnTheWayToPeersThatAreNoneAnyMoreGoesToOneThatStays() {
-    var all = new ArrayList<Outcomes>();
+  void queriesToRemovedPeersAreRetriedAtARemainingPeer() {
+    var all = new ArrayList<RecordingReply>();
     for (int i = 0; i < 100; i++) {
-      all.add(side.take(i));
+      all.add(fixture.enqueue(i));
     }
-    side.dispatcher.flush();
+    fixture.dispatcher.flush();
     assertFalse(links.to("a").sent.isEmpty());
     assertFalse(links.to("b").sent.isEmpty());
-    side.peers(List.of("a", "b", "c"));
+    fixture.peers(List.of("a", "b", "c"));
     links.to("c").join();
-    side.peers(List.of("c"));
+    fixture.peers(List.of("c"));
     while (!links.to("c").sent.isEmpty()) {
       links.to("c").answer(Outcome.ANSWERED);
     }
@@ -249,106 +249,106 @@ class DispatcherTest {
 
   @Test
   void aQueryWaitsForALinkThatIsAboutToBeOpened() {
-    links.to("a").breakOff();
-    links.to("b").breakOff();
-    var outcomes = side.relay();
-    side.pass(510);
+    links.to("a").disconnect();
+    links.to("b").disconnect();
+    var outcomes = fixture.relay();
+    fixture.advance(510);
     assertEquals(List.of(), outcomes.all());
     links.to("b").join();
-    side.pass(10);
+    fixture.advance(10);
     links.to("b").answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
-    links.to("b").breakOff();
-    var inVain = side.relay();
-    side.pass(2_990);
+    links.to("b").disconnect();
+    var inVain = fixture.relay();
+    fixture.advance(2_990);
     assertEquals(List.of(), inVain.all());
-    side.pass(20);
+    fixture.advance(20);
     assertEquals(List.of("failed"), inVain.all());
-    assertEquals(0, side.openBytes.get());
+    assertEquals(0, fixture.pendingBytes.get());
   }
 
   @Test
-  void whatIsOnTheWayWhenAllLinksEndGoesToTheFirstThatIsBack() {
-    var outcomes = side.relay();
-    var first = asked();
-    other(first).breakOff();
-    first.breakOff();
-    side.pass(510);
+  void queriesInFlightUseTheFirstLinkThatReconnects() {
+    var outcomes = fixture.relay();
+    var first = chosenPeer();
+    other(first).disconnect();
+    first.disconnect();
+    fixture.advance(510);
     assertEquals(List.of(), outcomes.all());
     links.to("a").join();
-    side.pass(10);
+    fixture.advance(10);
     links.to("a").answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
-    assertEquals(0, side.openBytes.get());
+    assertEquals(0, fixture.pendingBytes.get());
   }
 
   /// After a cut TCP waits for seconds before it sends again.
   @Test
-  void aLinkThatFallsSilentIsOpenedAnew() {
-    side.peers(List.of("a"));
+  void anUnresponsiveLinkIsReopened() {
+    fixture.peers(List.of("a"));
     var stuck = links.to("a");
     int before = links.opened;
-    side.relay();
-    side.pass(1_990);
+    fixture.relay();
+    fixture.advance(1_990);
     assertEquals(before, links.opened);
-    side.pass(600);
+    fixture.advance(600);
     assertEquals(before + 1, links.opened);
     assertNotEquals(stuck, links.to("a"));
     links.to("a").join();
-    var outcomes = side.relay();
+    var outcomes = fixture.relay();
     links.to("a").answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
   }
 
   @Test
-  void aBrokenLinkIsOpenedAgainAfterAPauseThatGrows() {
-    side.peers(List.of("a"));
+  void aBrokenLinkIsReopenedWithBackoff() {
+    fixture.peers(List.of("a"));
     int before = links.opened;
     for (int i = 0; i < 5; i++) {
-      links.to("a").breakOff();
+      links.to("a").disconnect();
       assertEquals(before + i, links.opened);
-      side.pass(1_010);
+      fixture.advance(1_010);
       assertEquals(before + i + 1, links.opened);
     }
-    links.to("a").breakOff();
-    side.pass(490);
+    links.to("a").disconnect();
+    fixture.advance(490);
     assertEquals(before + 5, links.opened);
   }
 
   @Test
   void aPeerThatHasNotAnsweredOnceGetsNoQueries() {
-    links.to("a").breakOff();
-    side.pass(1_000);
-    links.to("a").speak(false);
+    links.to("a").disconnect();
+    fixture.advance(1_000);
+    links.to("a").reportDraining(false);
     for (int i = 0; i < 20; i++) {
-      side.relay();
+      fixture.relay();
       links.to("b").answer(Outcome.ANSWERED);
     }
     assertEquals(0, links.to("a").sent.size());
     var mute = links.to("a");
-    side.pass(10_000);
+    fixture.advance(10_000);
     assertTrue(mute.ended);
   }
 
   @Test
-  void aPeerThatDrainsGetsNothingMoreUntilItStays() {
-    links.to("a").speak(true);
+  void aDrainingPeerGetsNoQueriesUntilItResumes() {
+    links.to("a").reportDraining(true);
     for (int i = 0; i < 20; i++) {
-      side.relay();
-      assertEquals(links.to("b"), asked());
+      fixture.relay();
+      assertEquals(links.to("b"), chosenPeer());
       links.to("b").answer(Outcome.ANSWERED);
     }
-    links.to("b").speak(true);
-    assertEquals(List.of("failed"), side.relay().all());
-    links.to("a").speak(false);
-    side.relay();
-    assertEquals(links.to("a"), asked());
+    links.to("b").reportDraining(true);
+    assertEquals(List.of("failed"), fixture.relay().all());
+    links.to("a").reportDraining(false);
+    fixture.relay();
+    assertEquals(links.to("a"), chosenPeer());
   }
 
   @Test
-  void anAnswerToAnotherQueryIsNone() {
-    var outcomes = side.relay();
-    var confused = asked();
+  void anAnswerToAnotherQueryIsRejected() {
+    var outcomes = fixture.relay();
+    var confused = chosenPeer();
     confused.answer(query ->
         RelayedAnswer.newBuilder().setMessage(ByteString.copyFrom(new byte[] {0, 8, 1})).build());
     assertEquals(List.of(), outcomes.all());
@@ -358,33 +358,33 @@ class DispatcherTest {
   }
 
   @Test
-  void anAnswerCountsOnceAndFromWhoWasAsked() {
-    var outcomes = side.relay();
-    var asked = asked();
+  void anAnswerIsAcceptedOnceAndOnlyFromTheQueriedPeer() {
+    var outcomes = fixture.relay();
+    var asked = chosenPeer();
     var message = asked.answer(Outcome.ANSWERED);
     var again = FakeLinks.answersTo(message, q -> FakeLinks.answerOf(Outcome.ANSWERED, q));
-    asked.say(again);
-    other(asked).say(again);
+    asked.deliver(again);
+    other(asked).deliver(again);
     assertEquals(List.of("answered"), outcomes.all());
     assertEquals(2, counters.wrongAnswers().sum());
   }
 
   @Test
-  void aPeerThatKeepsSayingWhatFitsNothingCountsAsFailingAndIsHungUpOn() {
+  void aPeerThatKeepsSendingUnexpectedRepliesIsDisconnected() {
     var babbler = links.to("a");
     for (int i = 0; i < 3; i++) {
-      babbler.say(RelayedAnswers.newBuilder().setNumber(1_000 + i));
+      babbler.deliver(RelayedAnswers.newBuilder().setNumber(1_000 + i));
     }
-    assertTrue(trail("a").ejected());
+    assertTrue(pheromone("a").ejected());
     for (int i = 0; i < 100; i++) {
-      babbler.say(RelayedAnswers.newBuilder().setNumber(2_000 + i));
+      babbler.deliver(RelayedAnswers.newBuilder().setNumber(2_000 + i));
     }
     assertTrue(babbler.ended);
-    assertFalse(trail("a").connected());
+    assertFalse(pheromone("a").connected());
   }
 
-  private PeerTrail trail(String name) {
-    return side.dispatcher.trails().stream()
+  private PeerPheromone pheromone(String name) {
+    return fixture.dispatcher.pheromones().stream()
         .filter(trail -> trail.name().equals(name))
         .findAny()
         .orElseThrow();
@@ -392,52 +392,52 @@ class DispatcherTest {
 
   @Test
   void aMessageWithTooFewAnswersEndsTheLink() {
-    var outcomes = side.relay();
-    var asked = asked();
-    asked.say(RelayedAnswers.newBuilder().setNumber(asked.sent.remove().getNumber()));
+    var outcomes = fixture.relay();
+    var asked = chosenPeer();
+    asked.deliver(RelayedAnswers.newBuilder().setNumber(asked.sent.remove().getNumber()));
     assertTrue(asked.ended);
     other(asked).answer(Outcome.ANSWERED);
     assertEquals(List.of("answered"), outcomes.all());
   }
 
   @Test
-  void aPeerThatTakesNothingIsPassedBy() {
+  void aPeerWithABlockedLinkIsSkipped() {
     links.to("a").ready = false;
     for (int i = 0; i < RETRIES; i++) {
-      var outcomes = side.relay();
+      var outcomes = fixture.relay();
       links.to("b").answer(Outcome.ANSWERED);
       assertEquals(List.of("answered"), outcomes.all());
     }
     links.to("b").ready = false;
-    assertEquals(List.of("failed"), side.relay().all());
+    assertEquals(List.of("failed"), fixture.relay().all());
   }
 
   @Test
-  void aGroupThatNobodyHasFailsAtOnce() {
-    side.dispatcher.peers(
+  void aQueryForAGroupWithoutHoldersFailsAtOnce() {
+    fixture.dispatcher.peers(
         List.of(
             new RelayPeer(
-                "a", new HostPort("127.0.0.1", 7001), 4, Set.of(RelayingSide.GROUP + 1))));
-    assertEquals(List.of("failed"), side.relay().all());
+                "a", new HostPort("127.0.0.1", 7001), 4, Set.of(DispatcherFixture.GROUP + 1))));
+    assertEquals(List.of("failed"), fixture.relay().all());
   }
 
   @Test
-  void aPeerWithAnotherAddressIsLinkedAnew() {
+  void aPeerWithANewAddressIsReconnected() {
     var before = links.to("a");
-    var moved = new RelayPeer("a", new HostPort("127.0.0.2", 7001), 4, Set.of(RelayingSide.GROUP));
-    side.dispatcher.peers(List.of(moved, RelayingSide.peer("b")));
+    var moved = new RelayPeer("a", new HostPort("127.0.0.2", 7001), 4, Set.of(DispatcherFixture.GROUP));
+    fixture.dispatcher.peers(List.of(moved, DispatcherFixture.peer("b")));
     assertTrue(before.ended);
     assertNotEquals(before, links.to("a"));
-    side.peers(List.of("b"));
+    fixture.peers(List.of("b"));
     assertTrue(links.to("a").ended);
-    assertEquals(List.of("b"), side.dispatcher.trails().stream().map(PeerTrail::name).toList());
+    assertEquals(List.of("b"), fixture.dispatcher.pheromones().stream().map(PeerPheromone::name).toList());
   }
 
   @Test
   void scoutsGoOutWithoutQueries() {
     int scouts = 0;
     for (int i = 0; i < 100; i++) {
-      side.pass(100);
+      fixture.advance(100);
       for (var link : List.of(links.to("a"), links.to("b"))) {
         for (; !link.scouts.isEmpty(); scouts++) {
           link.answerScout();

@@ -13,29 +13,29 @@ import java.util.function.Consumer;
 /// Another node's stream of queries. They are answered one message after the other by the
 /// connection's own thread, and the next is read once the other node has taken the answers before,
 /// and this one has time: what has not been read stays with the other node.
-final class RelayInlet implements StreamObserver<RelayedQueries> {
+final class RelayRequestStream implements StreamObserver<RelayedQueries> {
   private final ServerCallStreamObserver<RelayedAnswers> answers;
-  private final Answerer answerer;
+  private final RelayResponder responder;
   private final BooleanSupplier draining;
   private final ScheduledExecutorService timer;
-  private final Consumer<RelayInlet> whenEnded;
+  private final Consumer<RelayRequestStream> onClose;
   private boolean awaitsReady;
   private boolean ended;
 
   /// @param draining whether this node is leaving
   /// @param timer runs what does not block
-  /// @param whenEnded called once at least
-  RelayInlet(
+  /// @param onClose called once at least
+  RelayRequestStream(
       ServerCallStreamObserver<RelayedAnswers> answers,
-      Answerer answerer,
+      RelayResponder responder,
       BooleanSupplier draining,
       ScheduledExecutorService timer,
-      Consumer<RelayInlet> whenEnded) {
+      Consumer<RelayRequestStream> onClose) {
     this.answers = answers;
-    this.answerer = answerer;
+    this.responder = responder;
     this.draining = draining;
     this.timer = timer;
-    this.whenEnded = whenEnded;
+    this.onClose = onClose;
     answers.disableAutoRequest();
     answers.setOnReadyHandler(this::ready);
     answers.setOnCancelHandler(this::forget);
@@ -43,13 +43,13 @@ final class RelayInlet implements StreamObserver<RelayedQueries> {
 
   /// Tells how this node is, and takes queries.
   void begin() {
-    tell();
+    reportLoad();
     answers.request(1);
   }
 
   /// Tells how this node is without being asked.
-  void tell() {
-    send(answerer.unasked());
+  void reportLoad() {
+    send(responder.loadReport());
   }
 
   private synchronized void send(RelayedAnswers.Builder message) {
@@ -60,12 +60,12 @@ final class RelayInlet implements StreamObserver<RelayedQueries> {
 
   @Override
   public void onNext(RelayedQueries message) {
-    var broken = RelayMessages.brokenRule(message);
+    var broken = RelayMessages.violation(message);
     if (broken.isPresent()) {
       end(Status.INVALID_ARGUMENT.withDescription(broken.get()));
       return;
     }
-    send(answerer.answer(message));
+    send(responder.answer(message));
     awaitsReady = !answers.isReady();
     if (!awaitsReady) {
       readNext();
@@ -81,7 +81,7 @@ final class RelayInlet implements StreamObserver<RelayedQueries> {
   }
 
   private void readNext() {
-    long pause = answerer.fullForNanos();
+    long pause = responder.readDelayNanos();
     if (pause == 0) {
       answers.request(1);
     } else {
@@ -102,14 +102,14 @@ final class RelayInlet implements StreamObserver<RelayedQueries> {
         answers.onError(status.asRuntimeException());
       }
     }
-    whenEnded.accept(this);
+    onClose.accept(this);
   }
 
   private void forget() {
     synchronized (this) {
       ended = true;
     }
-    whenEnded.accept(this);
+    onClose.accept(this);
   }
 
   @Override
