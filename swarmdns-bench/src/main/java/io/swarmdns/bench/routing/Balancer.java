@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.Failure;
+import io.swarmdns.gossip.route.RelayFailure;
 
 /// What spreads one forwarder's queries over servers: our router or a rival. Servers are numbered
 /// from 0. Times are nanoseconds of virtual time. Confined to the simulation's thread.
@@ -29,7 +29,7 @@ public interface Balancer {
   void answered(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report);
 
   /// It has failed after so long.
-  void failed(int server, long nowNanos, long roundTripNanos, Failure reason);
+  void failed(int server, long nowNanos, long roundTripNanos, RelayFailure reason);
 
   /// When to send a query to another server as well, if it has no answer by then; asked again at
   /// that time.
@@ -52,7 +52,7 @@ public interface Balancer {
   default void probed(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {}
 
   /// A probe got no answer.
-  default void probeFailed(int server, long nowNanos, Failure reason) {}
+  default void probeFailed(int server, long nowNanos, RelayFailure reason) {}
 
   /// Whether reports need [SimulatedLoadReport#latencyNanos], which is expensive to keep.
   default boolean needsLatency() {

@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.Failure;
+import io.swarmdns.gossip.route.RelayFailure;
 import io.swarmdns.gossip.route.RetryBudget;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.Arrays;
@@ -71,7 +71,7 @@ abstract class BaselineBalancer implements Balancer {
   @Override
   public void sent(int server, long nowNanos) {
     outstanding[server]++;
-    retries.earn();
+    retries.deposit();
   }
 
   @Override
@@ -82,9 +82,9 @@ abstract class BaselineBalancer implements Balancer {
   }
 
   @Override
-  public void failed(int server, long nowNanos, long roundTripNanos, Failure reason) {
+  public void failed(int server, long nowNanos, long roundTripNanos, RelayFailure reason) {
     outstanding[server]--;
-    if (reason == Failure.OVERLOAD || ++failuresInARow[server] < OURS.failuresToEject()) {
+    if (reason == RelayFailure.OVERLOAD || ++failuresInARow[server] < OURS.failuresToEject()) {
       return;
     }
     long ejected = Arrays.stream(ejectedUntilNanos).filter(until -> until > nowNanos).count();
@@ -98,6 +98,6 @@ abstract class BaselineBalancer implements Balancer {
 
   @Override
   public final boolean mayRetry() {
-    return retries.take();
+    return retries.tryWithdraw();
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.Failure;
+import io.swarmdns.gossip.route.RelayFailure;
 import java.util.random.RandomGenerator;
 
 /// What no router can be: it sees the speed and the queue of every server as they are now, and the
@@ -60,7 +60,7 @@ final class OracleBalancer implements Balancer {
   public void answered(int server, long nowNanos, long roundTripNanos, SimulatedLoadReport report) {}
 
   @Override
-  public void failed(int server, long nowNanos, long roundTripNanos, Failure reason) {}
+  public void failed(int server, long nowNanos, long roundTripNanos, RelayFailure reason) {}
 
   @Override
   public boolean mayRetry() {

@@ -1,6 +1,6 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.Failure;
+import io.swarmdns.gossip.route.RelayFailure;
 import java.util.random.RandomGenerator;
 
 /// Finagle's peak EWMA: of two random servers the one with the smaller product of its round trip
@@ -53,7 +53,7 @@ final class PeakEwma extends BaselineBalancer {
   }
 
   @Override
-  public void failed(int server, long nowNanos, long roundTripNanos, Failure reason) {
+  public void failed(int server, long nowNanos, long roundTripNanos, RelayFailure reason) {
     super.failed(server, nowNanos, roundTripNanos, reason);
     observe(server, nowNanos, roundTripNanos);
   }

@@ -1,17 +1,17 @@
 package io.swarmdns.bench.routing;
 
-import io.swarmdns.gossip.route.Failure;
-import io.swarmdns.gossip.route.Router;
+import io.swarmdns.gossip.route.RelayFailure;
+import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.random.RandomGenerator;
 
 /// The node's own router, the class that nodes run.
 final class PheromoneBalancer implements Balancer {
-  private final Router router;
+  private final PheromoneRouter router;
 
   PheromoneBalancer(Scenario scenario, RouterConstants constants, RandomGenerator random) {
-    router = new Router(constants, random);
-    router.relays(scenario.forwarders());
+    router = new PheromoneRouter(constants, random);
+    router.setRelayCount(scenario.forwarders());
     for (int server = 0; server < scenario.servers(); server++) {
       router.add(scenario.workers(), 0);
     }
@@ -39,7 +39,7 @@ final class PheromoneBalancer implements Balancer {
   }
 
   @Override
-  public void failed(int server, long nowNanos, long roundTripNanos, Failure reason) {
+  public void failed(int server, long nowNanos, long roundTripNanos, RelayFailure reason) {
     router.failed(server, nowNanos, reason);
   }
 
@@ -64,7 +64,7 @@ final class PheromoneBalancer implements Balancer {
   }
 
   @Override
-  public void probeFailed(int server, long nowNanos, Failure reason) {
+  public void probeFailed(int server, long nowNanos, RelayFailure reason) {
     router.scoutFailed(server, nowNanos, reason);
   }
 }

@@ -2,7 +2,7 @@ package io.swarmdns.bench.routing;
 
 import io.swarmdns.bench.routing.DisturbanceSchedule.Change;
 import io.swarmdns.bench.routing.DisturbanceSchedule.Effect;
-import io.swarmdns.gossip.route.Failure;
+import io.swarmdns.gossip.route.RelayFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,9 +162,9 @@ public final class Simulation {
       case TICK -> tick();
       case CHANGE -> change(changes.get((int) payload));
       case WAKE -> wake((int) payload);
-      case BROKEN -> broken(payload, Failure.DISCONNECTED);
-      case FAILED_AT_SERVER -> broken(payload, Failure.ERROR);
-      case OVERLOADED -> broken(payload, Failure.OVERLOAD);
+      case BROKEN -> broken(payload, RelayFailure.DISCONNECTED);
+      case FAILED_AT_SERVER -> broken(payload, RelayFailure.ERROR);
+      case OVERLOADED -> broken(payload, RelayFailure.OVERLOAD);
       case HEDGE -> hedge(payload);
       default -> throw new IllegalStateException("no such event: " + kind);
     }
@@ -410,7 +410,7 @@ public final class Simulation {
     stats.failed(arrived, 2 * timeoutNanos);
   }
 
-  private void broken(long attempt, Failure reason) {
+  private void broken(long attempt, RelayFailure reason) {
     if (isOpen(attempt)) {
       fail(attempt, reason);
     }
@@ -428,13 +428,13 @@ public final class Simulation {
         return;
       }
       if (attempts.open[at]) {
-        fail(oldest, Failure.SILENCE);
+        fail(oldest, RelayFailure.TIMEOUT);
       }
       attempts.removeOldest();
     }
   }
 
-  private void fail(long attempt, Failure reason) {
+  private void fail(long attempt, RelayFailure reason) {
     int at = attempts.at(attempt);
     attempts.open[at] = false;
     int forwarder = attempts.forwarder[at];
@@ -494,7 +494,7 @@ public final class Simulation {
   }
 
   private void probeLost(int probe) {
-    balancers[probes.forwarder(probe)].probeFailed(probes.server(probe), now, Failure.SILENCE);
+    balancers[probes.forwarder(probe)].probeFailed(probes.server(probe), now, RelayFailure.TIMEOUT);
     probes.free(probe);
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.gossip.relay;
 
-import io.swarmdns.gossip.route.Router;
+import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.proto.RelayedAnswer;
 import io.swarmdns.proto.RelayedAnswers;
 import java.util.BitSet;
@@ -37,7 +37,7 @@ final class PendingQuery {
   private final AtomicLong pendingBytes;
   private final long firstDeadlineNanos;
   private long deadlineNanos;
-  private int lastSlot = Router.NOBODY;
+  private int lastSlot = PheromoneRouter.NO_PEER;
   private int attempts;
   private int outstanding;
   private SeenEdits.@Nullable Seen seen;
@@ -89,7 +89,7 @@ final class PendingQuery {
     return tried == null ? slots : IntStream.of(slots).filter(slot -> !tried.get(slot)).toArray();
   }
 
-  /// The slot of the peer that was asked last, or [Router#NOBODY].
+  /// The slot of the peer that was asked last, or [PheromoneRouter#NO_PEER].
   int lastSlot() {
     return lastSlot;
   }
@@ -104,7 +104,7 @@ final class PendingQuery {
   /// The link to a peer that was asked has ended: it may be asked again by another one.
   void lostLink() {
     outstanding--;
-    lastSlot = Router.NOBODY;
+    lastSlot = PheromoneRouter.NO_PEER;
   }
 
   /// Whether one more peer may be asked: two are at most, and none once there is an outcome.
@@ -146,11 +146,11 @@ final class PendingQuery {
   }
 
   /// Who has what its client may have seen, if an answer with this last edit has not; else
-  /// [Router#NOBODY]. Once only: the next answer counts, whatever it has.
+  /// [PheromoneRouter#NO_PEER]. Once only: the next answer counts, whatever it has.
   int slotWithNewerEdit(long edit) {
     return seen != null && fallback == null && !ended && edit < seen.edit()
         ? seen.slot()
-        : Router.NOBODY;
+        : PheromoneRouter.NO_PEER;
   }
 
   /// Whether its client may have seen a later edit than this one.

@@ -4,7 +4,7 @@ import io.swarmdns.gossip.channel.ChannelLoop;
 import io.swarmdns.gossip.channel.PeerChannels;
 import io.swarmdns.gossip.identity.ClusterTrust;
 import io.swarmdns.gossip.route.RetryBudget;
-import io.swarmdns.gossip.route.Router;
+import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class QueryRelay implements AutoCloseable {
     var retries = new RetryBudget(RETRY_SHARE, RETRIES_SAVED_MAX);
     dispatcher =
         new RelayDispatcher(
-            new Router(RouterConstants.STANDARD.comparing(comparedPeers), random, retries),
+            new PheromoneRouter(RouterConstants.STANDARD.withSampleSize(comparedPeers), random, retries),
             (peer, events) -> GrpcRelayLink.open(loop, peer, events),
             limiter,
             counters,

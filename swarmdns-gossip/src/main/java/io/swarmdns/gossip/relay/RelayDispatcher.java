@@ -1,8 +1,8 @@
 package io.swarmdns.gossip.relay;
 
-import io.swarmdns.gossip.route.Failure;
-import io.swarmdns.gossip.route.Router;
-import io.swarmdns.gossip.route.Trail;
+import io.swarmdns.gossip.route.RelayFailure;
+import io.swarmdns.gossip.route.PheromoneRouter;
+import io.swarmdns.gossip.route.Pheromone;
 import io.swarmdns.proto.RelayedAnswer;
 import io.swarmdns.proto.RelayedAnswers;
 import java.util.ArrayDeque;
@@ -45,7 +45,7 @@ final class RelayDispatcher {
   /// Who declines is taken to have a queue at least as long.
   private static final int OVERLOADED_QUEUE = 1_000;
 
-  private final Router router;
+  private final PheromoneRouter router;
   private final RelayPeerTable neighbours;
   private final UnverifiedLimiter limiter;
   private final RelayCounters counters;
@@ -57,7 +57,7 @@ final class RelayDispatcher {
 
   /// @param clock nanoseconds that never go back
   RelayDispatcher(
-      Router router,
+      PheromoneRouter router,
       RelayLink.Opener opener,
       UnverifiedLimiter limiter,
       RelayCounters counters,
@@ -128,11 +128,11 @@ final class RelayDispatcher {
   private boolean dispatch(PendingQuery query, long now) {
     int slot =
         router.choose(query.untried(neighbours.candidates(query.group())), query.lastSlot(), now);
-    if (slot == Router.NOBODY && query.hasLocalAnswer()) {
+    if (slot == PheromoneRouter.NO_PEER && query.hasLocalAnswer()) {
       // Gossip may not have reported yet that a peer has caught up.
       slot = router.choose(query.untried(neighbours.holders(query.group())), query.lastSlot(), now);
     }
-    if (slot == Router.NOBODY) {
+    if (slot == PheromoneRouter.NO_PEER) {
       return false;
     }
     dispatch(query, slot, now);
@@ -144,14 +144,14 @@ final class RelayDispatcher {
     router.sent(slot, now);
     var connection = neighbours.connectionTo(slot);
     if (!connection.hasCapacity()) {
-      countFailure(slot, Failure.OVERLOAD, now);
+      countFailure(slot, RelayFailure.OVERLOAD, now);
       peerFailed(query, now);
     } else if (connection.add(query)) {
       send(slot, now);
     }
   }
 
-  private void countFailure(int slot, Failure reason, long now) {
+  private void countFailure(int slot, RelayFailure reason, long now) {
     neighbours.at(slot).failed();
     router.failed(slot, now, reason);
   }
@@ -256,14 +256,14 @@ final class RelayDispatcher {
     seen.prune(neighbours::mayHave);
     // One at a time: where there are many queries, their answers tell of the load, too.
     int scouted = router.nextScout(now);
-    if (scouted != Router.NOBODY) {
+    if (scouted != PheromoneRouter.NO_PEER) {
       send(scouted, now);
     }
     flush();
   }
 
   private void findOverdue(int slot, RelayConnection connection, long now) {
-    if (slot != Router.NOBODY) { // else it has yet to answer for the first time
+    if (slot != PheromoneRouter.NO_PEER) { // else it has yet to answer for the first time
       connection.newlyOverdue(sentNanos -> isOverdue(slot, sentNanos, now))
           .forEach(message -> overdue(slot, message, now));
     }
@@ -276,10 +276,10 @@ final class RelayDispatcher {
 
   private void overdue(int slot, SentBatch message, long now) {
     if (message.isScout()) {
-      router.scoutFailed(slot, now, Failure.SILENCE);
+      router.scoutFailed(slot, now, RelayFailure.TIMEOUT);
     }
     for (var query : message.queries()) {
-      countFailure(slot, Failure.SILENCE, now);
+      countFailure(slot, RelayFailure.TIMEOUT, now);
       retryWithinBudget(query, now);
     }
   }
@@ -294,7 +294,7 @@ final class RelayDispatcher {
 
   /// Whether there is a link to each peer, on which it has answered.
   boolean isLinked() {
-    return neighbours.all().stream().allMatch(neighbour -> neighbour.slot() != Router.NOBODY);
+    return neighbours.all().stream().allMatch(neighbour -> neighbour.slot() != PheromoneRouter.NO_PEER);
   }
 
   private void linkLost(List<PendingQuery> queries) {
@@ -322,7 +322,7 @@ final class RelayDispatcher {
         case RelayConnection.Match.Late() -> counters.lateAnswers().increment();
         case RelayConnection.Match.Unknown() -> {
           counters.wrongAnswers().increment();
-          router.scoutFailed(from.slot(), now, Failure.ERROR);
+          router.scoutFailed(from.slot(), now, RelayFailure.ERROR);
           countUnexpected(from);
         }
       }
@@ -357,7 +357,7 @@ final class RelayDispatcher {
     for (int i = 0; i < queries.size(); i++) {
       var answer = message.getAnswers(i);
       var failure = failureIn(answer, queries.get(i));
-      overloaded |= failure == Failure.OVERLOAD;
+      overloaded |= failure == RelayFailure.OVERLOAD;
       if (!sent.isOverdue()) { // else it has been counted
         count(from, failure, report, now);
       }
@@ -377,22 +377,22 @@ final class RelayDispatcher {
   }
 
   /// Null where the peer is well.
-  private @Nullable Failure failureIn(RelayedAnswer answer, PendingQuery query) {
+  private @Nullable RelayFailure failureIn(RelayedAnswer answer, PendingQuery query) {
     return switch (answer.getOutcome()) {
       case ANSWERED -> {
         if (RelayMessages.isAnswerTo(answer.getMessage(), query.query())) {
           yield null;
         }
         counters.wrongAnswers().increment();
-        yield Failure.ERROR;
+        yield RelayFailure.ERROR;
       }
       case NONE_DUE, NOT_HERE -> null;
-      case OVERLOADED -> Failure.OVERLOAD;
-      case FAILED, UNRECOGNIZED -> Failure.ERROR;
+      case OVERLOADED -> RelayFailure.OVERLOAD;
+      case FAILED, UNRECOGNIZED -> RelayFailure.ERROR;
     };
   }
 
-  private void count(RelayPeerState from, @Nullable Failure failure, PeerLoad report, long now) {
+  private void count(RelayPeerState from, @Nullable RelayFailure failure, PeerLoad report, long now) {
     if (failure != null) {
       countFailure(from.slot(), failure, now);
       return;
@@ -426,7 +426,7 @@ final class RelayDispatcher {
     long edit = message.getEditsOrDefault(query.group(), SeenEdits.NONE);
     var reply = new PendingQuery.Reply(answer, message, from.slot(), edit);
     boolean notHere = answer.getOutcome() == RelayedAnswer.Outcome.NOT_HERE;
-    int newer = edit == SeenEdits.NONE ? Router.NOBODY : query.slotWithNewerEdit(edit);
+    int newer = edit == SeenEdits.NONE ? PheromoneRouter.NO_PEER : query.slotWithNewerEdit(edit);
     if (query.hasLocalAnswer()
         && (notHere || message.getBehind() || query.hasSeenLaterThan(edit))) {
       if (!notHere) {
@@ -436,7 +436,7 @@ final class RelayDispatcher {
       misdirected(query, now);
     } else if (notHere || message.getBehind()) {
       misdirected(query, now); // without a local copy, nothing shows how old the answer is
-    } else if (newer != Router.NOBODY) {
+    } else if (newer != PheromoneRouter.NO_PEER) {
       query.keepFallback(reply);
       retryForNewer(query, newer, now);
     } else {
@@ -447,8 +447,8 @@ final class RelayDispatcher {
   /// All peers, for people.
   List<PeerPheromone> pheromones() {
     long now = clock.getAsLong();
-    var bySlot = new HashMap<Integer, Trail>();
-    router.trails(now).forEach(trail -> bySlot.put(trail.peer(), trail));
+    var bySlot = new HashMap<Integer, Pheromone>();
+    router.pheromones(now).forEach(trail -> bySlot.put(trail.peer(), trail));
     return neighbours.all().stream()
         .map(neighbour -> neighbour.pheromone(bySlot.get(neighbour.slot()), now))
         .toList();

@@ -1,7 +1,7 @@
 package io.swarmdns.gossip.relay;
 
-import io.swarmdns.gossip.route.Router;
-import io.swarmdns.gossip.route.Trail;
+import io.swarmdns.gossip.route.PheromoneRouter;
+import io.swarmdns.gossip.route.Pheromone;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,7 +33,7 @@ final class RelayPeerState {
 
   private RelayPeer peer;
   private @Nullable RelayConnection connection;
-  private int slot = Router.NOBODY;
+  private int slot = PheromoneRouter.NO_PEER;
   private boolean draining;
   private int unexpected;
   private int linksLost;
@@ -79,7 +79,7 @@ final class RelayPeerState {
 
   /// Whether the peer has this edit, or may turn out to have it once it is reachable again.
   boolean mayHave(int group, long edit) {
-    return slot == Router.NOBODY
+    return slot == PheromoneRouter.NO_PEER
         ? mayHold(group)
         : edits.getOrDefault(group, SeenEdits.NONE) >= edit;
   }
@@ -91,7 +91,7 @@ final class RelayPeerState {
     if (awaitedUntilNanos.isEmpty()) {
       awaitedUntilNanos = OptionalLong.of(nowNanos + LINK_AWAITED_NANOS);
     }
-    return slot == Router.NOBODY && nowNanos - awaitedUntilNanos.getAsLong() < 0;
+    return slot == PheromoneRouter.NO_PEER && nowNanos - awaitedUntilNanos.getAsLong() < 0;
   }
 
   /// The messages on the link that there is; null where there is none.
@@ -99,7 +99,7 @@ final class RelayPeerState {
     return connection;
   }
 
-  /// The router's number of it; [Router#NOBODY] until it has answered on the link that there is.
+  /// The router's number of it; [PheromoneRouter#NO_PEER] until it has answered on the link that there is.
   int slot() {
     return slot;
   }
@@ -117,7 +117,7 @@ final class RelayPeerState {
   /// Whether the link is of no use: the peer has not answered once, or not for a while.
   boolean isUnresponsive(long nowNanos) {
     return connection != null
-        && (slot == Router.NOBODY
+        && (slot == PheromoneRouter.NO_PEER
             ? nowNanos - openedNanos >= JOIN_TIMEOUT_NANOS
             : connection.isSilentFor(REPLY_TIMEOUT_NANOS, nowNanos));
   }
@@ -130,9 +130,9 @@ final class RelayPeerState {
   /// The link has ended. Another one follows after a pause, the longer the more have ended soon.
   void lost(long nowNanos, RandomGenerator random) {
     awaitedUntilNanos =
-        OptionalLong.of(slot == Router.NOBODY ? nowNanos : nowNanos + LINK_AWAITED_NANOS);
+        OptionalLong.of(slot == PheromoneRouter.NO_PEER ? nowNanos : nowNanos + LINK_AWAITED_NANOS);
     connection = null;
-    slot = Router.NOBODY;
+    slot = PheromoneRouter.NO_PEER;
     linksLost = nowNanos - openedNanos >= STABLE_LINK_NANOS ? 0 : linksLost + 1;
     long pause = BACKOFF_MIN_NANOS << Math.min(linksLost, BACKOFF_DOUBLINGS_MAX);
     reconnectNanos = nowNanos + pause / 2 + random.nextLong(pause / 2);
@@ -161,7 +161,7 @@ final class RelayPeerState {
   }
 
   /// @param pheromone what the router knows of it; null while it knows nothing
-  PeerPheromone pheromone(@Nullable Trail pheromone, long nowNanos) {
+  PeerPheromone pheromone(@Nullable Pheromone pheromone, long nowNanos) {
     return pheromone == null
         ? new PeerPheromone(
             peer.name(), false, 0, 0, 0, 0, 0, 0, false, false, answers, failures, peer.groups())

@@ -1,6 +1,6 @@
 package io.swarmdns.gossip.relay;
 
-import io.swarmdns.gossip.route.Router;
+import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.proto.RelayedAnswers;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class RelayPeerTable {
   private static final int[] NONE = {};
 
-  private final Router router;
+  private final PheromoneRouter router;
   private final RelayLink.Opener opener;
   private final LongSupplier clock;
   private final RandomGenerator random;
@@ -37,7 +37,7 @@ final class RelayPeerTable {
   /// @param received takes what a peer says
   /// @param lost takes the queries that had no answer when a link ended
   RelayPeerTable(
-      Router router,
+      PheromoneRouter router,
       RelayLink.Opener opener,
       LongSupplier clock,
       RandomGenerator random,
@@ -63,13 +63,13 @@ final class RelayPeerTable {
   /// Whether a link is being opened to a peer that can answer for a placement group.
   boolean isLinking(int group) {
     return byName.values().stream()
-        .anyMatch(each -> each.slot() == Router.NOBODY && each.peer().groups().contains(group));
+        .anyMatch(each -> each.slot() == PheromoneRouter.NO_PEER && each.peer().groups().contains(group));
   }
 
   /// The slots of the peers that may have a copy of a placement group, current or not.
   int[] holders(int group) {
     return byName.values().stream()
-        .filter(each -> each.slot() != Router.NOBODY && each.mayHold(group))
+        .filter(each -> each.slot() != PheromoneRouter.NO_PEER && each.mayHold(group))
         .mapToInt(RelayPeerState::slot)
         .toArray();
   }
@@ -109,7 +109,7 @@ final class RelayPeerTable {
         gone.add(known);
       } else {
         known.update(peer);
-        if (known.slot() != Router.NOBODY) {
+        if (known.slot() != PheromoneRouter.NO_PEER) {
           router.resize(known.slot(), peer.cores());
         }
       }
@@ -119,7 +119,7 @@ final class RelayPeerTable {
     gone.forEach(this::disconnect);
     long now = clock.getAsLong();
     wanted.forEach((name, peer) -> byName.computeIfAbsent(name, _ -> new RelayPeerState(peer, now)));
-    router.relays(byName.size() + 1);
+    router.setRelayCount(byName.size() + 1);
     indexByGroup();
     openLinks(now);
   }
@@ -127,7 +127,7 @@ final class RelayPeerTable {
   private void indexByGroup() {
     var slots = new HashMap<Integer, List<Integer>>();
     for (var neighbour : byName.values()) {
-      if (neighbour.slot() != Router.NOBODY) {
+      if (neighbour.slot() != PheromoneRouter.NO_PEER) {
         for (int group : neighbour.groups()) {
           slots.computeIfAbsent(group, _ -> new ArrayList<>()).add(neighbour.slot());
         }
@@ -164,14 +164,14 @@ final class RelayPeerTable {
     @Override
     public void received(RelayedAnswers answers) {
       Objects.requireNonNull(neighbour.connection()).markReceived();
-      if (neighbour.slot() == Router.NOBODY && answers.getNumber() == 0) {
+      if (neighbour.slot() == PheromoneRouter.NO_PEER && answers.getNumber() == 0) {
         greeted(neighbour);
         return;
       }
       if (answers.getEditsCount() > 0 && neighbour.reported(answers.getEditsMap())) {
         indexByGroup();
       }
-      if (neighbour.slot() == Router.NOBODY) {
+      if (neighbour.slot() == PheromoneRouter.NO_PEER) {
         join(neighbour);
       }
       received.accept(neighbour, answers);
@@ -216,7 +216,7 @@ final class RelayPeerTable {
     if (connection == null) {
       return;
     }
-    if (neighbour.slot() != Router.NOBODY) {
+    if (neighbour.slot() != PheromoneRouter.NO_PEER) {
       router.remove(neighbour.slot());
       bySlot[neighbour.slot()] = null;
     }

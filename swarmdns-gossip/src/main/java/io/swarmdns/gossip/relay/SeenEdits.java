@@ -1,6 +1,6 @@
 package io.swarmdns.gossip.relay;
 
-import io.swarmdns.gossip.route.Router;
+import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.proto.RelayedAnswers;
 import java.util.HashSet;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class SeenEdits {
   /// @param availableNanos the last time at which a peer may have had the edit
   record Seen(long edit, int slot, long nanos, long availableNanos) {}
 
-  private static final Seen NOTHING = new Seen(NONE, Router.NOBODY, 0, 0);
+  private static final Seen NOTHING = new Seen(NONE, PheromoneRouter.NO_PEER, 0, 0);
 
   private final LocalCopies local;
   private final LongSupplier clock;

@@ -8,17 +8,17 @@ package io.swarmdns.gossip.route;
 /// all of them to the same peer: it is a mean over many queries, until a few show that it has
 /// changed. Not thread-safe.
 public final class LoadMeter {
-  private static final int MANY = 256;
-  private static final int FEW = 32;
+  private static final int LONG_WINDOW = 256;
+  private static final int SHORT_WINDOW = 32;
 
   /// The last few queries alone count when their mean is so many times that of many, or the other
   /// way round: by chance that is rare, even where times differ as much as exponential ones.
-  private static final double CHANGE = 1.6;
+  private static final double CHANGE_RATIO = 1.6;
 
   private int queue;
   private int counted;
   private double serviceNanos;
-  private double latelyNanos;
+  private double recentNanos;
 
   /// A query has arrived.
   public void arrived() {
@@ -30,12 +30,12 @@ public final class LoadMeter {
   /// @param tookNanos the work on it, without its waiting
   public void answered(long tookNanos) {
     queue--;
-    counted = Math.min(counted + 1, MANY);
+    counted = Math.min(counted + 1, LONG_WINDOW);
     serviceNanos += (tookNanos - serviceNanos) / counted;
-    latelyNanos += (tookNanos - latelyNanos) / Math.min(counted, FEW);
-    if (latelyNanos > CHANGE * serviceNanos || latelyNanos * CHANGE < serviceNanos) {
-      serviceNanos = latelyNanos;
-      counted = FEW;
+    recentNanos += (tookNanos - recentNanos) / Math.min(counted, SHORT_WINDOW);
+    if (recentNanos > CHANGE_RATIO * serviceNanos || recentNanos * CHANGE_RATIO < serviceNanos) {
+      serviceNanos = recentNanos;
+      counted = SHORT_WINDOW;
     }
   }
 

@@ -16,12 +16,12 @@ public final class RetryBudget {
   }
 
   /// A query is sent for the first time.
-  public void earn() {
+  public void deposit() {
     saved = Math.min(savedMax, saved + share);
   }
 
   /// Takes a retry out of the budget, if there is one.
-  public boolean take() {
+  public boolean tryWithdraw() {
     if (saved < 1) {
       return false;
     }

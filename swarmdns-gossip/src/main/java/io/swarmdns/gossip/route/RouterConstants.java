@@ -27,7 +27,7 @@ package io.swarmdns.gossip.route;
 /// @param retryShare retries allowed for each query sent, so that a swarm that fails as a whole is
 ///   not asked twice; from 0 to 1
 /// @param retriesSavedMax retries that a quiet time saves up at most
-/// @param patience another peer is asked as well when one has told nothing for so many times as
+/// @param hedgeFactor another peer is asked as well when one has told nothing for so many times as
 ///   long as its answer should take
 /// @param startServiceNanos the service time of the first peer there is. Nanoseconds
 /// @param startNetworkNanos the network's part of the first peer there is. Nanoseconds
@@ -48,7 +48,7 @@ public record RouterConstants(
     double ejectedShareMax,
     double retryShare,
     double retriesSavedMax,
-    double patience,
+    double hedgeFactor,
     double startServiceNanos,
     double startNetworkNanos) {
   private static final long MILLISECOND = 1_000_000;
@@ -77,7 +77,7 @@ public record RouterConstants(
           1.0 * MILLISECOND);
 
   /// The same with another [#sampleSize]; with 1 the choice is random.
-  public RouterConstants comparing(int candidates) {
+  public RouterConstants withSampleSize(int candidates) {
     return new RouterConstants(
         networkWeight,
         queueMemoryNanos,
@@ -95,7 +95,7 @@ public record RouterConstants(
         ejectedShareMax,
         retryShare,
         retriesSavedMax,
-        patience,
+        hedgeFactor,
         startServiceNanos,
         startNetworkNanos);
   }

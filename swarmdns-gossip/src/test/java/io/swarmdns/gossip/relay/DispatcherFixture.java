@@ -2,7 +2,7 @@ package io.swarmdns.gossip.relay;
 
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.gossip.route.RetryBudget;
-import io.swarmdns.gossip.route.Router;
+import io.swarmdns.gossip.route.PheromoneRouter;
 import io.swarmdns.gossip.route.RouterConstants;
 import java.util.Collection;
 import java.util.Set;
@@ -27,7 +27,7 @@ final class DispatcherFixture {
   DispatcherFixture(long seed, int retries) {
     dispatcher =
         new RelayDispatcher(
-            new Router(
+            new PheromoneRouter(
                 RouterConstants.STANDARD, new SplittableRandom(seed), new RetryBudget(0, retries)),
             links,
             limiter,

@@ -29,7 +29,7 @@ class LoadMeterTest {
   }
 
   @Test
-  void chanceMovesTheServiceTimeLittle() {
+  void randomVariationBarelyMovesTheServiceTime() {
     answer(1_000, MS);
     double squares = 0;
     for (int i = 0; i < 1_000; i++) {
@@ -41,14 +41,14 @@ class LoadMeterTest {
   }
 
   @Test
-  void aPeerThatIsTenTimesSlowerTellsSoAfterTenQueries() {
+  void aTenfoldSlowdownShowsAfterTenQueries() {
     answer(1_000, MS);
     answer(10, 10 * MS);
     assertTrue(meter.serviceNanos() > 2 * MS, () -> meter.serviceNanos() + " ns");
   }
 
   @Test
-  void whatWaitsOrIsWorkedOnIsTheQueue() {
+  void theQueueCountsWaitingAndActiveQueries() {
     meter.arrived();
     meter.arrived();
     meter.arrived();

@@ -3,7 +3,7 @@ package io.swarmdns.gossip.route;
 /// The figures of one trail, for people and metrics. Its strength, the pheromone, is 1 divided by
 /// the expected delay.
 ///
-/// @param peer the slot that [Router#add] gave the peer
+/// @param peer the slot that [PheromoneRouter#add] gave the peer
 /// @param expectedNanos the delay to expect of a query sent now
 /// @param networkNanos the network's part of it
 /// @param serviceNanos how long the peer works on a query
@@ -13,7 +13,7 @@ package io.swarmdns.gossip.route;
 /// @param ejectedUntilNanos the time until which it gets no queries, as `nowNanos` counts; the past
 ///   when it is not ejected
 /// @param draining whether it has said that it is leaving
-public record Trail(
+public record Pheromone(
     int peer,
     double expectedNanos,
     double networkNanos,

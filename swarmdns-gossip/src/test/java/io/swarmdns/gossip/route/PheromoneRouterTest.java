@@ -13,12 +13,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class RouterTest {
+class PheromoneRouterTest {
   private static final long MS = 1_000_000;
   private static final int[] ALL = {0, 1, 2};
 
-  private final Router router =
-      new Router(RouterConstants.STANDARD, new SplittableRandom(20_260_725));
+  private final PheromoneRouter router =
+      new PheromoneRouter(RouterConstants.STANDARD, new SplittableRandom(20_260_725));
   private long now = 1_000 * MS;
 
   @BeforeEach
@@ -33,13 +33,13 @@ class RouterTest {
     router.scouted(peer, now, MS / 2, serviceNanos, queue);
   }
 
-  private void ask(int peer) {
+  private void send(int peer) {
     router.sent(peer, now);
     now += MS;
     router.answered(peer, now, MS, MS / 2, MS, 0);
   }
 
-  private void fail(int peer, Failure reason) {
+  private void fail(int peer, RelayFailure reason) {
     router.sent(peer, now);
     now += MS;
     router.failed(peer, now, reason);
@@ -47,7 +47,7 @@ class RouterTest {
 
   private boolean isEverChosen(int peer) {
     for (int i = 0; i < 100; i++) {
-      if (router.choose(ALL, Router.NOBODY, now) == peer) {
+      if (router.choose(ALL, PheromoneRouter.NO_PEER, now) == peer) {
         return true;
       }
     }
@@ -58,7 +58,7 @@ class RouterTest {
   void theLeastDelayIsChosen() {
     report(0, 4 * MS, 0);
     report(1, MS, 20);
-    assertEquals(2, router.choose(ALL, Router.NOBODY, now));
+    assertEquals(2, router.choose(ALL, PheromoneRouter.NO_PEER, now));
   }
 
   @Test
@@ -69,36 +69,36 @@ class RouterTest {
   }
 
   @Test
-  void whatWasReportedEvaporatesTowardsTheUsual() {
+  void aReportedQueueDecaysTowardsTheMean() {
     report(0, MS, 40);
     assertFalse(isEverChosen(0));
-    double fresh = router.trails(now).get(0).queue();
+    double fresh = router.pheromones(now).get(0).queue();
     now += 1_000 * MS;
-    assertTrue(router.trails(now).get(0).queue() < fresh / 10);
+    assertTrue(router.pheromones(now).get(0).queue() < fresh / 10);
   }
 
   @Test
-  void ownQueriesCountUntilAReportCanKnowOfThem() {
+  void sentQueriesCountUntilAReportIncludesThem() {
     for (int i = 0; i < 8; i++) {
       router.sent(0, now);
     }
     assertFalse(isEverChosen(0));
     now += 2 * MS;
     report(0, MS, 0);
-    assertEquals(0, router.trails(now).get(0).queue(), 1e-9);
+    assertEquals(0, router.pheromones(now).get(0).queue(), 1e-9);
   }
 
   @Test
-  void aPeerThatIsSilentIsExpectedToTakeAtLeastAsLongAsItHas() {
+  void aSilentPeersExpectedDelayIsAtLeastItsSilence() {
     router.sent(0, now);
     now += 30 * MS;
-    assertEquals(30.0 * MS, router.trails(now).get(0).expectedNanos(), 1);
+    assertEquals(30.0 * MS, router.pheromones(now).get(0).expectedNanos(), 1);
     assertFalse(isEverChosen(0));
   }
 
   /// N + S = 1.5 ms, and four times that.
   @Test
-  void aQueryIsLateWhenThePeerHasToldNothingForFourTimesAsLongAsAnAnswerTakes() {
+  void aQueryIsLateAfterFourTimesTheExpectedDelay() {
     long sent = now;
     router.sent(0, sent);
     assertEquals(sent + 6 * MS, router.lateNanos(0, sent, now));
@@ -108,7 +108,7 @@ class RouterTest {
   }
 
   @Test
-  void ownQueriesAtASilentPeerDoNotPutOffWhenTheyAreLate() {
+  void moreQueriesToASilentPeerDoNotPostponeLateness() {
     for (int i = 0; i < 100; i++) {
       router.sent(0, now);
     }
@@ -116,30 +116,30 @@ class RouterTest {
   }
 
   @Test
-  void newsEndsThePenaltyOfASilenceButNotOfErrors() {
-    fail(0, Failure.SILENCE);
-    fail(1, Failure.ERROR);
+  void aReportClearsTheTimeoutPenaltyButNotTheErrorPenalty() {
+    fail(0, RelayFailure.TIMEOUT);
+    fail(1, RelayFailure.ERROR);
     for (int i = 0; i < 50; i++) {
       report(0, MS, 0);
       report(1, MS, 0);
     }
-    assertTrue(router.trails(now).get(0).failureRate() < 0.001);
-    assertTrue(router.trails(now).get(1).failureRate() > 0.05);
+    assertTrue(router.pheromones(now).get(0).failureRate() < 0.001);
+    assertTrue(router.pheromones(now).get(1).failureRate() > 0.05);
   }
 
   @Test
   void theThirdFailureInARowEjectsAtOnce() {
     for (int i = 0; i < 3; i++) {
-      fail(0, Failure.SILENCE);
+      fail(0, RelayFailure.TIMEOUT);
     }
     assertFalse(isEverChosen(0));
-    assertTrue(router.trails(now).get(0).ejectedUntilNanos() > now);
+    assertTrue(router.pheromones(now).get(0).ejectedUntilNanos() > now);
   }
 
   @Test
   void aPeerThatWasSilentComesBackWithItsFirstAnswerToAScout() {
     for (int i = 0; i < 3; i++) {
-      fail(0, Failure.DISCONNECTED);
+      fail(0, RelayFailure.DISCONNECTED);
     }
     now += 20_000 * MS;
     assertFalse(isEverChosen(0));
@@ -151,27 +151,27 @@ class RouterTest {
   @Test
   void noMoreThanAThirdIsEjected() {
     for (int i = 0; i < 3; i++) {
-      fail(0, Failure.SILENCE);
-      fail(1, Failure.SILENCE);
+      fail(0, RelayFailure.TIMEOUT);
+      fail(1, RelayFailure.TIMEOUT);
     }
     long ejected =
-        router.trails(now).stream().filter(trail -> trail.ejectedUntilNanos() > now).count();
+        router.pheromones(now).stream().filter(trail -> trail.ejectedUntilNanos() > now).count();
     assertEquals(1, ejected);
   }
 
   @Test
   void whereAllCandidatesAreEjectedOneIsTriedAllTheSame() {
     for (int i = 0; i < 3; i++) {
-      fail(0, Failure.SILENCE);
+      fail(0, RelayFailure.TIMEOUT);
     }
-    assertEquals(0, router.choose(new int[] {0}, Router.NOBODY, now));
+    assertEquals(0, router.choose(new int[] {0}, PheromoneRouter.NO_PEER, now));
   }
 
   @Test
-  void aPeerThatFailsFastDoesNotAttract() {
+  void aPeerThatFailsFastDoesNotAttractQueries() {
     for (int i = 0; i < 20; i++) {
-      fail(0, Failure.ERROR);
-      ask(0);
+      fail(0, RelayFailure.ERROR);
+      send(0);
     }
     report(0, MS / 100, 0);
     assertFalse(isEverChosen(0));
@@ -180,9 +180,9 @@ class RouterTest {
   @Test
   void overloadEjectsNobody() {
     for (int i = 0; i < 10; i++) {
-      fail(0, Failure.OVERLOAD);
+      fail(0, RelayFailure.OVERLOAD);
     }
-    assertTrue(router.trails(now).get(0).ejectedUntilNanos() <= now);
+    assertTrue(router.pheromones(now).get(0).ejectedUntilNanos() <= now);
   }
 
   @Test
@@ -191,13 +191,13 @@ class RouterTest {
     assertFalse(isEverChosen(0));
     router.drain(1);
     router.drain(2);
-    assertEquals(Router.NOBODY, router.choose(ALL, Router.NOBODY, now));
+    assertEquals(PheromoneRouter.NO_PEER, router.choose(ALL, PheromoneRouter.NO_PEER, now));
     router.undrain(1);
-    assertEquals(1, router.choose(ALL, Router.NOBODY, now));
+    assertEquals(1, router.choose(ALL, PheromoneRouter.NO_PEER, now));
   }
 
   @Test
-  void whoWasAskedAlreadyIsNotAskedAgain() {
+  void anExcludedPeerIsNotChosen() {
     for (int i = 0; i < 100; i++) {
       assertNotEquals(1, router.choose(ALL, 1, now));
     }
@@ -207,7 +207,7 @@ class RouterTest {
   void retriesAreATenthOfTheQueries() {
     int retries = 0;
     for (int i = 0; i < 1_000; i++) {
-      ask(0);
+      send(0);
       retries += router.mayRetry() ? 1 : 0;
     }
     assertEquals(100, retries, 12);
@@ -218,22 +218,22 @@ class RouterTest {
     int scouts = 0;
     for (int i = 0; i < 1_000; i++) {
       now += 10 * MS;
-      scouts += router.nextScout(now) == Router.NOBODY ? 0 : 1;
+      scouts += router.nextScout(now) == PheromoneRouter.NO_PEER ? 0 : 1;
     }
     assertEquals(20, scouts, 1);
   }
 
   @Test
-  void aNewPeerIsTakenForAnAverageOneWithItsWorkers() {
+  void aNewPeerStartsWithAverageEstimates() {
     for (int peer : ALL) {
       report(peer, 8 * MS, 0);
     }
     int added = router.add(16, now);
-    assertEquals(8.0 * MS, router.trails(now).get(added).serviceNanos(), 1);
+    assertEquals(8.0 * MS, router.pheromones(now).get(added).serviceNanos(), 1);
   }
 
   @Test
-  void slotsOfPeersThatAreGoneAreGivenAgain() {
+  void slotsOfRemovedPeersAreReused() {
     router.remove(1);
     assertFalse(isEverChosen(1));
     router.answered(1, now, MS, 0, MS, 0); // late, and nobody's
@@ -253,12 +253,12 @@ class RouterTest {
 
   private void relay(int queries) {
     for (int i = 0; i < queries; i++) {
-      int peer = router.choose(ALL, Router.NOBODY, now);
+      int peer = router.choose(ALL, PheromoneRouter.NO_PEER, now);
       router.sent(peer, now);
       int scouted = router.nextScout(now);
       now += MS / 10;
       router.answered(peer, now, MS / 10, MS / 20, MS, 1);
-      if (scouted != Router.NOBODY) {
+      if (scouted != PheromoneRouter.NO_PEER) {
         router.scouted(scouted, now, MS / 10, MS, 1);
       }
     }

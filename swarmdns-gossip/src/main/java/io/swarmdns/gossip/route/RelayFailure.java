@@ -1,9 +1,9 @@
 package io.swarmdns.gossip.route;
 
 /// Why a relayed query was not answered.
-public enum Failure {
+public enum RelayFailure {
   /// No answer in time.
-  SILENCE,
+  TIMEOUT,
   /// No connection, or it broke.
   DISCONNECTED,
   /// The peer answered that it cannot.

@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// Peers are known by small numbers, slots, that [#add] gives out. Times are nanoseconds of any
 /// clock that never goes back. Nothing is allocated per query. Confined to one thread: each event
 /// loop that relays owns a router.
-public final class Router {
+public final class PheromoneRouter {
   /// What [#choose] and [#nextScout] return where there is nobody.
-  public static final int NOBODY = -1;
+  public static final int NO_PEER = -1;
 
   /// Time between two scouts to a peer that gets no queries until it has answered one. Nanoseconds.
   private static final long REVISIT_NANOS = 50_000_000;
@@ -46,7 +46,7 @@ public final class Router {
   private final RandomGenerator random;
   private final RetryBudget retries;
 
-  private @Nullable Peer[] peers = new @Nullable Peer[0];
+  private @Nullable PeerEstimate[] peers = new @Nullable PeerEstimate[0];
   private int count;
 
   /// How many queries of all relaying nodes one unreported query of this node stands for.
@@ -57,12 +57,12 @@ public final class Router {
   private long revisitedNanos;
 
   /// @param random the source of all choices: a seeded one makes them repeatable
-  public Router(RouterConstants constants, RandomGenerator random) {
+  public PheromoneRouter(RouterConstants constants, RandomGenerator random) {
     this(constants, random, new RetryBudget(constants.retryShare(), constants.retriesSavedMax()));
   }
 
   /// @param retries what [#mayRetry] takes from, where that of the constants does not fit
-  public Router(RouterConstants constants, RandomGenerator random, RetryBudget retries) {
+  public PheromoneRouter(RouterConstants constants, RandomGenerator random, RetryBudget retries) {
     this.constants = constants;
     this.random = random;
     this.retries = retries;
@@ -70,7 +70,7 @@ public final class Router {
 
   /// How many nodes relay to the same peers, this one included: they see what this one sees, and go
   /// where it goes.
-  public void relays(int nodes) {
+  public void setRelayCount(int nodes) {
     herd = Math.max(1, Math.sqrt(constants.herdWeight() * nodes));
   }
 
@@ -82,7 +82,7 @@ public final class Router {
   public int add(int workers, long nowNanos) {
     int slot = freeSlot();
     peers[slot] =
-        new Peer(constants, Math.max(1, workers), networkStart(), serviceStart(), nowNanos);
+        new PeerEstimate(constants, Math.max(1, workers), initialNetworkNanos(), initialServiceNanos(), nowNanos);
     count++;
     return slot;
   }
@@ -97,15 +97,15 @@ public final class Router {
     return count;
   }
 
-  private double serviceStart() {
-    return mean(Peer::serviceNanos, constants.startServiceNanos());
+  private double initialServiceNanos() {
+    return mean(PeerEstimate::serviceNanos, constants.startServiceNanos());
   }
 
-  private double networkStart() {
-    return mean(Peer::networkNanos, constants.startNetworkNanos());
+  private double initialNetworkNanos() {
+    return mean(PeerEstimate::networkNanos, constants.startNetworkNanos());
   }
 
-  private double mean(ToDoubleFunction<Peer> figure, double otherwise) {
+  private double mean(ToDoubleFunction<PeerEstimate> figure, double otherwise) {
     return Arrays.stream(peers)
         .filter(Objects::nonNull)
         .mapToDouble(figure)
@@ -139,22 +139,22 @@ public final class Router {
   /// less likely, but there is nothing else to try.
   ///
   /// @param candidates slots of the peers that can answer
-  /// @param excluded a candidate that has been asked already, or [#NOBODY]
-  /// @return the slot, or [#NOBODY] where every candidate is leaving, excluded or gone
+  /// @param excluded a candidate that has been asked already, or [#NO_PEER]
+  /// @return the slot, or [#NO_PEER] where every candidate is leaving, excluded or gone
   public int choose(int[] candidates, int excluded, long nowNanos) {
     if (candidates.length == 0) {
-      return NOBODY;
+      return NO_PEER;
     }
     boolean all = candidates.length <= constants.sampleSize();
     int sample = all ? candidates.length : constants.sampleSize();
     int start = random.nextInt(candidates.length);
-    int best = NOBODY;
+    int best = NO_PEER;
     boolean bestEjected = true;
     double bestNanos = Double.POSITIVE_INFINITY;
     for (int i = 0; i < sample; i++) {
       int index = all ? (start + i) % candidates.length : random.nextInt(candidates.length);
       int slot = candidates[index];
-      Peer peer = slot == excluded || slot >= peers.length ? null : peers[slot];
+      PeerEstimate peer = slot == excluded || slot >= peers.length ? null : peers[slot];
       if (peer == null || peer.isDraining()) {
         continue;
       }
@@ -172,7 +172,7 @@ public final class Router {
   /// A query goes to the peer that was chosen.
   public void sent(int slot, long nowNanos) {
     peer(slot).sent(nowNanos);
-    retries.earn();
+    retries.deposit();
     scoutsDue = Math.min(SCOUTS_DUE_MAX, scoutsDue + constants.scoutsPerQuery());
   }
 
@@ -192,7 +192,7 @@ public final class Router {
   }
 
   /// A query has failed. Ignored where the peer is gone.
-  public void failed(int slot, long nowNanos, Failure reason) {
+  public void failed(int slot, long nowNanos, RelayFailure reason) {
     var peer = known(slot);
     if (peer != null) {
       peer.cancelled();
@@ -200,7 +200,7 @@ public final class Router {
     }
   }
 
-  private void countFailure(Peer peer, long nowNanos, Failure reason) {
+  private void countFailure(PeerEstimate peer, long nowNanos, RelayFailure reason) {
     if (peer.failed(nowNanos, reason) && !peer.isEjected(nowNanos) && mayEject(nowNanos)) {
       peer.eject(nowNanos, reason);
     }
@@ -231,26 +231,26 @@ public final class Router {
   /// Whether a query that has failed or is late may be sent to another peer; if so, that is
   /// counted.
   public boolean mayRetry() {
-    return retries.take();
+    return retries.tryWithdraw();
   }
 
-  /// The peer to send a scout to now, or [#NOBODY]. To be asked after each query until it says
+  /// The peer to send a scout to now, or [#NO_PEER]. To be asked after each query until it says
   /// nobody, and at times without queries. A scout asks for the peer's load and nothing else.
   public int nextScout(long nowNanos) {
     int waiting = nextToRevisit(nowNanos);
-    if (waiting != NOBODY) {
-      return goes(waiting, nowNanos);
+    if (waiting != NO_PEER) {
+      return sendScout(waiting, nowNanos);
     }
     boolean idle = nowNanos - scoutedNanos >= constants.scoutIdleNanos();
     if ((scoutsDue < 1 && !idle) || count == 0) {
-      return NOBODY;
+      return NO_PEER;
     }
     scoutsDue = Math.max(0, scoutsDue - 1);
     int one = anyPeer();
-    return one == NOBODY ? NOBODY : goes(staler(one, anyPeer()), nowNanos);
+    return one == NO_PEER ? NO_PEER : sendScout(staler(one, anyPeer()), nowNanos);
   }
 
-  private int goes(int slot, long nowNanos) {
+  private int sendScout(int slot, long nowNanos) {
     scoutedNanos = nowNanos;
     peer(slot).scouted(nowNanos);
     return slot;
@@ -259,19 +259,19 @@ public final class Router {
   /// A peer that comes back once it answers a scout, if its turn is now.
   private int nextToRevisit(long nowNanos) {
     if (nowNanos - revisitedNanos < REVISIT_NANOS) {
-      return NOBODY;
+      return NO_PEER;
     }
     for (int slot = 0; slot < peers.length; slot++) {
       var peer = peers[slot];
-      if (peer != null && peer.awaitsScout() && nowNanos - peer.lookedAtNanos() >= REVISIT_NANOS) {
+      if (peer != null && peer.awaitsScout() && nowNanos - peer.lastContactNanos() >= REVISIT_NANOS) {
         return slot;
       }
     }
     revisitedNanos = nowNanos;
-    return NOBODY;
+    return NO_PEER;
   }
 
-  /// A peer that is not waited for already, or [#NOBODY].
+  /// A peer that is not waited for already, or [#NO_PEER].
   private int anyPeer() {
     int start = random.nextInt(peers.length);
     for (int i = 0; i < peers.length; i++) {
@@ -281,11 +281,11 @@ public final class Router {
         return slot;
       }
     }
-    return NOBODY;
+    return NO_PEER;
   }
 
   private int staler(int one, int other) {
-    return peer(one).lookedAtNanos() <= peer(other).lookedAtNanos() ? one : other;
+    return peer(one).lastContactNanos() <= peer(other).lastContactNanos() ? one : other;
   }
 
   /// A scout is back; as [#answered].
@@ -297,7 +297,7 @@ public final class Router {
   }
 
   /// A scout got no answer. Counts as a failure of the peer.
-  public void scoutFailed(int slot, long nowNanos, Failure reason) {
+  public void scoutFailed(int slot, long nowNanos, RelayFailure reason) {
     var peer = known(slot);
     if (peer != null) {
       countFailure(peer, nowNanos, reason);
@@ -305,22 +305,22 @@ public final class Router {
   }
 
   /// All trails, in the order of their slots. Allocates: for display.
-  public List<Trail> trails(long nowNanos) {
-    var trails = new ArrayList<Trail>();
+  public List<Pheromone> pheromones(long nowNanos) {
+    var pheromones = new ArrayList<Pheromone>();
     for (int slot = 0; slot < peers.length; slot++) {
       var peer = peers[slot];
       if (peer != null) {
-        trails.add(peer.trail(slot, nowNanos, herd));
+        pheromones.add(peer.pheromone(slot, nowNanos, herd));
       }
     }
-    return List.copyOf(trails);
+    return List.copyOf(pheromones);
   }
 
-  private @Nullable Peer known(int slot) {
+  private @Nullable PeerEstimate known(int slot) {
     return slot < peers.length ? peers[slot] : null;
   }
 
-  private Peer peer(int slot) {
+  private PeerEstimate peer(int slot) {
     var peer = known(slot);
     if (peer == null) {
       throw new NoSuchElementException("no peer " + slot);

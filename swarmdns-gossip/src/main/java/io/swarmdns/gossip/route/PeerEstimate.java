@@ -3,7 +3,7 @@ package io.swarmdns.gossip.route;
 /// What this node knows of one peer: the trail to it. Queue, service time and network are the
 /// peer's, whichever zone is asked for, so all its groups share one trail: what an answer tells is
 /// then news for all of them.
-final class Peer {
+final class PeerEstimate {
   /// Queries sent in the last round trip that are told apart from older ones.
   private static final int SENDS_REMEMBERED = 256;
 
@@ -16,8 +16,8 @@ final class Peer {
   private double serviceNanos;
   private double reportedQueue;
   private double meanQueue;
-  private long heardNanos;
-  private boolean heard;
+  private long lastReportNanos;
+  private boolean hasReported;
 
   private int unreported;
   private long waitingSinceNanos;
@@ -25,8 +25,8 @@ final class Peer {
 
   private double failureRate;
   private long failureNanos;
-  private boolean wasSilent;
-  private int failuresInARow;
+  private boolean timedOut;
+  private int consecutiveFailures;
   private int ejections;
   private long ejectedUntilNanos;
   private boolean awaitsScout;
@@ -34,7 +34,7 @@ final class Peer {
 
   private long scoutedNanos;
 
-  Peer(
+  PeerEstimate(
       RouterConstants constants,
       int workers,
       double networkNanos,
@@ -44,7 +44,7 @@ final class Peer {
     this.workers = workers;
     this.networkNanos = networkNanos;
     this.serviceNanos = serviceNanos;
-    this.heardNanos = nowNanos;
+    this.lastReportNanos = nowNanos;
     this.scoutedNanos = nowNanos;
     this.ejectedUntilNanos = nowNanos;
     this.failureNanos = nowNanos;
@@ -72,8 +72,8 @@ final class Peer {
 
   /// When a query is late: the peer has told nothing for several times as long as an answer takes.
   long lateNanos(long sentNanos, long nowNanos) {
-    double patience = constants.patience() * answerNanos(reportedQueue(nowNanos));
-    return Math.max(sentNanos, heardNanos) + (long) patience;
+    double patience = constants.hedgeFactor() * answerNanos(reportedQueue(nowNanos));
+    return Math.max(sentNanos, lastReportNanos) + (long) patience;
   }
 
   /// The queries expected there: what was reported turns into the usual with time; what this node
@@ -83,7 +83,7 @@ final class Peer {
   }
 
   private double reportedQueue(long nowNanos) {
-    double fresh = Math.exp((heardNanos - nowNanos) / constants.queueMemoryNanos());
+    double fresh = Math.exp((lastReportNanos - nowNanos) / constants.queueMemoryNanos());
     return meanQueue + (reportedQueue - meanQueue) * fresh;
   }
 
@@ -123,19 +123,19 @@ final class Peer {
   void report(long nowNanos, long roundTripNanos, long heldNanos, long service, int queue) {
     double network = Math.max(0, roundTripNanos - heldNanos);
     networkNanos =
-        heard ? networkNanos + constants.networkWeight() * (network - networkNanos) : network;
+        hasReported ? networkNanos + constants.networkWeight() * (network - networkNanos) : network;
     if (service > 0) {
       serviceNanos = service;
     }
     reportedQueue = queue;
-    meanQueue = heard ? meanQueue + constants.queueMeanWeight() * (queue - meanQueue) : queue;
-    heard = true;
-    heardNanos = nowNanos;
+    meanQueue = hasReported ? meanQueue + constants.queueMeanWeight() * (queue - meanQueue) : queue;
+    hasReported = true;
+    lastReportNanos = nowNanos;
     countUnreported(nowNanos - (long) network);
     if (awaitsScout) {
       awaitsScout = false;
       failureRate = 0;
-    } else if (wasSilent) {
+    } else if (timedOut) {
       failureRate *= 1 - constants.failureWeight(); // any news counts against a silence
     }
   }
@@ -154,7 +154,7 @@ final class Peer {
 
   void answered(long nowNanos) {
     outstanding--;
-    failuresInARow = 0;
+    consecutiveFailures = 0;
     ejections = 0;
     failureRate = failureRate(nowNanos) * (1 - constants.failureWeight());
     failureNanos = nowNanos;
@@ -166,25 +166,25 @@ final class Peer {
   }
 
   /// Whether it has failed as often in a row as ejects it.
-  boolean failed(long nowNanos, Failure reason) {
-    if (reason == Failure.OVERLOAD) {
+  boolean failed(long nowNanos, RelayFailure reason) {
+    if (reason == RelayFailure.OVERLOAD) {
       return false;
     }
-    wasSilent = reason != Failure.ERROR;
+    timedOut = reason != RelayFailure.ERROR;
     double rate = failureRate(nowNanos);
     failureRate = rate + constants.failureWeight() * (1 - rate);
     failureNanos = nowNanos;
-    failuresInARow++;
-    return failuresInARow >= constants.failuresToEject();
+    consecutiveFailures++;
+    return consecutiveFailures >= constants.failuresToEject();
   }
 
   /// No queries for a while, and none until it has answered a scout if it was silent.
-  void eject(long nowNanos, Failure reason) {
+  void eject(long nowNanos, RelayFailure reason) {
     long nanos = constants.ejectionNanos() << Math.min(ejections, 20);
     ejectedUntilNanos = nowNanos + Math.min(nanos, constants.ejectionMaxNanos());
     ejections++;
-    failuresInARow = constants.failuresToEject() - 1; // the next failure ejects it again
-    awaitsScout = reason != Failure.ERROR;
+    consecutiveFailures = constants.failuresToEject() - 1; // the next failure ejects it again
+    awaitsScout = reason != RelayFailure.ERROR;
   }
 
   void scouted(long nowNanos) {
@@ -192,8 +192,8 @@ final class Peer {
   }
 
   /// When it was last heard of or asked.
-  long lookedAtNanos() {
-    return Math.max(scoutedNanos, heardNanos);
+  long lastContactNanos() {
+    return Math.max(scoutedNanos, lastReportNanos);
   }
 
   boolean awaitsScout() {
@@ -208,8 +208,8 @@ final class Peer {
     return serviceNanos;
   }
 
-  Trail trail(int slot, long nowNanos, double herd) {
-    return new Trail(
+  Pheromone pheromone(int slot, long nowNanos, double herd) {
+    return new Pheromone(
         slot,
         expectedNanos(nowNanos, herd),
         networkNanos,
