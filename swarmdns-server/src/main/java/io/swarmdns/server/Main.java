@@ -100,11 +100,11 @@ final class Main implements Callable<Integer> {
     return new CommandLine(new Main())
         .setUsageHelpWidth(100)
         .setExpandAtFiles(false) // arguments are what they are, not names of files with others
-        .setParameterExceptionHandler((e, args) -> wrongUsage(e))
-        .setExecutionExceptionHandler((e, commandLine, result) -> failed(e, commandLine.getErr()));
+        .setParameterExceptionHandler((e, args) -> handleUsageError(e))
+        .setExecutionExceptionHandler((e, commandLine, result) -> handleFailure(e, commandLine.getErr()));
   }
 
-  private static int wrongUsage(ParameterException e) {
+  private static int handleUsageError(ParameterException e) {
     CommandLine command = e.getCommandLine();
     PrintWriter err = command.getErr();
     String name = command.getCommandSpec().qualifiedName();
@@ -114,7 +114,7 @@ final class Main implements Callable<Integer> {
     return CommandLine.ExitCode.USAGE;
   }
 
-  private static int failed(Exception e, PrintWriter err) {
+  private static int handleFailure(Exception e, PrintWriter err) {
     err.println(message(e));
     return exitCode(e);
   }

@@ -42,7 +42,7 @@ private static final Map<String, List<String>> LAYERS = Map.of(
 "ctl", List.of("backup", "zone", "proto", "system"));
 
   @Test
-  void noPackagesDependOnEachOtherInACircle() {
+  void packagesHaveNoCycles() {
     slices()
         .matching("io.swarmdns.(**)")
         .namingSlices("io.swarmdns.$1")
@@ -69,7 +69,7 @@ confine("org.bouncycastle.pqc..", "io.swarmdns.backup.keys");
 
   /// Membership and the log can be replaced: nobody else sees what they are made with.
   @Test
-  void theEnginesOfTheSwarmStayInTheirPackages() {
+  void ratisAndScalecubeStayInTheirPackages() {
     confine("io.scalecube..", GOSSIP + ".membership");
     confine("reactor..", GOSSIP + ".membership");
     confine("org.apache.ratis..", GOSSIP + ".log.ratis");
@@ -127,7 +127,7 @@ noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOf
 
   /// Java will take it away one day: then one class changes.
   @Test
-  void oneClassAloneUsesUnsafe() {
+  void onlyOneClassUsesUnsafe() {
     noClasses()
         .that()
         .doNotHaveFullyQualifiedName("io.swarmdns.zone.memory.Memory")
@@ -138,7 +138,7 @@ noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOf
   }
 
   @Test
-  void theConfigurationKnowsNothingElseOfTheServer() {
+  void configDoesNotDependOnOtherServerPackages() {
     noClasses()
         .that()
         .resideInAPackage(SERVER + ".config")
@@ -164,7 +164,7 @@ noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOf
   }
 
   @Test
-  void onlyFrontendsAndChannelsKnowNetty() {
+  void onlyFrontendsAndChannelsUseNetty() {
     noClasses()
         .that()
         .resideOutsideOfPackages("io.swarmdns.transport..", GOSSIP + ".channel", GOSSIP + ".identity")
@@ -175,7 +175,7 @@ noClasses().that().resideInAPackage("io.swarmdns.admin..").and().resideOutsideOf
   }
 
   @Test
-  void onlyTheCommandLineKnowsPicocli() {
+  void onlyTheCommandLineUsesPicocli() {
     noClasses()
         .that()
         .resideOutsideOfPackages(SERVER, SERVER + ".cli", SERVER + ".daemon", "io.swarmdns.testkit..")

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 /// What `bin/swarmdnsd` tells the JVM.
 class LauncherTest {
-  private static final Pattern KEPT_APART = Pattern.compile("dontinline,([\\w.]+)::(\\w+)");
+  private static final Pattern DONT_INLINE = Pattern.compile("dontinline,([\\w.]+)::(\\w+)");
 
   /// The JVM says nothing of methods that are not there, and would be slower without a word.
   @Test
-  void theMethodsThatItNamesAreThere() throws Exception {
+  void methodsNamedInJitDirectivesExist() throws Exception {
     var launcher = Files.readString(Path.of("..", "swarmdns-dist", "src", "bin", "swarmdnsd"));
-    var named = KEPT_APART.matcher(launcher).results().toList();
+    var named = DONT_INLINE.matcher(launcher).results().toList();
     assertEquals(4, named.size());
     for (var method : named) {
       var methods = Class.forName(method.group(1)).getDeclaredMethods();

@@ -49,25 +49,25 @@ class MainTest {
   }
 
   @Test
-  void theVersionNamesJavaToo() {
+  void theVersionIncludesTheJavaVersion() {
     assertEquals(0, execute("--version"));
     assertTrue(out.toString().matches("(?s)SwarmDNS \\S+\\R+Java .*"), out.toString());
   }
 
   @Test
-  void withoutACommandTheHelpIsTold() {
+  void aMissingCommandPointsToTheHelp() {
     assertEquals(2, execute());
     assertEquals("swarmdnsd: name a command", firstLine(err));
   }
 
   @Test
-  void anUnknownCommandIsToldWithASimilarOne() {
+  void anUnknownCommandGetsASuggestion() {
     assertEquals(2, execute("check-confg"));
     assertTrue(err.toString().contains("check-config"), err.toString());
   }
 
   @Test
-  void aValidConfigurationHasNoMistakes() throws IOException {
+  void aValidConfigurationPasses() throws IOException {
     var file = write(SampleConfiguration.text());
     Files.createDirectory(directory.resolve("zones"));
     assertEquals(0, execute("check-config", file.toString()));
@@ -75,7 +75,7 @@ class MainTest {
   }
 
   @Test
-  void filesThatAreNotThereOrNotWhatTheyShouldBeAreToldWithTheirKeys() throws IOException {
+  void missingOrInvalidFilesAreReportedWithTheirKeys() throws IOException {
     Files.writeString(directory.resolve("secrets"), "# none yet\n");
     var file =
         write(
@@ -97,7 +97,7 @@ class MainTest {
   }
 
   @Test
-  void whatBackupsWouldLackIsAWarning() throws IOException {
+  void filesThatCannotBeBackedUpCauseAWarning() throws IOException {
     Files.createDirectory(directory.resolve("zones"));
     var none = directory.resolve("none");
     var file =
@@ -117,7 +117,7 @@ class MainTest {
   }
 
   @Test
-  void everyMistakeOfAConfigurationIsPrinted() throws IOException {
+  void everyConfigurationErrorIsPrinted() throws IOException {
     var file = write("tcp:\n  idle-timeot: 3s\nzoness: {}\n");
     assertEquals(1, execute("check-config", file.toString()));
     assertEquals(2, err.toString().lines().count());
@@ -133,7 +133,7 @@ class MainTest {
   }
 
   @Test
-  void everyMistakeOfAZoneIsPrintedWithItsLine() throws IOException {
+  void everyZoneErrorIsPrintedWithItsLine() throws IOException {
     var zone =
         Files.writeString(
             directory.resolve("zone"), "@ 60 SOA a b 1 1 1 1 1\n@ 60 NS ns\n@ 60 A 1.2.3\n");
@@ -166,14 +166,14 @@ class MainTest {
   }
 
   @Test
-  void anArgumentThatBeginsWithAtIsNoFileOfArguments() throws IOException {
+  void atFilesAreNotExpanded() throws IOException {
     var arguments = Files.writeString(directory.resolve("arguments"), "--help\n");
     assertEquals(1, execute("check-zone", "example.test", "@" + arguments));
     assertEquals("", out.toString());
   }
 
   @Test
-  void aNameThatNoNodeCanHaveIsWrongUsage() throws IOException {
+  void anInvalidNodeNameIsAUsageError() throws IOException {
     var file = write("node: {data-directory: data}\n").toString();
     for (String command : List.of("init", "join")) {
       assertEquals(2, execute(command, "--config", file, "--name", "Web_\u202e1"));
@@ -184,7 +184,7 @@ class MainTest {
   }
 
   /// Founds a swarm, whose configuration is returned.
-  private String found() throws IOException {
+  private String foundCluster() throws IOException {
     Files.createDirectory(directory.resolve("zones"));
     var data = Files.createDirectory(directory.resolve("data"));
     Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -195,8 +195,8 @@ class MainTest {
   }
 
   @Test
-  void aNodeWhoseDataAreNotThereDoesNotRunAlone() throws IOException {
-    var file = found();
+  void aMemberWithoutItsDataDoesNotStartStandalone() throws IOException {
+    var file = foundCluster();
     Files.move(directory.resolve("data"), directory.resolve("unmounted"));
     assertEquals(1, execute("run", "--config", file));
     assertTrue(
@@ -205,8 +205,8 @@ class MainTest {
   }
 
   @Test
-  void aNodeWhoseIdentityCannotBeReadDoesNotRunAlone() throws IOException {
-    var file = found();
+  void aMemberWithAnUnreadableIdentityDoesNotStartStandalone() throws IOException {
+    var file = foundCluster();
     var identity = directory.resolve("data/identity");
     Files.move(identity, directory.resolve("identity"));
     Files.createSymbolicLink(identity, identity);
@@ -215,8 +215,8 @@ class MainTest {
   }
 
   @Test
-  void aNodeThatHasNothingOfItsSwarmButTheLogDoesNotRunAlone() throws IOException {
-    var file = found();
+  void aMemberWithALogButNoIdentityDoesNotStartStandalone() throws IOException {
+    var file = foundCluster();
     Files.move(directory.resolve("data/identity"), directory.resolve("identity"));
     Files.createDirectory(directory.resolve("data/log"));
     assertEquals(1, execute("run", "--config", file));
@@ -224,15 +224,15 @@ class MainTest {
   }
 
   @Test
-  void aNodeThatWasRemovedEndsWithACodeOfItsOwn() throws IOException {
-    var file = found();
+  void aRemovedNodeExitsWithADistinctCode() throws IOException {
+    var file = foundCluster();
     Files.createFile(directory.resolve("data/identity/removed"));
     assertEquals(5, execute("run", "--config", file));
     assertTrue(firstLine(err).contains("was removed from its swarm"), err.toString());
   }
 
   @Test
-  void aTokenIsTakenFromAFile() throws IOException {
+  void aTokenIsReadFromAFile() throws IOException {
     var file = write("node: {data-directory: data}\n").toString();
     var token = Files.writeString(directory.resolve("token"), "swarm1-abc\n").toString();
     assertEquals(1, execute("join", "--config", file, "--name", "n2", "--token-file", token));
@@ -241,7 +241,7 @@ class MainTest {
   }
 
   @Test
-  void anOriginThatIsNoNameIsWrongUsage() {
+  void anInvalidOriginIsAUsageError() {
     assertEquals(2, execute("check-zone", "a..b", "zone"));
     assertTrue(firstLine(err).contains("empty label"), err.toString());
   }

@@ -26,7 +26,7 @@ class ManualTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
 
   @Test
-  void linksLeadSomewhereAlsoOnceInstalled() throws IOException {
+  void linksResolveInTheCheckoutAndTheArchive() throws IOException {
     var shipped = shipped();
     List<String> dead = new ArrayList<>();
     for (var page : pages()) {
@@ -50,7 +50,7 @@ class ManualTest {
 
   /// The page names classes without links, for the archive has no sources.
   @Test
-  void theClassesOfTheArchitectureAreThere() throws IOException {
+  void classesNamedInTheArchitecturePageExist() throws IOException {
     Set<String> classes = new TreeSet<>();
     try (var modules = Files.newDirectoryStream(ROOT, "{swarm,quantum}*")) {
       for (var module : modules) {
