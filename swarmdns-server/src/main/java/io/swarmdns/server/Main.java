@@ -5,7 +5,7 @@ import io.swarmdns.server.cli.CheckZoneCommand;
 import io.swarmdns.server.cli.DrillCommand;
 import io.swarmdns.server.cli.InitCommand;
 import io.swarmdns.server.cli.JoinCommand;
-import io.swarmdns.server.cli.PrepareCommand;
+import io.swarmdns.server.cli.PrepareAotCommand;
 import io.swarmdns.server.cli.RecoverCommand;
 import io.swarmdns.server.cli.RestoreCommand;
 import io.swarmdns.server.cli.RunCommand;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
       CheckConfigCommand.class,
       CheckZoneCommand.class,
       SampleConfigCommand.class,
-      PrepareCommand.class
+      PrepareAotCommand.class
     },
     footer = {
       "",

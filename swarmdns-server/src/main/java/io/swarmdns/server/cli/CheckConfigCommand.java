@@ -71,7 +71,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
       var configuration = Configuration.read(file, System.getenv());
       NamedFiles.warnings(configuration).forEach(warning -> err.println("warning: " + warning));
       return Stream.concat(
-              NamedFiles.problems(configuration).stream(), membership(configuration).stream())
+              NamedFiles.problems(configuration).stream(), membershipProblem(configuration).stream())
           .toList();
     } catch (ConfigurationException e) {
       return e.problems().stream().map(Problem::toString).toList();
@@ -79,7 +79,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
   }
 
   /// Whether a node would refuse to start for what is known of its swarm.
-  private Optional<String> membership(Configuration configuration) {
+  private Optional<String> membershipProblem(Configuration configuration) {
     var files = new ClusterFiles(configuration.node().dataDirectory());
     try {
       new Options(configuration).swarm(files);

@@ -60,7 +60,7 @@ public final class CheckZoneCommand implements Callable<Integer> {
     var origin = origin(file);
     var loaded = load(file.toAbsolutePath(), origin);
     loaded.problems().list().forEach(spec.commandLine().getErr()::println);
-    return conclude(
+    return printResult(
         origin, loaded.version(), loaded.problems().errors(), loaded.problems().warnings());
   }
 
@@ -95,11 +95,11 @@ public final class CheckZoneCommand implements Callable<Integer> {
     LoadedZone first = load(file, origin, directory, others);
     LoadedZone loaded = first;
     for (Path up = directory.getParent();
-        up != null && lacksIncluded(loaded);
+        up != null && hasMissingInclude(loaded);
         up = up.getParent()) {
       loaded = load(file, origin, up, others);
     }
-    return lacksIncluded(loaded) ? first : loaded;
+    return hasMissingInclude(loaded) ? first : loaded;
   }
 
   private static LoadedZone load(
@@ -109,12 +109,12 @@ public final class CheckZoneCommand implements Callable<Integer> {
         .load(file, origin, bytes -> {});
   }
 
-  private static boolean lacksIncluded(LoadedZone loaded) {
+  private static boolean hasMissingInclude(LoadedZone loaded) {
     return loaded.problems().list().stream()
         .anyMatch(problem -> problem.message().startsWith("cannot include"));
   }
 
-  private int conclude(DomainName origin, Optional<ZoneVersion> version, int errors, int warnings) {
+  private int printResult(DomainName origin, Optional<ZoneVersion> version, int errors, int warnings) {
     String found = errors + " errors, " + warnings + " warnings";
     if (version.isEmpty()) {
       spec.commandLine().getErr().println(origin + " cannot be served: " + found);

@@ -36,14 +36,14 @@ final class ConfigOption {
   }
 
   /// Whether this is the configuration that the machine's service runs with.
-  boolean isOfService() {
+  boolean isServiceConfig() {
     return file.equals(DEFAULT) && Files.exists(file);
   }
 
   /// Notes beside the file that this machine is a node of a swarm.
-  void markMember(String node, String swarm, Path dataDirectory) {
+  void writeMemberMarker(String node, String cluster, Path dataDirectory) {
     if (Files.exists(file)) {
-      MemberMark.beside(file).leave(node, swarm, dataDirectory);
+      MemberMark.beside(file).leave(node, cluster, dataDirectory);
     }
   }
 }

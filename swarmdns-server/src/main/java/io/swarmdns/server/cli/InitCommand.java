@@ -39,7 +39,7 @@ public final class InitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final ConfigOption config = new ConfigOption();
 
-  @Mixin private final NameOption name = new NameOption();
+  @Mixin private final NodeNameOption name = new NodeNameOption();
 
   @Option(
       names = "--root-key",
@@ -60,43 +60,43 @@ public final class InitCommand implements Callable<Integer> {
     var data = configuration.node().dataDirectory();
     String node = name.orDefault(configuration);
     new ClusterFiles(data).requireNotMember();
-    boolean hasRunAlone = DataDirectory.wasUsed(data);
-    try (var service = NodeService.pause(config, configuration, spec.commandLine().getOut());
+    boolean wasStandalone = DataDirectory.wasUsed(data);
+    try (var service = SystemdService.pause(config, configuration, spec.commandLine().getOut());
         var directory = DataDirectory.lockPrivate(data)) {
       var files = new ClusterFiles(directory.path());
-      found(files, configuration, node, service);
-      if (hasRunAlone) {
+      foundCluster(files, configuration, node, service);
+      if (wasStandalone) {
         files.requestZoneImport();
       }
     }
     return 0;
   }
 
-  private void found(
-      ClusterFiles files, Configuration configuration, String node, NodeService service)
+  private void foundCluster(
+      ClusterFiles files, Configuration configuration, String node, SystemdService service)
       throws IOException, GeneralSecurityException {
     var data = configuration.node().dataDirectory();
     var beside = data.toAbsolutePath().normalize();
     var rootFile = rootKey != null ? rootKey : beside.resolveSibling("swarm-root.key");
     var adminFile = adminIdentity != null ? adminIdentity : beside.resolveSibling("admin.pem");
-    String swarm =
+    String cluster =
         files.isStandalone() && files.hasIdentity()
             ? ClusterFounder.convertStandalone(
                 files, new Options(configuration).swarm(files), rootFile, adminFile)
             : ClusterFounder.found(files, node, rootFile, adminFile);
-    config.markMember(node, swarm, data);
+    config.writeMemberMarker(node, cluster, data);
     OwnAddress.ofDefaultRoute().ifPresent(files::saveAddress);
     var out = spec.commandLine().getOut();
-    out.println("swarm " + swarm + " founded; this machine is its node " + node);
+    out.println("swarm " + cluster + " founded; this machine is its node " + node);
     out.println("  root key:       " + rootFile + "  (put it away, off this machine)");
     out.println("  administrator:  " + adminFile + "  (for swarmctl --identity)");
-    tellAddress(new Options(configuration).swarm(files).host(), out);
+    printAddress(new Options(configuration).swarm(files).host(), out);
     out.println(service.nextStep() + "; then for each other machine");
     out.println("  swarmctl token create        (here)");
     out.println("  swarmdnsd join               (there; it asks for the token)");
   }
 
-  private static void tellAddress(String address, PrintWriter out) {
+  private static void printAddress(String address, PrintWriter out) {
     if (HostPort.isLoopback(address)) {
       out.println("other machines cannot reach " + address + ": set swarm.address first");
     } else {

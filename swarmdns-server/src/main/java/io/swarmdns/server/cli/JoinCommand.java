@@ -47,7 +47,7 @@ public final class JoinCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final ConfigOption config = new ConfigOption();
-  @Mixin private final NameOption name = new NameOption();
+  @Mixin private final NodeNameOption name = new NodeNameOption();
 
   @Parameters(
       arity = "0..1",
@@ -67,25 +67,25 @@ public final class JoinCommand implements Callable<Integer> {
     String node = name.orDefault(configuration);
     var data = configuration.node().dataDirectory();
     new ClusterFiles(data).requireNotMember();
-    boolean hasRunAlone = DataDirectory.wasUsed(data);
+    boolean wasStandalone = DataDirectory.wasUsed(data);
     var token = JoinToken.parse(token());
-    try (var service = NodeService.pause(config, configuration, spec.commandLine().getOut());
+    try (var service = SystemdService.pause(config, configuration, spec.commandLine().getOut());
         var directory = DataDirectory.lockPrivate(data)) {
       var files = new ClusterFiles(directory.path());
       files.requireNotMember();
       var joined = new EnrolmentClient(InstantSource.system()).join(token, node);
       files.moveStandaloneFiles();
       joined.write(files.identity());
-      if (hasRunAlone) {
+      if (wasStandalone) {
         files.requestZoneImport();
       }
       OwnAddress.towards(token.addresses()).ifPresent(files::saveAddress);
-      String swarm = joined.identity().subject().cluster();
-      config.markMember(node, swarm, directory.path());
+      String cluster = joined.identity().subject().cluster();
+      config.writeMemberMarker(node, cluster, directory.path());
       var out = spec.commandLine().getOut();
       out.println(
           "joined swarm "
-              + swarm
+              + cluster
               + " as node "
               + node
               + ", a "

@@ -65,7 +65,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
     var configuration = config.read();
     var out = spec.commandLine().getOut();
-    try (var service = NodeService.pause(config, configuration, out);
+    try (var service = SystemdService.pause(config, configuration, out);
         var directory = DataDirectory.lock(configuration.node().dataDirectory())) {
       var files = new ClusterFiles(directory.path());
       if (!files.hasIdentity()) {

@@ -80,7 +80,7 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--from",
       required = true,
       paramLabel = "VAULT",
-      converter = VaultPlaces.class,
+      converter = VaultLocationOption.class,
       description =
           "A directory, or s3://BUCKET/PREFIX. Several may be named: what one lacks, or has damaged, "
               + "comes from the others.")
@@ -112,9 +112,9 @@ public final class RestoreCommand implements Callable<Integer> {
       paramLabel = "ID",
       description =
           "Which swarm's backups, where there are those of one that was restored from the other.")
-  private String swarm = "";
+  private String cluster = "";
 
-  @Mixin private final NameOption name = new NameOption();
+  @Mixin private final NodeNameOption name = new NodeNameOption();
 
   @Option(
       names = "--files",
@@ -125,13 +125,13 @@ public final class RestoreCommand implements Callable<Integer> {
   private @Nullable Path files;
 
   @Option(names = "--node", paramLabel = "NAME", description = "Whose files: with --files.")
-  private @Nullable String whose;
+  private @Nullable String sourceNode;
 
   @Override
   public Integer call() throws Exception {
     var configuration = config.read();
     var opened = IdentityFile.read(Files.readString(key), passphrase());
-    var saved = chosen(SavedSwarm.in(from, opened));
+    var saved = selectCluster(SavedSwarm.in(from, opened));
     var out = spec.commandLine().getOut();
     if (files != null) {
       restoreFiles(saved.vault(), saved.identity(), files, out);
@@ -141,7 +141,7 @@ public final class RestoreCommand implements Callable<Integer> {
     new ClusterFiles(configuration.node().dataDirectory()).requireNotMember();
     var refused = new ArrayList<String>();
     long now = System.currentTimeMillis();
-    try (var service = NodeService.pause(config, configuration, out);
+    try (var service = SystemdService.pause(config, configuration, out);
         var directory = DataDirectory.lockPrivate(configuration.node().dataDirectory());
         var backup =
             ClusterRestore.open(saved.vault(), saved.identity(), untilMillis(), now, refused)) {
@@ -155,12 +155,12 @@ public final class RestoreCommand implements Callable<Integer> {
                   group.number(), group.zones(), group.until()));
       out.println("what was changed later is not here; other disks and vaults may have it");
       out.flush();
-      requireWhole(backup.missing(), out);
+      requireComplete(backup.missing(), out);
       var beside = configuration.node().dataDirectory().toAbsolutePath().normalize();
       var rootKey = beside.resolveSibling("swarm-root.key");
       var admin = beside.resolveSibling("admin.pem");
       var files = new ClusterFiles(directory.path());
-      var planted =
+      var initialState =
           new ClusterFounder.InitialState(
               new Options(configuration).swarm(files),
               authority -> {
@@ -170,10 +170,10 @@ public final class RestoreCommand implements Callable<Integer> {
                         () -> Optional.of(authority.issuing().secret(ZoneKeySealer.PURPOSE)),
                         new SecureRandom());
                 backup.transformSettings(setting -> DnssecKeyEscrow.reseal(setting, saved.identity(), vault));
-                return shown(backup, out);
+                return withProgress(backup, out);
               });
-      String founded = ClusterFounder.found(files, node, rootKey, admin, Optional.of(planted));
-      config.markMember(node, founded, directory.path());
+      String founded = ClusterFounder.found(files, node, rootKey, admin, Optional.of(initialState));
+      config.writeMemberMarker(node, founded, directory.path());
       OwnAddress.ofDefaultRoute().ifPresent(files::saveAddress);
       var omissions = new ArrayList<>(backup.omissions());
       out.printf(
@@ -183,7 +183,7 @@ public final class RestoreCommand implements Callable<Integer> {
       out.println("swarm " + founded + " founded; this machine is its node " + node);
       out.println("  root key:       " + rootKey + "  (put it away, off this machine)");
       out.println("  administrator:  " + admin + "  (for swarmctl --identity)");
-      tellSigned(backup.signedZones(), out);
+      printSignedZones(backup.signedZones(), out);
       out.println(service.nextStep());
       out.println("whoever could open the backups opens those of the new swarm, with the same key");
     }
@@ -203,8 +203,8 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   /// Nobody can guess whether the newer one went on in earnest, or was an exercise.
-  private SavedSwarm chosen(List<SavedSwarm> saved) throws IOException {
-    var fitting = saved.stream().filter(one -> one.id().startsWith(swarm)).toList();
+  private SavedSwarm selectCluster(List<SavedSwarm> saved) throws IOException {
+    var fitting = saved.stream().filter(one -> one.id().startsWith(cluster)).toList();
     if (fitting.size() == 1) {
       return fitting.getFirst();
     }
@@ -217,7 +217,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   /// A swarm that is founded with less answers for that, under the highest serials.
-  private void requireWhole(List<MissingBackupData> missing, PrintWriter out) throws IOException {
+  private void requireComplete(List<MissingBackupData> missing, PrintWriter out) throws IOException {
     if (missing.isEmpty()) {
       return;
     }
@@ -233,26 +233,26 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private void restoreFiles(Vault vault, BackupIdentity identity, Path directory, PrintWriter out)
       throws IOException {
-    if (whose == null || !NodeName.isValid(whose)) {
+    if (sourceNode == null || !NodeName.isValid(sourceNode)) {
       throw new ParameterException(spec.commandLine(), "--files takes the --node whose they are");
     }
     var point =
-        FilePoints.newest(vault, whose, untilMillis(), identity.signer())
-            .orElseThrow(() -> new IOException("no files of " + whose + " are there"));
+        FilePoints.newest(vault, sourceNode, untilMillis(), identity.signer())
+            .orElseThrow(() -> new IOException("no files of " + sourceNode + " are there"));
     try (var archive = FilePoints.open(vault, point, identity)) {
       int count = FileRestorer.restore(archive, directory);
       out.printf(
           "%d files of %s, as of %s, are in %s%n",
-          count, whose, Instant.ofEpochMilli(point.getTimeMillis()), directory);
+          count, sourceNode, Instant.ofEpochMilli(point.getTimeMillis()), directory);
     }
   }
 
   /// On a terminal, with its progress.
-  private static LogSnapshot shown(ClusterRestore backup, PrintWriter out) {
+  private static LogSnapshot withProgress(ClusterRestore backup, PrintWriter out) {
     return terminal().isPresent() ? new RestoreProgress(backup, backup.bytes(), out) : backup;
   }
 
-  private static void tellSigned(List<DomainName> signed, PrintWriter out) {
+  private static void printSignedZones(List<DomainName> signed, PrintWriter out) {
     if (!signed.isEmpty()) {
       out.printf(
           "%d zones are signed elsewhere and keep their serials: sign them again, with higher"

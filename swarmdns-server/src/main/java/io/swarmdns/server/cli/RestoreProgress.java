@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 /// @param bytes about as many as there will be
 record RestoreProgress(LogSnapshot snapshot, long bytes, PrintWriter terminal)
     implements LogSnapshot {
-  private static final long TELL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long UPDATE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   @Override
   public void writeTo(OutputStream out) throws IOException {
-    var counted = new Counted(out);
+    var counted = new CountingStream(out);
     snapshot.writeTo(counted);
     terminal.print("\r\u001b[K"); // ECMA-48: erases the line
     terminal.flush();
@@ -42,12 +42,12 @@ record RestoreProgress(LogSnapshot snapshot, long bytes, PrintWriter terminal)
         (long) Math.ceil(left / Math.max(rate, 1)));
   }
 
-  private final class Counted extends FilterOutputStream {
-    private final long begunNanos = System.nanoTime();
-    private long toldNanos = begunNanos;
+  private final class CountingStream extends FilterOutputStream {
+    private final long startNanos = System.nanoTime();
+    private long printedNanos = startNanos;
     private long done;
 
-    Counted(OutputStream out) {
+    CountingStream(OutputStream out) {
       super(out);
     }
 
@@ -66,9 +66,9 @@ record RestoreProgress(LogSnapshot snapshot, long bytes, PrintWriter terminal)
     private void count(int written) {
       done += written;
       long now = System.nanoTime();
-      if (now - toldNanos >= TELL_NANOS) {
-        toldNanos = now;
-        terminal.print("\r\u001b[K" + line(done, bytes, now - begunNanos));
+      if (now - printedNanos >= UPDATE_INTERVAL_NANOS) {
+        printedNanos = now;
+        terminal.print("\r\u001b[K" + line(done, bytes, now - startNanos));
         terminal.flush();
       }
     }

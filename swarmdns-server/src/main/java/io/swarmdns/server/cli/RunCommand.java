@@ -69,7 +69,7 @@ public final class RunCommand implements Callable<Integer> {
     NamedFiles.oddAddresses(configuration).forEach(LOG::warn);
     try {
       if (bootstrap(configuration, signals)) {
-        runUntilTold(configuration, signals);
+        runUntilTerminated(configuration, signals);
       }
     } finally {
       Logging.close();
@@ -96,7 +96,7 @@ public final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private void runUntilTold(Configuration configuration, Signals signals) throws Exception {
+  private void runUntilTerminated(Configuration configuration, Signals signals) throws Exception {
     try (var node = new Node(configuration, Optional.of(config))) {
       try {
         node.start();

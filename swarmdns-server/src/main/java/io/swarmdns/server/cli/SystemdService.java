@@ -16,34 +16,34 @@ import java.util.Set;
 
 /// The node as a service of this machine. A command that changes who the node is has systemd end
 /// the service first, and start it again whatever came of the command.
-final class NodeService implements AutoCloseable {
+final class SystemdService implements AutoCloseable {
   private static final String UNIT = "swarmdns.service";
 
   /// Also while it fails and is started over and over.
   private static final Set<String> RUNNING = Set.of("active", "activating", "reloading");
 
-  private static final Duration START_MAX = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final long POLL_MILLIS = 50;
 
   private final boolean wasRunning;
   private final Path socket;
   private final PrintWriter out;
 
-  private NodeService(boolean wasRunning, Path socket, PrintWriter out) {
+  private SystemdService(boolean wasRunning, Path socket, PrintWriter out) {
     this.wasRunning = wasRunning;
     this.socket = socket;
     this.out = out;
   }
 
   /// Ends the service, if it runs with this configuration and is this user's to end.
-  static NodeService pause(ConfigOption config, Configuration configuration, PrintWriter out)
+  static SystemdService pause(ConfigOption config, Configuration configuration, PrintWriter out)
       throws IOException, InterruptedException {
     boolean wasRunning =
-        config.isOfService()
+        config.isServiceConfig()
             && RUNNING.contains(systemctl("show", "--property=ActiveState", "--value").output())
             && systemctl("stop").succeeded();
     var files = new ClusterFiles(configuration.node().dataDirectory());
-    return new NodeService(wasRunning, new Options(configuration).swarm(files).adminSocket(), out);
+    return new SystemdService(wasRunning, new Options(configuration).swarm(files).adminSocket(), out);
   }
 
   /// What an operator has to do for the node to run.
@@ -71,8 +71,8 @@ final class NodeService implements AutoCloseable {
       throw new IOException("the node does not start; see journalctl -u swarmdns");
     }
     long begun = System.nanoTime();
-    while (!isAnswering()) {
-      if (System.nanoTime() - begun > START_MAX.toNanos()) {
+    while (!isListening()) {
+      if (System.nanoTime() - begun > START_TIMEOUT.toNanos()) {
         throw new IOException(
             "the node does not answer swarmctl yet; journalctl -u swarmdns tells why");
       }
@@ -80,7 +80,7 @@ final class NodeService implements AutoCloseable {
     }
   }
 
-  private boolean isAnswering() {
+  private boolean isListening() {
     try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       return channel.connect(UnixDomainSocketAddress.of(socket));
     } catch (IOException _) {
@@ -88,7 +88,7 @@ final class NodeService implements AutoCloseable {
     }
   }
 
-  private static Outcome systemctl(String verb, String... options)
+  private static CommandResult systemctl(String verb, String... options)
       throws IOException, InterruptedException {
     var command = new ProcessBuilder("systemctl", verb);
     command.command().addAll(List.of(options));
@@ -97,11 +97,11 @@ final class NodeService implements AutoCloseable {
     try {
       process = command.redirectErrorStream(true).start();
     } catch (IOException _) {
-      return new Outcome(false, ""); // there is no systemd
+      return new CommandResult(false, ""); // there is no systemd
     }
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Outcome(process.waitFor() == 0, output.strip());
+    return new CommandResult(process.waitFor() == 0, output.strip());
   }
 
-  private record Outcome(boolean succeeded, String output) {}
+  private record CommandResult(boolean succeeded, String output) {}
 }

@@ -68,7 +68,7 @@ import picocli.CommandLine.Command;
       "Example:",
       "  swarmdnsd prepare"
     })
-public final class PrepareCommand implements Callable<Integer> {
+public final class PrepareAotCommand implements Callable<Integer> {
   private static final String ORIGIN = "prepare";
   private static final String EDITED_ORIGIN = "edited";
   private static final int NAMES = 100_000;
@@ -81,7 +81,7 @@ public final class PrepareCommand implements Callable<Integer> {
   private static final int PORT_MIN = 20_000;
   private static final int PORT_MAX = 30_000;
   private static final int PORT_ATTEMPTS = 1_000;
-  private static final Duration READY_MAX = Duration.ofSeconds(60);
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
   private static final long POLL_MILLIS = 20;
   private static final String SMALL_ZONE =
       "$TTL 3600\n@ SOA ns1 hostmaster 1 14400 3600 1209600 300\n@ NS ns1\nns1 A 192.0.2.1\n";
@@ -97,7 +97,7 @@ public final class PrepareCommand implements Callable<Integer> {
       var configuration = configuration(directory, zones, port);
       runNode(configuration, port); // reads the zone's text
       runNode(configuration, port); // reads the image that the first left
-      runSwarm(directory, zones);
+      runCluster(directory, zones);
     } finally {
       delete(directory);
     }
@@ -123,18 +123,18 @@ public final class PrepareCommand implements Callable<Integer> {
   private static void runNode(Configuration configuration, int port) throws Exception {
     try (var node = new Node(configuration)) {
       node.start();
-      ask(port);
+      sendQueries(port);
       // Code that is compiled without ever having seen an edited zone is compiled again when it
       // does.
       edit(node.store());
-      ask(port);
+      sendQueries(port);
       node.reload(configuration);
     }
   }
 
   /// A node that founds a swarm, edits a zone and takes over a large one from its file, and then
   /// one that restarts.
-  private static void runSwarm(Path directory, Path zones) throws Exception {
+  private static void runCluster(Path directory, Path zones) throws Exception {
     Path data = Files.createDirectory(directory.resolve("member"));
     ClusterFounder.found(
         new ClusterFiles(data),
@@ -157,7 +157,7 @@ public final class PrepareCommand implements Callable<Integer> {
     for (boolean first : new boolean[] {true, false}) {
       try (var node = new Node(configuration)) {
         node.start();
-        node.awaitReady(READY_MAX);
+        node.awaitReady(READY_TIMEOUT);
         if (first) {
           edit(node.leader());
           awaitZone(node.store(), DomainName.parse(ORIGIN));
@@ -169,7 +169,7 @@ public final class PrepareCommand implements Callable<Integer> {
   private static void awaitZone(ZoneStore store, DomainName origin) throws InterruptedException {
     long begun = System.nanoTime();
     while (store.current().get(origin) == null) {
-      if (System.nanoTime() - begun > READY_MAX.toNanos()) {
+      if (System.nanoTime() - begun > READY_TIMEOUT.toNanos()) {
         throw new IllegalStateException("the zone's file was not taken over");
       }
       Thread.sleep(POLL_MILLIS);
@@ -218,7 +218,7 @@ public final class PrepareCommand implements Callable<Integer> {
   private static int freePorts(int count) throws IOException {
     for (int attempt = 0; attempt < PORT_ATTEMPTS; attempt++) {
       int first = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
-      if (IntStream.range(first, first + count).allMatch(PrepareCommand::isFree)) {
+      if (IntStream.range(first, first + count).allMatch(PrepareAotCommand::isFree)) {
         return first;
       }
     }
@@ -264,7 +264,7 @@ public final class PrepareCommand implements Callable<Integer> {
   }
 
   /// Asks for names that are there and for some that are not.
-  private static void ask(int port) throws IOException {
+  private static void sendQueries(int port) throws IOException {
     int unanswered = 0;
     try (var socket = new DatagramSocket()) {
       socket.connect(InetAddress.getLoopbackAddress(), port);

@@ -6,7 +6,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /// Reads where a vault is: a directory, or `s3://BUCKET/PREFIX?endpoint=URL`.
-final class VaultPlaces implements ITypeConverter<VaultPlace> {
+final class VaultLocationOption implements ITypeConverter<VaultPlace> {
   @Override
   public VaultPlace convert(@Nullable String text) {
     try {
