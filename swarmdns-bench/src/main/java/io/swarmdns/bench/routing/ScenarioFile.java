@@ -3,7 +3,7 @@ package io.swarmdns.bench.routing;
 import io.swarmdns.bench.routing.Scenario.Disturbance;
 import io.swarmdns.bench.routing.Scenario.LoadStep;
 import io.swarmdns.server.config.ConfigurationException;
-import io.swarmdns.server.config.Problem;
+import io.swarmdns.server.config.ConfigProblem;
 import io.swarmdns.server.config.YamlFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public final class ScenarioFile {
     if (root.isEmpty() || !(root.get() instanceof MappingNode mapping)) {
       throw new ConfigurationException(
           List.of(
-              new Problem(
+              new ConfigProblem(
                   file.toString(), "holds no scenario", "see README.md beside report.yaml")));
     }
     var scenarios = new ArrayList<Scenario>();
@@ -165,7 +165,7 @@ public final class ScenarioFile {
 
   private ConfigurationException problem(Node at, String message) {
     String place = label + at.getStartMark().map(YamlFile::lineAndColumn).orElse("");
-    return new ConfigurationException(List.of(new Problem(place, message, "")));
+    return new ConfigurationException(List.of(new ConfigProblem(place, message, "")));
   }
 
   /// Makes a value of what a key holds.

@@ -8,7 +8,7 @@ import io.swarmdns.server.daemon.Options;
 import io.swarmdns.server.daemon.Version;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
-import io.swarmdns.server.config.Problem;
+import io.swarmdns.server.config.ConfigProblem;
 import io.swarmdns.cluster.node.ClusterFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,7 +54,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     PrintWriter err = spec.commandLine().getErr();
-    for (Problem warning : Configuration.unknownVariables(System.getenv())) {
+    for (ConfigProblem warning : Configuration.unknownVariables(System.getenv())) {
       err.println("warning: " + warning);
     }
     List<String> problems = problems(err);
@@ -74,7 +74,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
               NamedFiles.problems(configuration).stream(), membershipProblem(configuration).stream())
           .toList();
     } catch (ConfigurationException e) {
-      return e.problems().stream().map(Problem::toString).toList();
+      return e.problems().stream().map(ConfigProblem::toString).toList();
     }
   }
 

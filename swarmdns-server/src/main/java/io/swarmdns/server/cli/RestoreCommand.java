@@ -194,7 +194,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private static Optional<String> unreadZoneFiles(Configuration configuration) {
     var directory = configuration.zones().directory();
     var names = directory.toFile().list();
-    return configuration.swarm().follow() || names == null || names.length == 0
+    return configuration.cluster().follow() || names == null || names.length == 0
         ? Optional.empty()
         : Optional.of(
             "the zone files in "

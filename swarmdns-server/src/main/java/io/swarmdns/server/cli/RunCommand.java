@@ -7,7 +7,7 @@ import io.swarmdns.server.daemon.Signals;
 import io.swarmdns.server.daemon.Version;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
-import io.swarmdns.server.config.Problem;
+import io.swarmdns.server.config.ConfigProblem;
 import io.swarmdns.server.log.Logging;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class RunCommand implements Callable<Integer> {
     signals.handle(); // before all else: until then SIGHUP is ignored, and nothing is reloaded
     var configuration = Configuration.read(config, System.getenv());
     Logging.configure(configuration.log().level(), configuration.log().format());
-    for (Problem problem : Configuration.unknownVariables(System.getenv())) {
+    for (ConfigProblem problem : Configuration.unknownVariables(System.getenv())) {
       LOG.warn("{}", problem);
     }
     NamedFiles.oddAddresses(configuration).forEach(LOG::warn);

@@ -30,8 +30,8 @@ public record BackupSection(
     Duration keepMonthly,
     long quotaBytes,
     Duration scrubEvery) {
-  static final Section SECTION =
-      new Section(
+  static final ConfigSection SECTION =
+      new ConfigSection(
           "backup",
           """
           Encrypted backups of all zones, once swarmctl backup recipients add has said who can open
@@ -40,7 +40,7 @@ public record BackupSection(
 
   private static final Duration KEEP_MAX = Duration.ofDays(36_500);
 
-  private static final Key<Duration> EVERY =
+  private static final ConfigKey<Duration> EVERY =
       SECTION.key(
           "every",
           ValueTypes.duration(Duration.ofSeconds(10), Duration.ofDays(30)),
@@ -50,7 +50,7 @@ public record BackupSection(
           Edits are saved behind it all the time; when these have grown to a fifth of it, another one
           is made, too.\
           """);
-  private static final Key<Duration> JOURNAL_DELAY =
+  private static final ConfigKey<Duration> JOURNAL_DELAY =
       SECTION.key(
           "journal-delay",
           ValueTypes.duration(Duration.ofMillis(10), Duration.ofMinutes(10)),
@@ -59,13 +59,13 @@ public record BackupSection(
           How long after an edit it is saved on the nodes that have the newest backup, together with
           all that was edited meanwhile.\
           """);
-  private static final Key<Integer> COPIES =
+  private static final ConfigKey<Integer> COPIES =
       SECTION.key(
           "copies",
           ValueTypes.wholeNumber(1, 9),
           "3",
           "How many nodes keep each backup, in as many regions as there are.");
-  private static final Key<List<VaultPlace>> VAULTS =
+  private static final ConfigKey<List<VaultPlace>> VAULTS =
       SECTION.list(
           "vaults",
           ValueTypes.listOf(ValueTypes.vaultPlace(), 0, 8),
@@ -74,7 +74,7 @@ public record BackupSection(
           Where each backup goes beside nodes: directories that all nodes have mounted, and buckets
           of stores that speak S3. docs/backup.md has the options.\
           """);
-  private static final Key<List<Included>> INCLUDE =
+  private static final ConfigKey<List<Included>> INCLUDE =
       SECTION.list(
           "include",
           ValueTypes.listOf(ValueTypes.included(), 0, 100),
@@ -83,7 +83,7 @@ public record BackupSection(
           What this node saves of its own files each day, beside this one: files, directories, and
           what commands write, such as "pg_dump dns > dns.sql".\
           """);
-  private static final Key<Duration> KEEP_ALL =
+  private static final ConfigKey<Duration> KEEP_ALL =
       SECTION.key(
           "keep-all",
           ValueTypes.duration(Duration.ofHours(1), KEEP_MAX),
@@ -92,15 +92,15 @@ public record BackupSection(
           For how long all backups are kept. Each node keeps to these times by its own clock, and the
           newest backup stays in any case.\
           """);
-  private static final Key<Duration> KEEP_DAILY =
+  private static final ConfigKey<Duration> KEEP_DAILY =
       SECTION.key("keep-daily", keep(), "30d", "For how long the last backup of each day is kept.");
-  private static final Key<Duration> KEEP_WEEKLY =
+  private static final ConfigKey<Duration> KEEP_WEEKLY =
       SECTION.key(
           "keep-weekly", keep(), "90d", "For how long the last backup of each week is kept.");
-  private static final Key<Duration> KEEP_MONTHLY =
+  private static final ConfigKey<Duration> KEEP_MONTHLY =
       SECTION.key(
           "keep-monthly", keep(), "365d", "For how long the last backup of each 30 days is kept.");
-  private static final Key<Long> QUOTA =
+  private static final ConfigKey<Long> QUOTA =
       SECTION.key(
           "quota",
           ValueTypes.diskSpace(),
@@ -109,7 +109,7 @@ public record BackupSection(
           What all backups on this node may take, its own and those of others. Further ones are
           refused then: older ones never make room for them before their time.\
           """);
-  private static final Key<Duration> SCRUB_EVERY =
+  private static final ConfigKey<Duration> SCRUB_EVERY =
       SECTION.key(
           "scrub-every",
           ValueTypes.duration(Duration.ofMinutes(1), Duration.ofDays(365)),
@@ -123,7 +123,7 @@ public record BackupSection(
     return ValueTypes.duration(Duration.ZERO, KEEP_MAX);
   }
 
-  static BackupSection of(Values values) {
+  static BackupSection of(ConfigValues values) {
     return new BackupSection(
         values.get(EVERY),
         values.get(JOURNAL_DELAY),

@@ -14,15 +14,15 @@ import java.util.function.Function;
 public record BootstrapSection(Optional<BootstrapPlan> plan) {
   private static final int PEERS_MAX = 64;
 
-  static final Section SECTION =
-      new Section(
+  static final ConfigSection SECTION =
+      new ConfigSection(
           "swarm.bootstrap",
           """
           Lets swarmdnsd run found a cluster, join it, or replace a member whose disk was lost,
           without init and join. Use the same values on all nodes.\
           """);
 
-  private static final Key<List<String>> PEERS =
+  private static final ConfigKey<List<String>> PEERS =
       SECTION.list(
           "peers",
           ValueTypes.listOf(
@@ -36,7 +36,7 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
           and ROLE to primary. Empty: bootstrap is off.\
           """);
 
-  private static final Key<List<String>> FOUNDERS =
+  private static final ConfigKey<List<String>> FOUNDERS =
       SECTION.list(
           "founders",
           ValueTypes.listOf(ValueTypes.text(255), 0, PEERS_MAX),
@@ -46,7 +46,7 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
           Empty: all peers.\
           """);
 
-  private static final Key<Optional<Path>> SECRET_FILE =
+  private static final ConfigKey<Optional<Path>> SECRET_FILE =
       SECTION.key(
           "secret-file",
           ValueTypes.optionalPath(),
@@ -56,7 +56,7 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
           a rotation. Changes to the file take effect at once.\
           """);
 
-  private static final Key<Boolean> FOUND =
+  private static final ConfigKey<Boolean> FOUND =
       SECTION.key(
           "found",
           ValueTypes.flag(),
@@ -71,7 +71,7 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
     return entry;
   }
 
-  static BootstrapSection of(Values values) {
+  static BootstrapSection of(ConfigValues values) {
     return new BootstrapSection(
         values
             .optionalPath(SECRET_FILE)
@@ -79,24 +79,24 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
                 new BootstrapPlan(peers(values), founders(values), file, values.get(FOUND))));
   }
 
-  private static List<BootstrapPeer> peers(Values values) {
-    int port = values.get(SwarmSection.PORT);
+  private static List<BootstrapPeer> peers(ConfigValues values) {
+    int port = values.get(ClusterSection.PORT);
     return values.get(PEERS).stream().map(entry -> BootstrapPeer.parse(entry, port)).toList();
   }
 
-  private static List<BootstrapPeer> founders(Values values) {
+  private static List<BootstrapPeer> founders(ConfigValues values) {
     var named = values.get(FOUNDERS);
     return peers(values).stream()
-        .filter(peer -> named.isEmpty() || named.stream().anyMatch(name -> isCalled(peer, name)))
+        .filter(peer -> named.isEmpty() || named.stream().anyMatch(name -> hasName(peer, name)))
         .toList();
   }
 
-  private static boolean isCalled(BootstrapPeer peer, String name) {
+  private static boolean hasName(BootstrapPeer peer, String name) {
     return List.of(peer.id(), peer.address().host(), peer.address().toString()).contains(name);
   }
 
   /// The first inconsistency between the keys.
-  static Optional<Problem> problem(Values values) {
+  static Optional<ConfigProblem> problem(ConfigValues values) {
     var peers = peers(values);
     boolean hasSecret = values.get(SECRET_FILE).isPresent();
     if (peers.isEmpty()) {
@@ -116,7 +116,7 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
           values, PEERS, "has a name or an address twice", "list each node once, as NAME=HOST");
     }
     for (var founder : values.get(FOUNDERS)) {
-      if (peers.stream().noneMatch(peer -> isCalled(peer, founder))) {
+      if (peers.stream().noneMatch(peer -> hasName(peer, founder))) {
         return problem(
             values,
             FOUNDERS,
@@ -130,8 +130,8 @@ public record BootstrapSection(Optional<BootstrapPlan> plan) {
         : Optional.empty();
   }
 
-  private static Optional<Problem> problem(Values values, Key<?> key, String text, String advice) {
-    return Optional.of(new Problem(values.place(key), "'" + key.path() + "' " + text, advice));
+  private static Optional<ConfigProblem> problem(ConfigValues values, ConfigKey<?> key, String text, String advice) {
+    return Optional.of(new ConfigProblem(values.location(key), "'" + key.path() + "' " + text, advice));
   }
 
   private static boolean hasDuplicate(

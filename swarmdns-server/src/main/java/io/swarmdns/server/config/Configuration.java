@@ -18,13 +18,13 @@ public record Configuration(
     ListenSection listen,
     TcpSection tcp,
     TlsSection tls,
-    HttpPort doh,
+    HttpListenerSection doh,
     DoqSection doq,
     ApiSection api,
     OpenIdSection openId,
-    HttpPort dyndns,
+    HttpListenerSection dyndns,
     ZonesSection zones,
-    SwarmSection swarm,
+    ClusterSection cluster,
     BootstrapSection bootstrap,
     RelaySection relay,
     TransfersSection transfers,
@@ -38,19 +38,19 @@ public record Configuration(
     LogSection log) {
 
   /// In the order of the sample file.
-  static final List<Section> SECTIONS =
+  static final List<ConfigSection> SECTIONS =
       List.of(
           NodeSection.SECTION,
           ListenSection.SECTION,
           TcpSection.SECTION,
           TlsSection.SECTION,
-          HttpPort.DOH.section,
+          HttpListenerSection.DOH.section,
           DoqSection.SECTION,
           ApiSection.SECTION,
           OpenIdSection.SECTION,
-          HttpPort.DYNDNS.section,
+          HttpListenerSection.DYNDNS.section,
           ZonesSection.SECTION,
-          SwarmSection.SECTION,
+          ClusterSection.SECTION,
           BootstrapSection.SECTION,
           RelaySection.SECTION,
           TransfersSection.SECTION,
@@ -97,18 +97,18 @@ public record Configuration(
 
   /// Variables that look like ours and are no key's, each with the nearest one. They are not
   /// refused: container platforms invent such names for their own ends.
-  public static List<Problem> unknownVariables(Map<String, String> environment) {
+  public static List<ConfigProblem> unknownVariables(Map<String, String> environment) {
     Set<String> known =
         SECTIONS.stream()
             .flatMap(section -> section.keys().stream())
-            .map(Key::environmentVariable)
+            .map(ConfigKey::environmentVariable)
             .collect(Collectors.toCollection(TreeSet::new));
     return new TreeSet<>(environment.keySet())
         .stream()
-            .filter(name -> name.startsWith(Key.ENVIRONMENT_PREFIX))
+            .filter(name -> name.startsWith(ConfigKey.ENVIRONMENT_PREFIX))
             .filter(name -> !known.contains(name) && !OTHER_VARIABLES.contains(name))
             .map(
-                name -> new Problem(name, "sets no known key and is ignored", nearest(name, known)))
+                name -> new ConfigProblem(name, "sets no known key and is ignored", nearest(name, known)))
             .toList();
   }
 
@@ -125,7 +125,7 @@ public record Configuration(
   /// In the order of [#SECTIONS].
   private List<Record> sections() {
     return List.of(
-        node, listen, tcp, tls, doh, doq, api, openId, dyndns, zones, swarm, bootstrap, relay,
+        node, listen, tcp, tls, doh, doq, api, openId, dyndns, zones, cluster, bootstrap, relay,
         transfers, signing, backup, answers, cookies, rateLimit, metrics, queryLog, log);
   }
 
@@ -133,19 +133,19 @@ public record Configuration(
     return Nearest.to(name, known).map(near -> "did you mean " + near + "?").orElse("");
   }
 
-  private static Configuration of(Values values) {
+  private static Configuration of(ConfigValues values) {
     return new Configuration(
         NodeSection.of(values),
         ListenSection.of(values),
         TcpSection.of(values),
         TlsSection.of(values),
-        HttpPort.DOH.of(values),
+        HttpListenerSection.DOH.of(values),
         DoqSection.of(values),
         ApiSection.of(values),
         OpenIdSection.of(values),
-        HttpPort.DYNDNS.of(values),
+        HttpListenerSection.DYNDNS.of(values),
         ZonesSection.of(values),
-        SwarmSection.of(values),
+        ClusterSection.of(values),
         BootstrapSection.of(values),
         RelaySection.of(values),
         TransfersSection.of(values),

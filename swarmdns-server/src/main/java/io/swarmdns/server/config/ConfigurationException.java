@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 public final class ConfigurationException extends Exception {
   private static final long serialVersionUID = 1;
 
-  private final transient List<Problem> problems;
+  private final transient List<ConfigProblem> problems;
 
-  public ConfigurationException(List<Problem> problems) {
+  public ConfigurationException(List<ConfigProblem> problems) {
     super(lines(problems));
     this.problems = List.copyOf(problems);
   }
@@ -19,12 +19,12 @@ public final class ConfigurationException extends Exception {
     return lines(problems);
   }
 
-  private static String lines(List<Problem> problems) {
-    return problems.stream().map(Problem::toString).collect(Collectors.joining("\n"));
+  private static String lines(List<ConfigProblem> problems) {
+    return problems.stream().map(ConfigProblem::toString).collect(Collectors.joining("\n"));
   }
 
   /// In the order of the file, then of the environment; never empty.
-  public List<Problem> problems() {
+  public List<ConfigProblem> problems() {
     return problems;
   }
 }

@@ -28,28 +28,28 @@ final class ConfigurationReader {
   private static final int SHOWN_MAX = 80;
 
   private final String label;
-  private final Values values;
-  private final List<Problem> problems = new ArrayList<>();
+  private final ConfigValues values;
+  private final List<ConfigProblem> problems = new ArrayList<>();
 
   /// @param file names the file in messages; its directory is where relative paths start
   ConfigurationReader(Path file) {
     this.label = file.toString();
     Path parent = file.toAbsolutePath().getParent();
-    this.values = new Values(parent == null ? file.toAbsolutePath() : parent);
+    this.values = new ConfigValues(parent == null ? file.toAbsolutePath() : parent);
   }
 
   /// @throws ConfigurationException with every problem there is
-  Values read(Optional<Node> root, Map<String, String> environment) throws ConfigurationException {
+  ConfigValues read(Optional<Node> root, Map<String, String> environment) throws ConfigurationException {
     root.ifPresent(file -> readSection("", List.of(), file));
-    for (Section section : Configuration.SECTIONS) {
-      for (Key<?> key : section.keys()) {
+    for (ConfigSection section : Configuration.SECTIONS) {
+      for (ConfigKey<?> key : section.keys()) {
         override(key, environment);
         setDefault(key);
       }
     }
     if (problems.isEmpty()) {
       TlsSection.problem(values).ifPresent(problems::add);
-      List.of(HttpPort.DOH, ApiSection.PORT, HttpPort.DYNDNS)
+      List.of(HttpListenerSection.DOH, ApiSection.PORT, HttpListenerSection.DYNDNS)
           .forEach(port -> port.problem(values).ifPresent(problems::add));
       OpenIdSection.problem(values).ifPresent(problems::add);
       TransfersSection.problem(values).ifPresent(problems::add);
@@ -65,23 +65,23 @@ final class ConfigurationReader {
   /// Reads the keys and the nested sections of a section.
   ///
   /// @param path the section's name; empty for the whole file
-  private void readSection(String path, List<Key<?>> declared, Node node) {
-    Map<String, Key<?>> keys =
-        declared.stream().collect(Collectors.toMap(Key::name, Function.identity()));
-    Map<String, Section> sections =
+  private void readSection(String path, List<ConfigKey<?>> declared, Node node) {
+    Map<String, ConfigKey<?>> keys =
+        declared.stream().collect(Collectors.toMap(ConfigKey::name, Function.identity()));
+    Map<String, ConfigSection> sections =
         Configuration.SECTIONS.stream()
             .filter(section -> section.parent().equals(path))
-            .collect(Collectors.toMap(Section::label, Function.identity()));
+            .collect(Collectors.toMap(ConfigSection::label, Function.identity()));
     for (NodeTuple entry : entries(node, path.isEmpty() ? "the file" : "'" + path + "'")) {
       String name = name(entry.getKeyNode());
-      Key<?> key = keys.get(name);
-      Section section = sections.get(name);
+      ConfigKey<?> key = keys.get(name);
+      ConfigSection section = sections.get(name);
       if (key != null) {
         readValue(key, entry.getValueNode());
       } else if (section == null) {
         var known = new HashSet<>(keys.keySet());
         known.addAll(sections.keySet());
-        unknown(entry.getKeyNode(), name, known);
+        reportUnknownKey(entry.getKeyNode(), name, known);
       } else if (!isAbsent(entry.getValueNode())) {
         readSection(section.name(), section.keys(), entry.getValueNode());
       }
@@ -100,7 +100,7 @@ final class ConfigurationReader {
       if (!seen.add(name(entry.getKeyNode()))) {
         problem(
             entry.getKeyNode(),
-            "'" + shown(name(entry.getKeyNode())) + "' is given twice",
+            "'" + printable(name(entry.getKeyNode())) + "' is given twice",
             "keep one");
       }
     }
@@ -111,24 +111,24 @@ final class ConfigurationReader {
     return key instanceof ScalarNode scalar ? scalar.getValue() : "";
   }
 
-  private void unknown(Node at, String name, Set<String> known) {
+  private void reportUnknownKey(Node at, String name, Set<String> known) {
     String advice =
         Nearest.to(name, known)
             .map(nearest -> "did you mean '" + nearest + "'?")
-            .or(() -> atAddress(name, known))
-            .or(() -> elsewhere(name))
+            .or(() -> portHint(name, known))
+            .or(() -> sectionHint(name))
             .orElseGet(() -> "known here: " + String.join(", ", known.stream().sorted().toList()));
-    problem(at, "unknown key '" + shown(name) + "'", advice);
+    problem(at, "unknown key '" + printable(name) + "'", advice);
   }
 
-  private static Optional<String> atAddress(String name, Set<String> known) {
+  private static Optional<String> portHint(String name, Set<String> known) {
     return name.equals("port") && known.contains("addresses")
         ? Optional.of("write it behind the address: addresses: [\"192.0.2.1:5300\"]")
         : Optional.empty();
   }
 
   /// Where the key belongs, when it only stands in the wrong place.
-  private static Optional<String> elsewhere(String name) {
+  private static Optional<String> sectionHint(String name) {
     List<String> places =
         Configuration.SECTIONS.stream()
             .filter(section -> section.keys().stream().anyMatch(key -> key.name().equals(name)))
@@ -146,30 +146,30 @@ final class ConfigurationReader {
         && NULLS.contains(scalar.getValue());
   }
 
-  private <T> void readValue(Key<T> key, Node node) {
+  private <T> void readValue(ConfigKey<T> key, Node node) {
     if (isAbsent(node)) {
       problem(
           node,
           "'" + key.path() + "' has no value",
           "comment the line out for the default, or write \"\"");
     } else if (node instanceof ScalarNode scalar) {
-      read(key, List.of(new Text(place(node), scalar.getValue())), place(node));
+      read(key, List.of(new Scalar(location(node), scalar.getValue())), location(node));
     } else if (node instanceof SequenceNode sequence && key.type() instanceof ValueType.Many<?>) {
-      read(key, sequence.getValue().stream().map(this::element).toList(), place(node));
+      read(key, sequence.getValue().stream().map(this::element).toList(), location(node));
     } else {
       problem(node, "'" + key.path() + "' takes: " + key.type().description(), "");
     }
   }
 
-  private Text element(Node node) {
+  private Scalar element(Node node) {
     if (node instanceof ScalarNode scalar) {
-      return new Text(place(node), scalar.getValue());
+      return new Scalar(location(node), scalar.getValue());
     }
     problem(node, "a list holds single values only", "");
-    return new Text(place(node), "");
+    return new Scalar(location(node), "");
   }
 
-  private <T> void override(Key<T> key, Map<String, String> environment) {
+  private <T> void override(ConfigKey<T> key, Map<String, String> environment) {
     String variable = key.environmentVariable();
     String text = environment.get(variable);
     if (text == null) {
@@ -179,17 +179,17 @@ final class ConfigurationReader {
         key.type() instanceof ValueType.Single<?>
             ? List.of(text)
             : COMMA.splitAsStream(text.strip()).filter(part -> !part.isEmpty()).toList();
-    read(key, parts.stream().map(part -> new Text(variable, part)).toList(), variable);
+    read(key, parts.stream().map(part -> new Scalar(variable, part)).toList(), variable);
   }
 
-  private <T> void setDefault(Key<T> key) {
+  private <T> void setDefault(ConfigKey<T> key) {
     if (!values.has(key)) {
-      read(key, key.defaults().stream().map(text -> new Text("default", text)).toList(), label);
+      read(key, key.defaults().stream().map(text -> new Scalar("default", text)).toList(), label);
       values.markDefault(key);
     }
   }
 
-  private <T> void read(Key<T> key, List<Text> texts, String place) {
+  private <T> void read(ConfigKey<T> key, List<Scalar> texts, String place) {
     switch (key.type()) {
       case ValueType.Single<T> single ->
           parse(key, single, texts.getFirst()).ifPresent(value -> values.put(key, value, place));
@@ -198,48 +198,48 @@ final class ConfigurationReader {
   }
 
   @SuppressWarnings("unchecked") // a key whose type is Many<E> is a Key<List<E>>
-  private <T, E> void readList(Key<T> key, ValueType.Many<E> many, List<Text> texts, String place) {
+  private <T, E> void readList(ConfigKey<T> key, ValueType.Many<E> many, List<Scalar> texts, String place) {
     if (texts.size() < many.sizeMin() || texts.size() > many.sizeMax()) {
       String wanted = "from " + many.sizeMin() + " to " + many.sizeMax();
       String message = "'" + key.path() + "' takes " + wanted + " values, not " + texts.size();
-      problems.add(new Problem(place, message, ""));
+      problems.add(new ConfigProblem(place, message, ""));
       return;
     }
     List<E> elements = new ArrayList<>();
-    for (Text text : texts) {
+    for (Scalar text : texts) {
       parse(key, many.element(), text).ifPresent(elements::add);
     }
     if (new HashSet<>(elements).size() < elements.size()) {
       String message = "'" + key.path() + "' has the same value twice";
-      problems.add(new Problem(texts.getFirst().place(), message, "keep one"));
+      problems.add(new ConfigProblem(texts.getFirst().location(), message, "keep one"));
     }
-    values.put((Key<List<E>>) key, List.copyOf(elements), place);
+    values.put((ConfigKey<List<E>>) key, List.copyOf(elements), place);
   }
 
-  private <E> Optional<E> parse(Key<?> key, ValueType.Single<E> type, Text text) {
+  private <E> Optional<E> parse(ConfigKey<?> key, ValueType.Single<E> type, Scalar text) {
     try {
       return Optional.of(type.parse().apply(text.text()));
     } catch (IllegalArgumentException e) {
-      String message = "'" + key.path() + "': '" + shown(text.text()) + "' " + e.getMessage();
-      problems.add(new Problem(text.place(), message, "expected: " + key.type().description()));
+      String message = "'" + key.path() + "': '" + printable(text.text()) + "' " + e.getMessage();
+      problems.add(new ConfigProblem(text.location(), message, "expected: " + key.type().description()));
       return Optional.empty();
     }
   }
 
   private void problem(Node at, String message, String advice) {
-    problems.add(new Problem(place(at), message, advice));
+    problems.add(new ConfigProblem(location(at), message, advice));
   }
 
-  private String place(Node node) {
+  private String location(Node node) {
     return label + node.getStartMark().map(YamlFile::lineAndColumn).orElse("");
   }
 
   /// What was written, fit for a line of a message.
-  private static String shown(String text) {
+  private static String printable(String text) {
     String printable = text.replaceAll("\\p{Cntrl}", "?");
     return printable.length() <= SHOWN_MAX ? printable : printable.substring(0, SHOWN_MAX) + "…";
   }
 
   /// A scalar as it was written, and where.
-  private record Text(String place, String text) {}
+  private record Scalar(String location, String text) {}
 }

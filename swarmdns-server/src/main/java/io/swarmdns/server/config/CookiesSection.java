@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /// DNS cookies.
 public record CookiesSection(boolean enabled, Optional<Path> secretFile) {
-  static final Section SECTION = new Section("cookies", "DNS cookies (RFC 7873, RFC 9018).");
+  static final ConfigSection SECTION = new ConfigSection("cookies", "DNS cookies (RFC 7873, RFC 9018).");
 
-  private static final Key<Boolean> ENABLED =
+  private static final ConfigKey<Boolean> ENABLED =
       SECTION.key(
           "enabled",
           ValueTypes.flag(),
@@ -16,7 +16,7 @@ public record CookiesSection(boolean enabled, Optional<Path> secretFile) {
           Whether clients that send a cookie get one. A client with a valid one is not
           rate limited.\
           """);
-  private static final Key<Optional<Path>> SECRET_FILE =
+  private static final ConfigKey<Optional<Path>> SECRET_FILE =
       SECTION.key(
           "secret-file",
           ValueTypes.optionalPath(),
@@ -28,7 +28,7 @@ public record CookiesSection(boolean enabled, Optional<Path> secretFile) {
           share secrets and change them weekly; a node alone makes one at each start.\
           """);
 
-  static CookiesSection of(Values values) {
+  static CookiesSection of(ConfigValues values) {
     return new CookiesSection(values.get(ENABLED), values.optionalPath(SECRET_FILE));
   }
 }

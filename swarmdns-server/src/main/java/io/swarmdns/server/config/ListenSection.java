@@ -11,10 +11,10 @@ public record ListenSection(
     int receiveBufferBytes,
     int sendBufferBytes,
     boolean segmentation) {
-  static final Section SECTION =
-      new Section("listen", "Where plain DNS is answered, over UDP and TCP.");
+  static final ConfigSection SECTION =
+      new ConfigSection("listen", "Where plain DNS is answered, over UDP and TCP.");
 
-  private static final Key<List<InetSocketAddress>> ADDRESSES =
+  private static final ConfigKey<List<InetSocketAddress>> ADDRESSES =
       SECTION.list(
           "addresses",
           ValueTypes.listOf(ValueTypes.socketAddress(53), 1, 64),
@@ -23,7 +23,7 @@ public record ListenSection(
           Addresses to answer on. Answers leave from the address that was asked, on the
           two wildcards too.\
           """);
-  private static final Key<Transport> TRANSPORT =
+  private static final ConfigKey<Transport> TRANSPORT =
       SECTION.key(
           "transport",
           ValueTypes.choice(Transport.class),
@@ -33,27 +33,27 @@ public record ListenSection(
           netty is epoll without them (Linux), nio works everywhere, auto takes the
           first that this machine has.\
           """);
-  private static final Key<Integer> EVENT_LOOPS =
+  private static final ConfigKey<Integer> EVENT_LOOPS =
       SECTION.key(
           "event-loops",
           ValueTypes.wholeNumber(0, 1024),
           "0",
           "Threads that answer, each with a socket of its own per address; 0: one per core.");
-  private static final Key<Integer> RECEIVE_BUFFER =
+  private static final ConfigKey<Integer> RECEIVE_BUFFER =
       SECTION.key(
           "receive-buffer",
           ValueTypes.bytes(4096, 1 << 30),
           "16MiB",
           "Kernel's receive buffer per UDP socket; cut at net.core.rmem_max without"
               + " CAP_NET_ADMIN.");
-  private static final Key<Integer> SEND_BUFFER =
+  private static final ConfigKey<Integer> SEND_BUFFER =
       SECTION.key(
           "send-buffer",
           ValueTypes.bytes(4096, 1 << 30),
           "4MiB",
           "Kernel's send buffer per UDP socket; cut at net.core.wmem_max without CAP_NET_ADMIN.");
 
-  private static final Key<Boolean> SEGMENTATION =
+  private static final ConfigKey<Boolean> SEGMENTATION =
       SECTION.key(
           "segmentation",
           ValueTypes.flag(),
@@ -63,7 +63,7 @@ public record ListenSection(
           the kernel or the network card cuts up (UDP GSO). Turn it off for a card that cannot.\
           """);
 
-  static ListenSection of(Values values) {
+  static ListenSection of(ConfigValues values) {
     return new ListenSection(
         values.get(ADDRESSES),
         values.get(TRANSPORT),

@@ -2,19 +2,19 @@ package io.swarmdns.server.config;
 
 /// The log.
 public record LogSection(Level level, Format format) {
-  static final Section SECTION = new Section("log", "The node's own log, on standard error.");
+  static final ConfigSection SECTION = new ConfigSection("log", "The node's own log, on standard error.");
 
-  private static final Key<Level> LEVEL =
+  private static final ConfigKey<Level> LEVEL =
       SECTION.key(
           "level", ValueTypes.choice(Level.class), "info", "Least severity that is logged.");
-  private static final Key<Format> FORMAT =
+  private static final ConfigKey<Format> FORMAT =
       SECTION.key(
           "format",
           ValueTypes.choice(Format.class),
           "text",
           "text for people, json for log collectors (one object a line).");
 
-  static LogSection of(Values values) {
+  static LogSection of(ConfigValues values) {
     return new LogSection(values.get(LEVEL), values.get(FORMAT));
   }
 

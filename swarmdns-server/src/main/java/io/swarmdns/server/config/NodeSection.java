@@ -4,15 +4,15 @@ import java.nio.file.Path;
 
 /// The node itself.
 public record NodeSection(String name, Path dataDirectory) {
-  static final Section SECTION = new Section("node", "This node.");
+  static final ConfigSection SECTION = new ConfigSection("node", "This node.");
 
-  private static final Key<String> NAME =
+  private static final ConfigKey<String> NAME =
       SECTION.key(
           "name",
           ValueTypes.text(255),
           "",
           "The node's name in logs and metrics; empty: the host's name.");
-  private static final Key<Path> DATA_DIRECTORY =
+  private static final ConfigKey<Path> DATA_DIRECTORY =
       SECTION.key(
           "data-directory",
           ValueTypes.path(),
@@ -23,8 +23,8 @@ public record NodeSection(String name, Path dataDirectory) {
           this file in /etc/swarmdns the default is /var/lib/swarmdns/data.\
           """);
 
-  static NodeSection of(Values values) {
+  static NodeSection of(ConfigValues values) {
     return new NodeSection(
-        values.get(NAME), values.path(DATA_DIRECTORY, SystemPlaces::dataDirectory));
+        values.get(NAME), values.path(DATA_DIRECTORY, SystemPaths::dataDirectory));
   }
 }

@@ -16,50 +16,50 @@ public record OpenIdSection(
     List<String> editors,
     List<String> readers) {
 
-  static final Section SECTION =
-      new Section(
+  static final ConfigSection SECTION =
+      new ConfigSection(
           "openid",
           "Signing in to the page by OpenID Connect. Register the page's own URL for redirects.");
 
-  private static final Key<String> ISSUER =
+  private static final ConfigKey<String> ISSUER =
       SECTION.key(
           "issuer",
           ValueTypes.text(1000),
           "",
           "The provider's URL, as its tokens name it. Empty: nobody signs in this way.");
 
-  private static final Key<String> CLIENT_ID =
+  private static final ConfigKey<String> CLIENT_ID =
       SECTION.key(
           "client-id", ValueTypes.text(1000), "swarmdns", "What the provider calls the page.");
 
-  private static final Key<Optional<Path>> SECRET =
+  private static final ConfigKey<Optional<Path>> SECRET =
       SECTION.key(
           "client-secret-file",
           ValueTypes.optionalPath(),
           "",
           "Has the client's secret. Empty: it is a public client.");
 
-  private static final Key<String> SCOPES =
+  private static final ConfigKey<String> SCOPES =
       SECTION.key(
           "scopes",
           ValueTypes.text(1000),
           "openid email",
           "What is asked for; some providers name groups only with 'groups'.");
 
-  private static final Key<List<String>> OWNERS =
-      people(
+  private static final ConfigKey<List<String>> OWNERS =
+      principalsKey(
           "owners", "Who may do everything: verified e-mail addresses, group:NAME or subject:ID.");
 
-  private static final Key<List<String>> EDITORS = people("editors", "Who may edit all zones.");
+  private static final ConfigKey<List<String>> EDITORS = principalsKey("editors", "Who may edit all zones.");
 
-  private static final Key<List<String>> READERS = people("readers", "Who may look.");
+  private static final ConfigKey<List<String>> READERS = principalsKey("readers", "Who may look.");
 
-  private static Key<List<String>> people(String key, String documented) {
+  private static ConfigKey<List<String>> principalsKey(String key, String documented) {
     return SECTION.list(
         key, ValueTypes.listOf(ValueTypes.text(255), 0, 1024), List.of(), documented);
   }
 
-  static OpenIdSection of(Values values) {
+  static OpenIdSection of(ConfigValues values) {
     return new OpenIdSection(
         values.get(ISSUER),
         values.get(CLIENT_ID),
@@ -70,12 +70,12 @@ public record OpenIdSection(
         values.get(READERS));
   }
 
-  static Optional<Problem> problem(Values values) {
+  static Optional<ConfigProblem> problem(ConfigValues values) {
     return values.get(ISSUER).matches("|https://\\S+|http://(localhost|127[.0-9]+)(:\\d+)?(/\\S*)?")
         ? Optional.empty()
         : Optional.of(
-            new Problem(
-                values.place(ISSUER),
+            new ConfigProblem(
+                values.location(ISSUER),
                 "'openid.issuer' is no URL with https",
                 "write it as the provider's discovery document does"));
   }

@@ -16,47 +16,47 @@ public record RateLimitSection(
     int ipv6PrefixLength,
     int tableBytes,
     List<Prefix> exempt) {
-  static final Section SECTION =
-      new Section(
+  static final ConfigSection SECTION =
+      new ConfigSection(
           "rate-limit",
           """
           Response rate limiting against reflected floods: answers of one kind to one
           client network. UDP without a valid cookie only.\
           """);
 
-  private static final Key<Boolean> ENABLED =
+  private static final ConfigKey<Boolean> ENABLED =
       SECTION.key("enabled", ValueTypes.flag(), "true", "Whether answers are limited.");
-  private static final Key<Integer> ANSWERS_PER_SECOND =
+  private static final ConfigKey<Integer> ANSWERS_PER_SECOND =
       SECTION.key(
           "answers-per-second",
           ValueTypes.wholeNumber(0, 1_000_000),
           "200",
           "Positive answers for one name, relayed queries for one zone, a second; 0: no limit.");
-  private static final Key<Integer> REFERRALS_PER_SECOND =
+  private static final ConfigKey<Integer> REFERRALS_PER_SECOND =
       SECTION.key(
           "referrals-per-second",
           ValueTypes.wholeNumber(0, 1_000_000),
           "200",
           "Referrals to one delegation, a second; 0: no limit.");
-  private static final Key<Integer> NODATA_PER_SECOND =
+  private static final ConfigKey<Integer> NODATA_PER_SECOND =
       SECTION.key(
           "nodata-per-second",
           ValueTypes.wholeNumber(0, 1_000_000),
           "200",
           "Answers from one zone that a name has no such data, a second; 0: no limit.");
-  private static final Key<Integer> NXDOMAIN_PER_SECOND =
+  private static final ConfigKey<Integer> NXDOMAIN_PER_SECOND =
       SECTION.key(
           "nxdomain-per-second",
           ValueTypes.wholeNumber(0, 1_000_000),
           "200",
           "Answers from one zone that a name does not exist, a second; 0: no limit.");
-  private static final Key<Integer> ERRORS_PER_SECOND =
+  private static final ConfigKey<Integer> ERRORS_PER_SECOND =
       SECTION.key(
           "errors-per-second",
           ValueTypes.wholeNumber(0, 1_000_000),
           "200",
           "Errors such as REFUSED and FORMERR, a second; 0: no limit.");
-  private static final Key<Integer> SLIP =
+  private static final ConfigKey<Integer> SLIP =
       SECTION.key(
           "slip",
           ValueTypes.wholeNumber(0, 100),
@@ -65,32 +65,32 @@ public record RateLimitSection(
           Every so many limited answers, one is sent truncated or with a cookie, so that
           a real client gets through by TCP; 0: none, 1: all.\
           """);
-  private static final Key<Integer> IPV4_PREFIX_LENGTH =
+  private static final ConfigKey<Integer> IPV4_PREFIX_LENGTH =
       SECTION.key(
           "ipv4-prefix-length",
           ValueTypes.wholeNumber(8, 32),
           "24",
           "Bits of an IPv4 address that make a client network.");
-  private static final Key<Integer> IPV6_PREFIX_LENGTH =
+  private static final ConfigKey<Integer> IPV6_PREFIX_LENGTH =
       SECTION.key(
           "ipv6-prefix-length",
           ValueTypes.wholeNumber(16, 64),
           "56",
           "Bits of an IPv6 address that make a client network.");
-  private static final Key<Integer> TABLE_SIZE =
+  private static final ConfigKey<Integer> TABLE_SIZE =
       SECTION.key(
           "table-size",
           ValueTypes.bytes(64 << 10, 1 << 30),
           "16MiB",
           "Memory for counting, fixed at the start, over all event loops.");
-  private static final Key<List<Prefix>> EXEMPT =
+  private static final ConfigKey<List<Prefix>> EXEMPT =
       SECTION.list(
           "exempt",
           ValueTypes.listOf(ValueTypes.prefix(), 0, 256),
           List.of("127.0.0.0/8", "::1"),
           "Client networks that are never limited.");
 
-  static RateLimitSection of(Values values) {
+  static RateLimitSection of(ConfigValues values) {
     return new RateLimitSection(
         values.get(ENABLED),
         values.get(ANSWERS_PER_SECOND),

@@ -23,13 +23,13 @@ public final class SampleConfiguration {
   /// The text of `config/swarmdns.yaml`.
   public static String text() {
     var text = new StringBuilder(HEADER);
-    for (Section section : Configuration.SECTIONS) {
+    for (ConfigSection section : Configuration.SECTIONS) {
       text.append('\n');
       String outer = section.parent().isEmpty() ? "" : "  ";
       String inner = outer + "  ";
       comment(text, outer, section.documentation());
       text.append(outer).append(section.label()).append(":\n");
-      for (Key<?> key : section.keys()) {
+      for (ConfigKey<?> key : section.keys()) {
         comment(text, inner, key.documentation());
         comment(text, inner, "[" + key.type().description() + "] " + key.environmentVariable());
         text.append(inner)
@@ -44,7 +44,7 @@ public final class SampleConfiguration {
     return text.toString();
   }
 
-  private static String defaultValue(Key<?> key) {
+  private static String defaultValue(ConfigKey<?> key) {
     List<String> quoted = key.defaults().stream().map(SampleConfiguration::quote).toList();
     return switch (key.type()) {
       case ValueType.Single<?> single -> quoted.getFirst();

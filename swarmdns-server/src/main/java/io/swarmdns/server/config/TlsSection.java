@@ -21,17 +21,17 @@ public record TlsSection(
     JDK
   }
 
-  static final Section SECTION = new Section("tls", "DNS over TLS (RFC 7858).");
+  static final ConfigSection SECTION = new ConfigSection("tls", "DNS over TLS (RFC 7858).");
 
-  private static final Key<Boolean> ENABLED =
+  private static final ConfigKey<Boolean> ENABLED =
       SECTION.key("enabled", ValueTypes.flag(), "false", "Whether TLS is answered.");
-  private static final Key<List<InetSocketAddress>> ADDRESSES =
+  private static final ConfigKey<List<InetSocketAddress>> ADDRESSES =
       SECTION.list(
           "addresses",
           ValueTypes.listOf(ValueTypes.socketAddress(853), 1, 64),
           List.of("0.0.0.0", "::"),
           "Addresses to answer on.");
-  private static final Key<Optional<Path>> CERTIFICATE =
+  private static final ConfigKey<Optional<Path>> CERTIFICATE =
       SECTION.key(
           "certificate",
           ValueTypes.optionalPath(),
@@ -41,7 +41,7 @@ public record TlsSection(
           seconds when the file changes. Empty: a self-signed one is made at each start, good for trying out
           only.\
           """);
-  private static final Key<Optional<Path>> PRIVATE_KEY =
+  private static final ConfigKey<Optional<Path>> PRIVATE_KEY =
       SECTION.key(
           "private-key",
           ValueTypes.optionalPath(),
@@ -50,7 +50,7 @@ public record TlsSection(
           The certificate's private key in PEM (PKCS#8), readable by nobody else. Needed
           when there is a certificate.\
           """);
-  private static final Key<Engine> ENGINE =
+  private static final ConfigKey<Engine> ENGINE =
       SECTION.key(
           "engine",
           ValueTypes.choice(Engine.class),
@@ -59,14 +59,14 @@ public record TlsSection(
           What encrypts: openssl takes half the time for a handshake, jdk works everywhere, auto
           takes openssl where it can be loaded and the key is not RSA.\
           """);
-  private static final Key<Duration> HANDSHAKE_TIMEOUT =
+  private static final ConfigKey<Duration> HANDSHAKE_TIMEOUT =
       SECTION.key(
           "handshake-timeout",
           ValueTypes.duration(Duration.ofMillis(100), Duration.ofMinutes(1)),
           "5s",
           "A client that has not finished the handshake by then is disconnected.");
 
-  static TlsSection of(Values values) {
+  static TlsSection of(ConfigValues values) {
     return new TlsSection(
         values.get(ENABLED),
         values.get(ADDRESSES),
@@ -77,19 +77,19 @@ public record TlsSection(
   }
 
   /// What is wrong with the keys together.
-  static Optional<Problem> problem(Values values) {
+  static Optional<ConfigProblem> problem(ConfigValues values) {
     return unpaired(values, CERTIFICATE, PRIVATE_KEY);
   }
 
-  static Optional<Problem> unpaired(
-      Values values, Key<Optional<Path>> chain, Key<Optional<Path>> key) {
+  static Optional<ConfigProblem> unpaired(
+      ConfigValues values, ConfigKey<Optional<Path>> chain, ConfigKey<Optional<Path>> key) {
     boolean certificate = values.get(chain).isPresent();
     if (certificate == values.get(key).isPresent()) {
       return Optional.empty();
     }
-    Key<?> given = certificate ? chain : key;
-    Key<?> missing = certificate ? key : chain;
+    ConfigKey<?> given = certificate ? chain : key;
+    ConfigKey<?> missing = certificate ? key : chain;
     String message = "'" + given.path() + "' is set without '" + missing.path() + "'";
-    return Optional.of(new Problem(values.place(given), message, "set both, or none"));
+    return Optional.of(new ConfigProblem(values.location(given), message, "set both, or none"));
   }
 }

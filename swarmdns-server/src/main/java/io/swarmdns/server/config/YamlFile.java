@@ -102,7 +102,7 @@ public final class YamlFile {
 
   private ConfigurationException problem(Optional<Mark> mark, String message, String advice) {
     String place = label + mark.map(YamlFile::lineAndColumn).orElse("");
-    return new ConfigurationException(List.of(new Problem(place, message, advice)));
+    return new ConfigurationException(List.of(new ConfigProblem(place, message, advice)));
   }
 
   /// `:line:column`, both counted from one.
@@ -127,6 +127,6 @@ public final class YamlFile {
   }
 
   private static ConfigurationException unreadable(Path file, String message, String advice) {
-    return new ConfigurationException(List.of(new Problem(file.toString(), message, advice)));
+    return new ConfigurationException(List.of(new ConfigProblem(file.toString(), message, advice)));
   }
 }

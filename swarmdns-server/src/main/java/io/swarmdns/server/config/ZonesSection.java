@@ -13,9 +13,9 @@ public record ZonesSection(
     String suffix,
     int loadThreads,
     boolean imageCache) {
-  static final Section SECTION = new Section("zones", "The zones this node answers for.");
+  static final ConfigSection SECTION = new ConfigSection("zones", "The zones this node answers for.");
 
-  private static final Key<Path> DIRECTORY =
+  private static final ConfigKey<Path> DIRECTORY =
       SECTION.key(
           "directory",
           ValueTypes.path(),
@@ -24,13 +24,13 @@ public record ZonesSection(
           Directory of zone files (RFC 1035); example.test.zone holds example.test. Read
           again on SIGHUP. $INCLUDE takes names relative to it, or to the file that has it.\
           """);
-  private static final Key<List<Path>> INCLUDE_DIRECTORIES =
+  private static final ConfigKey<List<Path>> INCLUDE_DIRECTORIES =
       SECTION.list(
           "include-directories",
           ValueTypes.listOf(ValueTypes.path(), 0, 100),
           List.of(),
           "Other directories that $INCLUDE may read from.");
-  private static final Key<String> SUFFIX =
+  private static final ConfigKey<String> SUFFIX =
       SECTION.key(
           "suffix",
           ValueTypes.text(32),
@@ -39,14 +39,14 @@ public record ZonesSection(
           What follows the zone's name in a file's name; other files are not zones. "*" takes names
           of other servers, too: db.example.org, example.org.db, example.org.hosts, example.org.\
           """);
-  private static final Key<Integer> LOAD_THREADS =
+  private static final ConfigKey<Integer> LOAD_THREADS =
       SECTION.key(
           "load-threads",
           ValueTypes.wholeNumber(0, 1024),
           "0",
           "Zones read at the same time; 0: one per core.");
 
-  private static final Key<Boolean> IMAGE_CACHE =
+  private static final ConfigKey<Boolean> IMAGE_CACHE =
       SECTION.key(
           "image-cache",
           ValueTypes.flag(),
@@ -56,7 +56,7 @@ public record ZonesSection(
           restart answers at once with those whose files have not changed.\
           """);
 
-  static ZonesSection of(Values values) {
+  static ZonesSection of(ConfigValues values) {
     return new ZonesSection(
         values.path(DIRECTORY),
         values.paths(INCLUDE_DIRECTORIES),

@@ -85,7 +85,7 @@ public final class Bootstrap {
       throw new IOException(
           "'" + name + "' is not a valid node name: set node.name to 1 to 63 of a-z, 0-9 and -");
     }
-    int port = configuration.swarm().port();
+    int port = configuration.cluster().port();
     return plan.peer(name)
         .or(() -> plan.peers().stream().filter(this::hasOwnAddress).findFirst())
         .filter(peer -> peer.address().port() == port)
@@ -96,7 +96,7 @@ public final class Bootstrap {
   }
 
   private boolean hasOwnAddress(BootstrapPeer peer) {
-    var swarm = configuration.swarm();
+    var swarm = configuration.cluster();
     return peer.name().isEmpty()
         && swarm
             .address()

@@ -68,7 +68,7 @@ public final class NamedFiles {
     var device = new ArrayList<String>();
     configuration
         .signing()
-        .device()
+        .hsm()
         .ifPresent(
             options -> check("signing.device-library", device, () -> Hsm.check(options)));
     var secret = new ArrayList<String>();
@@ -95,7 +95,7 @@ public final class NamedFiles {
   /// A member has its zones from the swarm, unless it is to follow files.
   private static boolean needsZones(Configuration configuration) {
     try {
-      return configuration.swarm().follow()
+      return configuration.cluster().follow()
           || (configuration.bootstrap().plan().isEmpty()
               && !new ClusterFiles(configuration.node().dataDirectory()).isMember());
     } catch (IOException _) {

@@ -33,7 +33,7 @@ record NodeParts(
 
   /// The free disk space below which the node rejects changes.
   long diskReserveBytes() {
-    return DiskReserve.of(configuration.swarm().freeBytesMin()).bytesOn(files.dataDirectory());
+    return DiskReserve.of(configuration.cluster().freeBytesMin()).bytesOn(files.dataDirectory());
   }
 
   /// @param member open

@@ -7,9 +7,9 @@ import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.cluster.backup.FileBackupScheduler;
 import io.swarmdns.cluster.backup.VaultMaintenance;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.server.config.HttpPort;
+import io.swarmdns.server.config.HttpListenerSection;
 import io.swarmdns.server.config.ListenSection;
-import io.swarmdns.server.config.SwarmSection;
+import io.swarmdns.server.config.ClusterSection;
 import io.swarmdns.server.config.TcpSection;
 import io.swarmdns.server.config.TlsSection;
 import io.swarmdns.transport.core.AddressText;
@@ -48,7 +48,7 @@ public record Options(Configuration configuration) {
         configuration.doq().enabled() ? configuration.doq().addresses() : List.of());
   }
 
-  HttpOptions http(HttpPort port) {
+  HttpOptions http(HttpListenerSection port) {
     var usual = tls(configuration.tls());
     var identity =
         port.certificate()
@@ -128,7 +128,7 @@ public record Options(Configuration configuration) {
   /// @param files of the node
   /// @throws IOException when a seed is not host:port
   public ClusterOptions swarm(ClusterFiles files) throws IOException {
-    var swarm = configuration.swarm();
+    var swarm = configuration.cluster();
     var seeds = new ArrayList<HostPort>();
     for (String seed : swarm.seeds()) {
       seeds.add(
@@ -143,13 +143,13 @@ public record Options(Configuration configuration) {
         swarm.port(),
         swarm.region(),
         swarm.zoneLabel(),
-        swarm.profile() == SwarmSection.Profile.WAN,
+        swarm.profile() == ClusterSection.Profile.WAN,
         seeds,
         swarm.adminSocket().orElseGet(files::adminSocket),
         configuration.listen().addresses().stream().map(AddressText::of).toList(),
         swarm.follow(),
         swarm.freeBytesMin(),
-        configuration.signing().device(),
+        configuration.signing().hsm(),
         configuration.bootstrap().plan(),
         Version.ours());
   }
@@ -194,7 +194,7 @@ public record Options(Configuration configuration) {
 
   /// Twice what edits need: backups must not be what stops them.
   private long backupFreeBytesMin() {
-    return 2L * configuration.swarm().freeBytesMin();
+    return 2L * configuration.cluster().freeBytesMin();
   }
 
   ZoneFiles zoneFiles() {

@@ -24,7 +24,7 @@ final class SwarmMode implements NodeMode {
   /// @throws IOException with a message for the operator
   SwarmMode(NodeParts parts, Runnable dismissed) throws IOException {
     this.parts = parts;
-    if (parts.configuration().swarm().follow()) {
+    if (parts.configuration().cluster().follow()) {
       NamedFiles.requireDirectory(parts.configuration().zones().directory());
     }
     member =

@@ -184,7 +184,7 @@ final class SwarmTasks {
   /// Follows files where it is to; and brings along, once, what the node had before it was one of
   /// several.
   private @Nullable ZoneFollower follower(ClusterContext parts) {
-    boolean follows = configuration.swarm().follow();
+    boolean follows = configuration.cluster().follow();
     boolean takesFiles = Files.exists(parts.files().zoneImportMarker());
     if (!follows && !takesFiles && !parts.files().standaloneFiles().hasLog()) {
       return null;

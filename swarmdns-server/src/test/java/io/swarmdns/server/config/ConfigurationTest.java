@@ -96,7 +96,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void anUnknownVariableIsToldWithTheNearestKnownOne() {
+  void anUnknownVariableGetsASuggestion() {
     var unknown =
         Configuration.unknownVariables(
             Map.of("SWARMDNS_TCP_WRITE_BUFER", "1", "SWARMDNS_HOME", "/x", "PATH", "/bin"));
@@ -142,7 +142,7 @@ class ConfigurationTest {
           tls: {certificate: x.pem}            | 1:20: 'tls.certificate' is set without 'tls.private-key'; set both, or none
           signing: {device-library: x.so}      | 1:27: 'signing.device-library' is set without 'signing.device-token'; set all three, or none
           """)
-  void aMistakeIsReportedWithItsPlaceAndWhatToDo(String yaml, String expected) throws Exception {
+  void anErrorIsReportedWithLocationAndAdvice(String yaml, String expected) throws Exception {
     var message = failure(yaml).text();
     assertTrue(message.contains(expected), message);
     assertTrue(message.startsWith(directory.resolve("swarmdns.yaml").toString()), message);

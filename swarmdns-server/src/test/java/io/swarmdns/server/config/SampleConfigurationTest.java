@@ -19,7 +19,7 @@ class SampleConfigurationTest {
   @TempDir private Path directory;
 
   @Test
-  void theSampleFileSaysWhatTheCodeSays() throws IOException {
+  void theSampleFileMatchesTheCode() throws IOException {
     assertEquals(
         SampleConfiguration.text(),
         Files.readString(SAMPLE),
@@ -32,7 +32,7 @@ class SampleConfigurationTest {
   }
 
   @Test
-  void everyKeyOfTheSampleFileCanBeUncommentedAndThenSaysTheDefault() throws Exception {
+  void uncommentingAnySampleKeyGivesTheDefault() throws Exception {
     String uncommented = SampleConfiguration.text().replaceAll("(?m)^( +)#(?=[a-z])", "$1");
     assertEquals(Configuration.defaults(directory), read(uncommented));
     int keys = Configuration.SECTIONS.stream().mapToInt(section -> section.keys().size()).sum();
@@ -43,7 +43,7 @@ class SampleConfigurationTest {
   @Test
   void environmentVariablesAreDistinct() {
     List<String> names = new ArrayList<>();
-    for (Section section : Configuration.SECTIONS) {
+    for (ConfigSection section : Configuration.SECTIONS) {
       section.keys().forEach(key -> names.add(key.environmentVariable()));
     }
     assertEquals(names.size(), new HashSet<>(names).size());

@@ -19,12 +19,12 @@ class YamlFileTest {
   }
 
   @Test
-  void aTabIsReportedWhereItStands() {
+  void aTabIsReportedWithItsPosition() {
     assertTrue(failure("tcp:\n\tbacklog: 1\n").startsWith("f.yaml:2:1: not valid YAML:"));
   }
 
   @Test
-  void aliasesAreRefusedBeforeTheyMultiply() {
+  void aliasesAreRejectedBeforeExpansion() {
     assertEquals(
         "f.yaml:1:4: YAML anchors and aliases are not accepted; write the value out",
         failure("a: &a [x,x]\nb: &b [*a,*a]\nc: [*b,*b]\n"));
@@ -38,7 +38,7 @@ class YamlFileTest {
   }
 
   @Test
-  void deepNestingIsRefusedBeforeTheStackEnds() {
+  void deepNestingIsRejectedBeforeTheStackOverflows() {
     assertEquals("f.yaml:1:9: nested deeper than 8 levels", failure("[".repeat(100_000)));
   }
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 /// @param type what it accepts
 /// @param defaults the default as it would be written: one text, or a list's elements
 /// @param documentation what it is for, in whole sentences, with anything an operator must know
-record Key<T>(
+record ConfigKey<T>(
     String section, String name, ValueType<T> type, List<String> defaults, String documentation) {
 
   static final String ENVIRONMENT_PREFIX = "SWARMDNS_";

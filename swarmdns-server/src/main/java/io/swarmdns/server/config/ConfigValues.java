@@ -10,40 +10,40 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// The value of every key: from the environment, else from the file, else the default.
-final class Values {
+final class ConfigValues {
   private final Path base;
-  private final Map<Key<?>, Object> values = new HashMap<>();
-  private final Map<Key<?>, String> places = new HashMap<>();
-  private final Set<Key<?>> defaulted = new HashSet<>();
+  private final Map<ConfigKey<?>, Object> values = new HashMap<>();
+  private final Map<ConfigKey<?>, String> locations = new HashMap<>();
+  private final Set<ConfigKey<?>> defaulted = new HashSet<>();
 
   /// @param base the directory at which relative paths start
-  Values(Path base) {
+  ConfigValues(Path base) {
     this.base = base;
   }
 
   /// @param place where it was set, for messages
-  <T> void put(Key<T> key, T value, String place) {
+  <T> void put(ConfigKey<T> key, T value, String place) {
     values.put(key, value);
-    places.put(key, place);
+    locations.put(key, place);
   }
 
   /// Notes that nobody has set the key: its value is the default.
-  void markDefault(Key<?> key) {
+  void markDefault(ConfigKey<?> key) {
     defaulted.add(key);
   }
 
   /// Where the value comes from.
-  String place(Key<?> key) {
-    return places.getOrDefault(key, key.path());
+  String location(ConfigKey<?> key) {
+    return locations.getOrDefault(key, key.path());
   }
 
-  boolean has(Key<?> key) {
+  boolean has(ConfigKey<?> key) {
     return values.containsKey(key);
   }
 
   /// The value that was put.
   @SuppressWarnings("unchecked") // put() is the only way in
-  <T> T get(Key<T> key) {
+  <T> T get(ConfigKey<T> key) {
     Object value = values.get(key);
     if (value == null) {
       throw new IllegalStateException("no value for " + key.path());
@@ -57,22 +57,22 @@ final class Values {
   }
 
   /// The path, made absolute.
-  Path path(Key<Path> key) {
+  Path path(ConfigKey<Path> key) {
     return base.resolve(get(key)).normalize();
   }
 
   /// The same, with another default for a node that is installed.
-  Path path(Key<Path> key, Function<SystemPlaces, Path> installed) {
+  Path path(ConfigKey<Path> key, Function<SystemPaths, Path> installed) {
     return defaulted.contains(key)
-        ? SystemPlaces.of(base).map(installed).orElseGet(() -> path(key))
+        ? SystemPaths.of(base).map(installed).orElseGet(() -> path(key))
         : path(key);
   }
 
-  List<Path> paths(Key<List<Path>> key) {
+  List<Path> paths(ConfigKey<List<Path>> key) {
     return get(key).stream().map(path -> base.resolve(path).normalize()).toList();
   }
 
-  Optional<Path> optionalPath(Key<Optional<Path>> key) {
+  Optional<Path> optionalPath(ConfigKey<Optional<Path>> key) {
     return get(key).map(path -> base.resolve(path).normalize());
   }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// Where one of the three services by HTTP listens, and for whom.
 ///
 /// @param certificate empty: that of DNS over TLS
-public record HttpPort(
+public record HttpListenerSection(
     boolean enabled,
     List<InetSocketAddress> addresses,
     List<Prefix> allow,
@@ -27,13 +27,13 @@ public record HttpPort(
 
   static final Keys DYNDNS =
       new Keys(
-          new Section("dyndns", "/nic/update, by which routers set their addresses (dyndns2)."),
+          new ConfigSection("dyndns", "/nic/update, by which routers set their addresses (dyndns2)."),
           8245,
           List.of("0.0.0.0", "::"));
 
   static final Keys DOH =
       new Keys(
-          new Section(
+          new ConfigSection(
               "doh", "DNS over HTTPS (RFC 8484), at /dns-query. The limits under 'tcp' count."),
           443,
           List.of("0.0.0.0", "::"));
@@ -47,16 +47,16 @@ public record HttpPort(
 
   /// The keys that each of these sections has.
   static final class Keys {
-    final Section section;
-    private final Key<Boolean> enabled;
-    private final Key<List<InetSocketAddress>> addresses;
-    private final Key<List<Prefix>> allow;
-    private final Key<List<Prefix>> proxies;
-    private final Key<Tls> tls;
-    private final Key<Optional<Path>> certificate;
-    private final Key<Optional<Path>> privateKey;
+    final ConfigSection section;
+    private final ConfigKey<Boolean> enabled;
+    private final ConfigKey<List<InetSocketAddress>> addresses;
+    private final ConfigKey<List<Prefix>> allow;
+    private final ConfigKey<List<Prefix>> proxies;
+    private final ConfigKey<Tls> tls;
+    private final ConfigKey<Optional<Path>> certificate;
+    private final ConfigKey<Optional<Path>> privateKey;
 
-    Keys(Section section, int port, List<String> usualAddresses) {
+    Keys(ConfigSection section, int port, List<String> usualAddresses) {
       this.section = section;
       enabled = section.key("enabled", ValueTypes.flag(), "false", "Whether it is answered.");
       addresses =
@@ -89,8 +89,8 @@ public record HttpPort(
       privateKey = section.key("private-key", ValueTypes.optionalPath(), "", "As tls.private-key.");
     }
 
-    HttpPort of(Values values) {
-      return new HttpPort(
+    HttpListenerSection of(ConfigValues values) {
+      return new HttpListenerSection(
           values.get(enabled),
           values.get(addresses),
           values.get(allow),
@@ -100,7 +100,7 @@ public record HttpPort(
           values.optionalPath(privateKey));
     }
 
-    Optional<Problem> problem(Values values) {
+    Optional<ConfigProblem> problem(ConfigValues values) {
       return TlsSection.unpaired(values, certificate, privateKey);
     }
   }

@@ -10,13 +10,13 @@ import java.util.Optional;
 /// mean the same node. Of other nodes all is beside the configuration.
 ///
 /// @param root of the file system
-record SystemPlaces(Path root) {
+record SystemPaths(Path root) {
   private static final Path ETC = Path.of("/etc/swarmdns");
 
   /// @param configuration the directory that the configuration is in
-  static Optional<SystemPlaces> of(Path configuration) {
+  static Optional<SystemPaths> of(Path configuration) {
     return configuration.equals(ETC)
-        ? Optional.of(new SystemPlaces(configuration.getRoot()))
+        ? Optional.of(new SystemPaths(configuration.getRoot()))
         : Optional.empty();
   }
 
