@@ -12,7 +12,7 @@ import io.swarmdns.server.cli.RunCommand;
 import io.swarmdns.server.cli.SampleConfigCommand;
 import io.swarmdns.server.daemon.FailureText;
 import io.swarmdns.server.daemon.Node;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.cluster.node.DuplicateNodeException;
 import io.swarmdns.cluster.node.RemovedNodeException;
 import java.io.PrintWriter;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     name = "swarmdnsd",
     description = "A node of a clustered authoritative DNS server.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       RunCommand.class,

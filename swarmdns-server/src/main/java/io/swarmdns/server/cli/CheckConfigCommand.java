@@ -2,10 +2,10 @@ package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.Bootstrap;
 import io.swarmdns.server.daemon.FailureText;
-import io.swarmdns.server.daemon.MemberMark;
-import io.swarmdns.server.daemon.NamedFiles;
-import io.swarmdns.server.daemon.Options;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.MemberMarkerFile;
+import io.swarmdns.server.daemon.ConfigFileChecks;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.config.ConfigProblem;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "checked with check-zone."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "Exit codes: 0 it can be used, 1 it cannot; every mistake is on a line of its own. Warnings",
@@ -69,9 +69,9 @@ public final class CheckConfigCommand implements Callable<Integer> {
   private List<String> problems(PrintWriter err) {
     try {
       var configuration = Configuration.read(file, System.getenv());
-      NamedFiles.warnings(configuration).forEach(warning -> err.println("warning: " + warning));
+      ConfigFileChecks.warnings(configuration).forEach(warning -> err.println("warning: " + warning));
       return Stream.concat(
-              NamedFiles.problems(configuration).stream(), membershipProblem(configuration).stream())
+              ConfigFileChecks.problems(configuration).stream(), membershipProblem(configuration).stream())
           .toList();
     } catch (ConfigurationException e) {
       return e.problems().stream().map(ConfigProblem::toString).toList();
@@ -82,9 +82,9 @@ public final class CheckConfigCommand implements Callable<Integer> {
   private Optional<String> membershipProblem(Configuration configuration) {
     var files = new ClusterFiles(configuration.node().dataDirectory());
     try {
-      new Options(configuration).swarm(files);
+      new NodeOptions(configuration).cluster(files);
       if (Bootstrap.ifNeeded(configuration, file).isEmpty() && files.isStandalone()) {
-        MemberMark.beside(file).requireNone(files.dataDirectory());
+        MemberMarkerFile.forConfig(file).requireAbsent(files.dataDirectory());
       }
       return Optional.empty();
     } catch (AccessDeniedException _) {

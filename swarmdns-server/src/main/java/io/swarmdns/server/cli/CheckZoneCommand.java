@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.zones.ZoneFiles;
 import io.swarmdns.zone.check.LoadedZone;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "above it."
     },
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "Exit codes: 0 the zone can be served, with or without warnings; 1 it cannot. Each problem is",

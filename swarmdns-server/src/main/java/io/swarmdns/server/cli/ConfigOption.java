@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.MemberMark;
+import io.swarmdns.server.daemon.MemberMarkerFile;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.config.LogSection;
@@ -43,7 +43,7 @@ final class ConfigOption {
   /// Notes beside the file that this machine is a node of a swarm.
   void writeMemberMarker(String node, String cluster, Path dataDirectory) {
     if (Files.exists(file)) {
-      MemberMark.beside(file).leave(node, cluster, dataDirectory);
+      MemberMarkerFile.forConfig(file).write(node, cluster, dataDirectory);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.proto.DrillOrder;
 import io.swarmdns.proto.DrillStep;
 import io.swarmdns.cluster.backup.DrillPipeVault;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
     hidden = true,
     description = "Part of swarmctl backup drill: nodes start it.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {"", "Example:", "  swarmdnsd drill"})
 public final class DrillCommand implements Callable<Integer> {
   @Override

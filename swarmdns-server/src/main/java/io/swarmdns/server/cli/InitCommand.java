@@ -1,9 +1,9 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.DataDirectory;
-import io.swarmdns.server.daemon.Options;
-import io.swarmdns.server.daemon.OwnAddress;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.LocalHostAddress;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.gossip.identity.HostPort;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.cluster.node.ClusterFiles;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     name = "init",
     description = "Founds a swarm with this machine as its first node.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "Makes the swarm's certificate authority, this node's certificate, and an administrator's",
@@ -82,15 +82,15 @@ public final class InitCommand implements Callable<Integer> {
     String cluster =
         files.isStandalone() && files.hasIdentity()
             ? ClusterFounder.convertStandalone(
-                files, new Options(configuration).swarm(files), rootFile, adminFile)
+                files, new NodeOptions(configuration).cluster(files), rootFile, adminFile)
             : ClusterFounder.found(files, node, rootFile, adminFile);
     config.writeMemberMarker(node, cluster, data);
-    OwnAddress.ofDefaultRoute().ifPresent(files::saveAddress);
+    LocalHostAddress.ofDefaultRoute().ifPresent(files::saveAddress);
     var out = spec.commandLine().getOut();
     out.println("swarm " + cluster + " founded; this machine is its node " + node);
     out.println("  root key:       " + rootFile + "  (put it away, off this machine)");
     out.println("  administrator:  " + adminFile + "  (for swarmctl --identity)");
-    printAddress(new Options(configuration).swarm(files).host(), out);
+    printAddress(new NodeOptions(configuration).cluster(files).host(), out);
     out.println(service.nextStep() + "; then for each other machine");
     out.println("  swarmctl token create        (here)");
     out.println("  swarmdnsd join               (there; it asks for the token)");

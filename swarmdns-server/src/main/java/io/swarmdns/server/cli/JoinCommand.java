@@ -1,8 +1,8 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.DataDirectory;
-import io.swarmdns.server.daemon.OwnAddress;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.LocalHostAddress;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.gossip.identity.EnrolmentClient;
 import io.swarmdns.gossip.identity.JoinToken;
 import io.swarmdns.cluster.node.ClusterFiles;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     name = "join",
     description = "Makes this machine a node of a swarm, with a token made there.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "The token is made by swarmctl token create, at any node. It names the swarm's addresses and",
@@ -79,7 +79,7 @@ public final class JoinCommand implements Callable<Integer> {
       if (wasStandalone) {
         files.requestZoneImport();
       }
-      OwnAddress.towards(token.addresses()).ifPresent(files::saveAddress);
+      LocalHostAddress.towards(token.addresses()).ifPresent(files::saveAddress);
       String cluster = joined.identity().subject().cluster();
       config.writeMemberMarker(node, cluster, directory.path());
       var out = spec.commandLine().getOut();

@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.Options;
+import io.swarmdns.server.daemon.NodeOptions;
 import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.server.config.Configuration;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class NodeNameOption {
   /// @throws ParameterException when it cannot be one
   String orDefault(Configuration configuration) {
     try {
-      return NodeName.check(name == null ? new Options(configuration).memberName() : name);
+      return NodeName.check(name == null ? new NodeOptions(configuration).memberName() : name);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(
           command.commandLine(),

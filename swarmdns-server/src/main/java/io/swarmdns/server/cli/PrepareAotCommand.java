@@ -1,7 +1,7 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.Node;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.authority.edit.EditOutcome;
 import io.swarmdns.authority.edit.EditRequest;
 import io.swarmdns.authority.leader.LeaderClient;
@@ -58,7 +58,7 @@ import picocli.CommandLine.Command;
     name = "prepare",
     description = "Makes nodes of this installation start in half the time.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "Runs a node on a loopback port for some seconds, and writes what the JVM has learned from",

@@ -1,8 +1,8 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.DataDirectory;
-import io.swarmdns.server.daemon.Options;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.authority.placement.GroupQuorum;
 import io.swarmdns.gossip.identity.IdentityException;
 import io.swarmdns.cluster.node.ClusterFiles;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "recover",
     description = "Makes this node the swarm's only voter, when most voters are gone for good.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "Edits need a majority of the voters. When that is lost for good, this makes one survivor decide",
@@ -72,7 +72,7 @@ public final class RecoverCommand implements Callable<Integer> {
         throw new IdentityException(
             files.identity().path() + " is not there: this machine is no node of a swarm");
       }
-      var options = new Options(configuration).swarm(files);
+      var options = new NodeOptions(configuration).cluster(files);
       var outcome =
           ClusterRecovery.recover(
               files, files.isStandalone() ? options.standalone(options.adminSocket()) : options, cutDamage);

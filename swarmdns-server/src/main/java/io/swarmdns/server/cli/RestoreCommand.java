@@ -1,9 +1,9 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.DataDirectory;
-import io.swarmdns.server.daemon.Options;
-import io.swarmdns.server.daemon.OwnAddress;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.NodeOptions;
+import io.swarmdns.server.daemon.LocalHostAddress;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.authority.dnssec.ZoneKeySealer;
 import io.swarmdns.backup.archive.FilePoints;
 import io.swarmdns.backup.archive.PointInTime;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
     name = "restore",
     description = "Founds a swarm with the zones of a backup, with this machine as its first node.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "For the day on which no node of a swarm is left. Any copy of a vault will do: the directory",
@@ -162,7 +162,7 @@ public final class RestoreCommand implements Callable<Integer> {
       var files = new ClusterFiles(directory.path());
       var initialState =
           new ClusterFounder.InitialState(
-              new Options(configuration).swarm(files),
+              new NodeOptions(configuration).cluster(files),
               authority -> {
                 backup.addSuccessor(BackupSigners.of(authority).keys());
                 var vault =
@@ -174,7 +174,7 @@ public final class RestoreCommand implements Callable<Integer> {
               });
       String founded = ClusterFounder.found(files, node, rootKey, admin, Optional.of(initialState));
       config.writeMemberMarker(node, founded, directory.path());
-      OwnAddress.ofDefaultRoute().ifPresent(files::saveAddress);
+      LocalHostAddress.ofDefaultRoute().ifPresent(files::saveAddress);
       var omissions = new ArrayList<>(backup.omissions());
       out.printf(
           "restored %d audit entries%n", backup.restoreAudit(directory.path(), omissions::add));

@@ -1,10 +1,10 @@
 package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.Bootstrap;
-import io.swarmdns.server.daemon.NamedFiles;
+import io.swarmdns.server.daemon.ConfigFileChecks;
 import io.swarmdns.server.daemon.Node;
 import io.swarmdns.server.daemon.Signals;
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.config.Configuration;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.config.ConfigProblem;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     name = "run",
     description = "Runs a node in the foreground until SIGTERM or SIGINT.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {
       "",
       "With swarm.bootstrap.peers, a node without a cluster first founds or joins one.",
@@ -66,7 +66,7 @@ public final class RunCommand implements Callable<Integer> {
     for (ConfigProblem problem : Configuration.unknownVariables(System.getenv())) {
       LOG.warn("{}", problem);
     }
-    NamedFiles.oddAddresses(configuration).forEach(LOG::warn);
+    ConfigFileChecks.ambiguousAddresses(configuration).forEach(LOG::warn);
     try {
       if (bootstrap(configuration, signals)) {
         runUntilTerminated(configuration, signals);

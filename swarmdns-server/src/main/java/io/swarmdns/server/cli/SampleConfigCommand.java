@@ -1,6 +1,6 @@
 package io.swarmdns.server.cli;
 
-import io.swarmdns.server.daemon.Version;
+import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.config.SampleConfiguration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
     name = "sample-config",
     description = "Prints a configuration file with every key, commented out, with its default.",
     mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
+    versionProvider = ServerVersion.class,
     footer = {"", "Example:", "  swarmdnsd sample-config > swarmdns.yaml"})
 public final class SampleConfigCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

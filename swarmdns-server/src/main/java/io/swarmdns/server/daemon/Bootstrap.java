@@ -43,7 +43,7 @@ public final class Bootstrap {
   private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
 
   /// How often an unchanged reason for waiting is logged again.
-  private static final Duration REMINDER = Duration.ofMinutes(1);
+  private static final Duration LOG_REPEAT_INTERVAL = Duration.ofMinutes(1);
 
   private final Configuration configuration;
   private final BootstrapPlan plan;
@@ -67,7 +67,7 @@ public final class Bootstrap {
     secret.check();
     files = new ClusterFiles(configuration.node().dataDirectory());
     state = new BootstrapFiles(configuration, file);
-    name = new Options(configuration).memberName();
+    name = new NodeOptions(configuration).memberName();
     self = ownEntry();
     decision = new BootstrapDecision(plan, self);
   }
@@ -96,14 +96,14 @@ public final class Bootstrap {
   }
 
   private boolean hasOwnAddress(BootstrapPeer peer) {
-    var swarm = configuration.cluster();
+    var cluster = configuration.cluster();
     return peer.name().isEmpty()
-        && swarm
+        && cluster
             .address()
-            .or(() -> OwnAddress.towards(List.of(peer.address())))
+            .or(() -> LocalHostAddress.towards(List.of(peer.address())))
             .filter(host -> peer.address().host().equals(host))
             .isPresent()
-        && peer.address().port() == swarm.port();
+        && peer.address().port() == cluster.port();
   }
 
   /// Returns once the node has an identity.
@@ -111,17 +111,17 @@ public final class Bootstrap {
   /// @throws InterruptedException if the node is to end
   public void run() throws IOException, InterruptedException {
     LOG.info("node {} has no cluster yet; probing swarm.bootstrap.peers", name);
-    boolean hasRunAlone = DataDirectory.wasUsed(files.dataDirectory());
+    boolean wasStandalone = DataDirectory.wasUsed(files.dataDirectory());
     try (var _ = DataDirectory.lockPrivate(files.dataDirectory());
         var metrics =
-            new Metrics(List.of(new NodeMetrics(Version.ours(), name, () -> NodeState.SETUP)));
+            new Metrics(List.of(new NodeMetrics(ServerVersion.current(), name, () -> NodeState.SETUP)));
         var _ = healthEndpoint(metrics)) {
-      if (hasRunAlone) {
+      if (wasStandalone) {
         files.requestZoneImport();
       }
       PrivateFiles.makeDirectory(BootstrapFiles.directory(files.dataDirectory()));
       files.saveAddress(self.address().host());
-      var control = new Options(configuration).swarm(files).controlAddress();
+      var control = new NodeOptions(configuration).cluster(files).controlAddress();
       try (var listener = new BootstrapListener(control, plan, self)) {
         awaitCluster(listener);
       }
@@ -145,9 +145,9 @@ public final class Bootstrap {
     String logged = "";
     long loggedNanos = 0;
     long pauseMillis = PAUSE_MIN.toMillis();
-    for (var reason = round(listener); reason.isPresent(); reason = round(listener)) {
+    for (var reason = probeRound(listener); reason.isPresent(); reason = probeRound(listener)) {
       boolean isNew = !reason.get().equals(logged);
-      if (isNew || System.nanoTime() - loggedNanos > REMINDER.toNanos()) {
+      if (isNew || System.nanoTime() - loggedNanos > LOG_REPEAT_INTERVAL.toNanos()) {
         logged = reason.get();
         loggedNanos = System.nanoTime();
         LOG.info("waiting for a cluster: {}", logged);
@@ -161,7 +161,7 @@ public final class Bootstrap {
   /// Probes all peers and takes the next step.
   ///
   /// @return the reason for waiting; empty once the node is a member
-  private Optional<String> round(BootstrapListener listener)
+  private Optional<String> probeRound(BootstrapListener listener)
       throws IOException, InterruptedException {
     var current = new BootstrapProbe(secret).probeAll(decision.others());
     // An unreachable backup location must not delay joining.
@@ -174,7 +174,7 @@ public final class Bootstrap {
       case BootstrapDecision.Wait(var reason) -> Optional.of(reason);
       case BootstrapDecision.Join cluster -> join(cluster, listener);
       case BootstrapDecision.Found _ -> {
-        found();
+        foundCluster();
         yield Optional.empty();
       }
     };
@@ -197,13 +197,13 @@ public final class Bootstrap {
     return Optional.empty();
   }
 
-  private void found() throws IOException {
+  private void foundCluster() throws IOException {
     state.beginFounding();
     try {
       String cluster =
           ClusterFounder.bootstrap(
               files,
-              new Options(configuration).swarm(files),
+              new NodeOptions(configuration).cluster(files),
               name,
               state.rootKey(),
               state.adminIdentity(),

@@ -18,14 +18,14 @@ import java.util.Optional;
 /// Used by one thread.
 final class BootstrapFiles {
   private final Path data;
-  private final MemberMark mark;
+  private final MemberMarkerFile marker;
   private final List<VaultPlace> backupLocations;
   private final Map<VaultPlace, OwnVault> vaults = new HashMap<>();
 
   /// @param file of the configuration
   BootstrapFiles(Configuration configuration, Path file) {
     data = configuration.node().dataDirectory().toAbsolutePath().normalize();
-    mark = MemberMark.beside(file);
+    marker = MemberMarkerFile.forConfig(file);
     backupLocations = configuration.backup().vaults();
   }
 
@@ -84,8 +84,8 @@ final class BootstrapFiles {
   Optional<String> evidence() {
     var traces =
         Files.exists(founding())
-            ? List.of(enrolling(), mark.file())
-            : List.of(enrolling(), mark.file(), rootKey(), adminIdentity());
+            ? List.of(enrolling(), marker.file())
+            : List.of(enrolling(), marker.file(), rootKey(), adminIdentity());
     return traces.stream()
         .filter(Files::exists)
         .findFirst()

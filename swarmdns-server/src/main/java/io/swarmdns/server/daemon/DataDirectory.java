@@ -22,7 +22,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private static final String IMAGE_FILE = "zones.image";
 
-  private static final String OWNER_ALONE = "rwx------";
+  private static final String OWNER_ONLY = "rwx------";
 
   private final Path directory;
   private final FileChannel channel;
@@ -71,7 +71,7 @@ public final class DataDirectory implements AutoCloseable {
   public static DataDirectory lockPrivate(Path directory) throws IOException {
     var locked = lock(directory);
     try {
-      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(OWNER_ALONE));
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(OWNER_ONLY));
     } catch (UnsupportedOperationException _) {
       return locked; // there are no such rights here
     } catch (IOException e) {
@@ -89,14 +89,14 @@ public final class DataDirectory implements AutoCloseable {
   private static void create(Path directory) throws IOException {
     boolean isNew = !Files.exists(directory);
     if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      var mode = PosixFilePermissions.fromString(OWNER_ALONE);
+      var mode = PosixFilePermissions.fromString(OWNER_ONLY);
       Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(mode));
     } else {
       Files.createDirectories(directory);
     }
-    var above = directory.toAbsolutePath().getParent();
-    if (isNew && above != null) {
-      giveToOwnerOf(above, directory);
+    var parent = directory.toAbsolutePath().getParent();
+    if (isNew && parent != null) {
+      copyOwner(parent, directory);
     }
   }
 
@@ -109,10 +109,10 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /// What root has made in the directory of the node's user is that user's: the node is to read it.
-  private void giveToOwner() throws IOException {
+  private void chownToOwner() throws IOException {
     try (var files = Files.walk(directory)) {
       for (Path file : files.toList()) {
-        giveToOwnerOf(directory, file);
+        copyOwner(directory, file);
       }
     } catch (UncheckedIOException _) {
       // A directory in it that is not for this user.
@@ -120,7 +120,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /// Does nothing where there are no owners, or this user is not root and may not.
-  private static void giveToOwnerOf(Path example, Path file) throws IOException {
+  private static void copyOwner(Path example, Path file) throws IOException {
     try {
       var owner = Files.readAttributes(example, PosixFileAttributes.class);
       if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(owner.owner())) {
@@ -135,7 +135,7 @@ public final class DataDirectory implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      giveToOwner();
+      chownToOwner();
     } finally {
       channel.close();
     }

@@ -52,7 +52,7 @@ public final class Node implements AutoCloseable {
   private static final Duration RECLAIM_INTERVAL = Duration.ofSeconds(1);
 
   /// Where backups lie, its own and those of other nodes.
-  static final String VAULT = "backup";
+  static final String VAULT_DIRECTORY = "backup";
 
   public static final int EXIT_REMOVED = 5;
   public static final int EXIT_DUPLICATE = 6;
@@ -60,19 +60,19 @@ public final class Node implements AutoCloseable {
   private static final Set<String> RELOADABLE_SECTIONS =
       Set.of("log", "answers", "cookies", "rate-limit", "query-log");
 
-  private final Configuration started;
+  private final Configuration startupConfig;
   private volatile Configuration configuration;
   private final DataDirectory dataDirectory;
   private final ZoneCache cache;
   private final ZoneStore store;
   private final ServedZones served;
   private final ZoneTotals totals;
-  private final ZoneFolder folder = new ZoneFolder();
-  private final Reclaimer reclaimer;
-  private final LoadOutcome outcome;
+  private final ZoneCompactor compactor = new ZoneCompactor();
+  private final ZoneMemoryReclaimer reclaimer;
+  private final ZoneLoadStatus loadStatus;
   private final QueryServer queries;
   private final NodeMode mode;
-  private final HealthWatch health;
+  private final HealthMonitor health;
   private final ApiMetrics apiCounts = new ApiMetrics();
   private final Optional<Metrics> metrics;
   private @Nullable StatusServer statusServer;
@@ -89,25 +89,25 @@ public final class Node implements AutoCloseable {
   /// @param file that the configuration was read from, to be saved with backups
   /// @throws IOException with a message for the operator
   public Node(Configuration configuration, Optional<Path> file) throws IOException {
-    this.started = configuration;
+    this.startupConfig = configuration;
     this.configuration = configuration;
     dataDirectory = DataDirectory.lock(configuration.node().dataDirectory());
     var files = new ClusterFiles(dataDirectory.path());
-    boolean isAlone = files.isStandalone();
+    boolean isStandalone = files.isStandalone();
     // In a swarm the zones are the log's.
-    boolean keepsImages = isAlone && configuration.zones().imageCache();
+    boolean keepsImages = isStandalone && configuration.zones().imageCache();
     cache = ZoneCache.open(keepsImages ? dataDirectory.imageFile() : null);
     store = new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher()));
     served = new ServedZones(store);
-    outcome = new LoadOutcome(store);
-    totals = new ZoneTotals(served, outcome::failed);
-    lookAfter(store);
-    reclaimer = new Reclaimer(store.epochs(), RECLAIM_INTERVAL);
+    loadStatus = new ZoneLoadStatus(store);
+    totals = new ZoneTotals(served, loadStatus::failed);
+    registerStore(store);
+    reclaimer = new ZoneMemoryReclaimer(store.epochs(), RECLAIM_INTERVAL);
     queries = new QueryServer(configuration, served);
-    var zones = new ClusterNode.ZoneStores(store, served, this::anotherStore);
-    var parts = new NodeParts(configuration, file, files, zones, queries, outcome, this::enter);
-    mode = isAlone ? new StandaloneMode(parts, cache) : new SwarmMode(parts, this::dismissed);
-    health = new HealthWatch(parts, mode);
+    var zones = new ClusterNode.ZoneStores(store, served, this::newStore);
+    var context = new NodeContext(configuration, file, files, zones, queries, loadStatus, this::enter);
+    mode = isStandalone ? new StandaloneMode(context, cache) : new ClusterMode(context, this::onEvicted);
+    health = new HealthMonitor(context, mode);
     metrics =
         configuration.metrics().enabled()
             ? Optional.of(new Metrics(metricSources()))
@@ -118,23 +118,23 @@ public final class Node implements AutoCloseable {
     var sources = new ArrayList<>(queries.metrics());
     sources.add(new ZoneMetrics(totals));
     sources.add(apiCounts);
-    sources.add(new OutlookMetrics(health::outlook));
-    sources.add(new NodeMetrics(Version.ours(), new Options(started).nodeName(), () -> state));
+    sources.add(new OutlookMetrics(health::snapshot));
+    sources.add(new NodeMetrics(ServerVersion.current(), new NodeOptions(startupConfig).nodeName(), () -> state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(RelayEndpoints::counters)));
     sources.add(
-        new JournalMetrics(() -> mode.tasks().flatMap(SwarmTasks::backups).map(BackupScheduler::journals)));
+        new JournalMetrics(() -> mode.tasks().flatMap(ClusterTasks::backups).map(BackupScheduler::journals)));
     sources.add(
         new SwarmMetrics(
-            () -> mode.swarm().flatMap(ClusterNode::summary),
-            () -> mode.swarm().flatMap(ClusterNode::edits)));
-    sources.add(new BackupMetrics(() -> mode.tasks().flatMap(SwarmTasks::backupSummary)));
+            () -> mode.cluster().flatMap(ClusterNode::summary),
+            () -> mode.cluster().flatMap(ClusterNode::edits)));
+    sources.add(new BackupMetrics(() -> mode.tasks().flatMap(ClusterTasks::backupSummary)));
     sources.add(
         new SecondaryMetrics(
             () -> mode.tasks().flatMap(tasks -> tasks.servers().secondarySummary())));
     sources.add(
         new PrimaryMetrics(() ->
             mode.tasks()
-                .flatMap(tasks -> tasks.servers().primaryWatch())
+                .flatMap(tasks -> tasks.servers().refreshScheduler())
                 .map(RefreshScheduler::counts)));
     sources.add(
         new SigningMetrics(
@@ -142,20 +142,20 @@ public final class Node implements AutoCloseable {
                 mode.tasks()
                     .map(tasks -> tasks.servers().signaturesValidSeconds())
                     .orElse(OptionalLong.empty()),
-            () -> mode.swarm().flatMap(ClusterNode::isHsmAvailable)));
+            () -> mode.cluster().flatMap(ClusterNode::isHsmAvailable)));
     return sources;
   }
 
   /// A store for another placement group's zones, which are answered for beside the first's.
-  private ZoneStore anotherStore() {
+  private ZoneStore newStore() {
     var another = new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher()), served.epochs());
-    lookAfter(another);
+    registerStore(another);
     return another;
   }
 
-  private void lookAfter(ZoneStore fresh) {
+  private void registerStore(ZoneStore fresh) {
     totals.count(fresh);
-    folder.watch(fresh);
+    compactor.watch(fresh);
   }
 
   /// The zones, and the door through which they change.
@@ -190,11 +190,11 @@ public final class Node implements AutoCloseable {
   ///
   /// @throws IllegalStateException when this node has no log, or has not started
   public LeaderClient leader() {
-    return mode.swarm().orElseThrow(() -> new IllegalStateException("this node is alone")).leader();
+    return mode.cluster().orElseThrow(() -> new IllegalStateException("this node is alone")).leader();
   }
 
   private Optional<SwarmReadiness> readiness() {
-    return mode.swarm()
+    return mode.cluster()
         .flatMap(member ->
             member.summary().map(summary -> new SwarmReadiness(summary, member.warnings())));
   }
@@ -204,19 +204,19 @@ public final class Node implements AutoCloseable {
   /// @throws IOException with a message for the operator
   /// @throws InterruptedException while loading
   public synchronized void start() throws IOException, InterruptedException {
-    var name = new Options(started).nodeName();
-    LOG.info("SwarmDNS {}, node {}, on {}", Version.ours(), name, Version.platform());
+    var name = new NodeOptions(startupConfig).nodeName();
+    LOG.info("SwarmDNS {}, node {}, on {}", ServerVersion.current(), name, ServerVersion.platform());
     state = NodeState.CONFIGURE;
     if (metrics.isPresent()) {
-      var address = started.metrics().address();
+      var address = startupConfig.metrics().address();
       var shown = metrics.get();
       statusServer =
           StatusServer.start(
-              address, shown, queries.busiest(), () -> outcome.status(state, readiness()));
+              address, shown, queries.topQueries(), () -> loadStatus.status(state, readiness()));
       LOG.info("metrics and health at http://{}", AddressText.of(statusServer.address()));
     }
     mode.start();
-    if (WebServices.areWanted(started)) {
+    if (WebServices.areEnabled(startupConfig)) {
       mode.tasks().orElseThrow().openWeb(apiCounts, () -> metrics.map(Metrics::text).orElse(""));
     }
     health.start();
@@ -224,7 +224,7 @@ public final class Node implements AutoCloseable {
   }
 
   /// The node was removed, or runs twice: its answers would only grow stale.
-  private void dismissed() {
+  private void onEvicted() {
     Thread.ofPlatform()
         .name("dismissal")
         .start(() -> {
@@ -234,7 +234,7 @@ public final class Node implements AutoCloseable {
             LOG.error("{}", FailureText.of(e));
           } finally {
             System.exit(
-                mode.swarm().filter(ClusterNode::isDuplicate).isPresent()
+                mode.cluster().filter(ClusterNode::isDuplicate).isPresent()
                     ? EXIT_DUPLICATE
                     : EXIT_REMOVED);
           }
@@ -246,7 +246,7 @@ public final class Node implements AutoCloseable {
   ///
   /// @throws InterruptedException while loading
   public synchronized void reload(Configuration changed) throws InterruptedException {
-    for (String section : started.sectionsThatDiffer(changed)) {
+    for (String section : startupConfig.sectionsThatDiffer(changed)) {
       if (!RELOADABLE_SECTIONS.contains(section)) {
         LOG.warn("what has changed under '{}' needs a restart", section);
       }
@@ -256,7 +256,7 @@ public final class Node implements AutoCloseable {
     }
     configuration = changed;
     queries.reload(changed);
-    mode.readFiles();
+    mode.reloadZoneFiles();
   }
 
   /// Stops listening, answers what is in flight, and gives everything back.
@@ -272,7 +272,7 @@ public final class Node implements AutoCloseable {
       statusServer.close();
     }
     metrics.ifPresent(Metrics::close);
-    folder.close();
+    compactor.close();
     reclaimer.close();
     cache.close();
     dataDirectory.close();

@@ -17,13 +17,13 @@ interface NodeMode extends AutoCloseable {
   /// Reads zone files again that have changed.
   ///
   /// @throws InterruptedException while loading; zones that are visible by then stay
-  void readFiles() throws InterruptedException;
+  void reloadZoneFiles() throws InterruptedException;
 
   /// The node's part in its swarm; empty as long as it needs none.
-  Optional<ClusterNode> swarm();
+  Optional<ClusterNode> cluster();
 
   /// What it does there; empty before it has joined.
-  Optional<SwarmTasks> tasks();
+  Optional<ClusterTasks> tasks();
 
   /// How queries go to other nodes, and theirs come here; empty where there are none.
   Optional<RelayEndpoints> relaying();

@@ -31,29 +31,29 @@ final class QueryServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QueryServer.class);
 
   /// How long connections may take to finish when the node ends.
-  private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
 
   private static final int EXIT_LOOP_LOST = 4;
 
   private final QueryLog queryLog = new QueryLog();
   private final EngineCounters counters = new EngineCounters();
-  private final AnswerPolicy policy;
-  private final Engines engines;
-  private final Busiest busiest;
+  private final ResponderSettingsFactory settingsFactory;
+  private final Responders responders;
+  private final Busiest topQueries;
   private Configuration configuration;
   private final RequestMetrics requestCounts = new RequestMetrics();
   private volatile @Nullable Frontends frontends;
   private volatile @Nullable RequestDispatcher requests;
-  private volatile @Nullable Handlers desks;
+  private volatile @Nullable Handlers handlers;
 
   /// @throws IOException when the file of cookie secrets cannot be used
   QueryServer(Configuration configuration, ServedZones served) throws IOException {
     this.configuration = configuration;
-    policy = new AnswerPolicy(configuration);
-    busiest = new Busiest(served);
-    engines =
-        new Engines(
-            served, policy.of(configuration), counters, () -> queryLog.tap().and(busiest.tap()));
+    settingsFactory = new ResponderSettingsFactory(configuration);
+    topQueries = new Busiest(served);
+    responders =
+        new Responders(
+            served, settingsFactory.create(configuration), counters, () -> queryLog.tap().and(topQueries.tap()));
   }
 
   List<MetricSource> metrics() {
@@ -64,7 +64,7 @@ final class QueryServer implements AutoCloseable {
         requestCounts);
   }
 
-  TrafficTroubles troubles() {
+  TrafficTroubles warnings() {
     return new TrafficTroubles(counters, new FrontendMetrics(this::frontendCounters));
   }
 
@@ -73,12 +73,12 @@ final class QueryServer implements AutoCloseable {
     return counters.queries();
   }
 
-  Busiest busiest() {
-    return busiest;
+  Busiest topQueries() {
+    return topQueries;
   }
 
   /// Of DNS over TLS; empty without.
-  Optional<Instant> certificateEnd() {
+  Optional<Instant> certificateExpiry() {
     return Optional.ofNullable(frontends).flatMap(Frontends::certificateEnd);
   }
 
@@ -88,8 +88,8 @@ final class QueryServer implements AutoCloseable {
   }
 
   /// One more engine, for one thread.
-  Responder engine() {
-    return engines.get();
+  Responder newResponder() {
+    return responders.get();
   }
 
   /// Begins to answer.
@@ -98,23 +98,23 @@ final class QueryServer implements AutoCloseable {
   /// @throws IOException when an address cannot be had
   synchronized void start(Relay relay) throws IOException {
     queryLog.apply(configuration.queryLog());
-    var options = new Options(configuration).frontends();
-    var taking = new RequestDispatcher(relay);
-    frontends = Frontends.start(options, engines, taking, QueryServer::endAtOnce);
-    requests = taking;
-    var ready = desks;
+    var options = new NodeOptions(configuration).frontends();
+    var dispatcher = new RequestDispatcher(relay);
+    frontends = Frontends.start(options, responders, dispatcher, QueryServer::exitOnLoopFailure);
+    requests = dispatcher;
+    var ready = handlers;
     if (ready != null) {
-      taking.open(ready);
+      dispatcher.open(ready);
     }
   }
 
   /// From now on requests are answered that are more than a question, such as those for whole
   /// zones.
-  synchronized void take(Handlers now) {
-    desks = now;
-    var taking = requests;
-    if (taking != null) {
-      taking.open(now);
+  synchronized void setHandlers(Handlers now) {
+    handlers = now;
+    var dispatcher = requests;
+    if (dispatcher != null) {
+      dispatcher.open(now);
     }
   }
 
@@ -125,21 +125,21 @@ final class QueryServer implements AutoCloseable {
 
   /// A node that has lost an event loop looks alive and loses queries: its supervisor should start
   /// it anew.
-  private static void endAtOnce() {
+  private static void exitOnLoopFailure() {
     Thread.ofPlatform().start(() -> System.exit(EXIT_LOOP_LOST));
   }
 
   /// Cookies are made with what all nodes of the swarm have from now on.
-  synchronized void swarmSecrets(CookieSecrets secrets) {
-    policy.swarmSecrets(secrets);
-    applyPolicy();
+  synchronized void clusterSecrets(CookieSecrets secrets) {
+    settingsFactory.clusterSecrets(secrets);
+    applySettings();
   }
 
   /// Takes over what can change while the node runs, and reads the TLS certificate again. What
   /// cannot be read stays as it was.
   synchronized void reload(Configuration changed) {
     configuration = changed;
-    applyPolicy();
+    applySettings();
     queryLog.apply(changed.queryLog());
     var running = frontends;
     if (running != null) {
@@ -151,9 +151,9 @@ final class QueryServer implements AutoCloseable {
     }
   }
 
-  private void applyPolicy() {
+  private void applySettings() {
     try {
-      engines.settings(policy.of(configuration));
+      responders.settings(settingsFactory.create(configuration));
     } catch (IOException e) {
       LOG.error("answers stay as they were: {}", FailureText.of(e));
     }
@@ -163,7 +163,7 @@ final class QueryServer implements AutoCloseable {
   void drain() {
     var running = frontends;
     if (running != null) {
-      running.drain(DRAIN_PATIENCE);
+      running.drain(DRAIN_TIMEOUT);
     }
   }
 

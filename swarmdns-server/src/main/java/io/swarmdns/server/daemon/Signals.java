@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// not tell an orderly end from a crash.
 public final class Signals {
   private static final int SIGHUP = 1;
-  private static final int EXIT_HURRIED = 130;
+  private static final int EXIT_FORCED = 130;
   private static final int EXIT_HUNG = 131;
-  private static final Duration LOG_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration LOG_FLUSH_TIMEOUT = Duration.ofSeconds(3);
 
   private final Thread runner;
   private @Nullable String termination;
@@ -33,8 +33,8 @@ public final class Signals {
 
   /// From now on the process's signals come here; by default they would end it.
   public void handle() {
-    handle("TERM", this::terminateInTime);
-    handle("INT", this::terminateInTime);
+    handle("TERM", this::terminateWithTimeout);
+    handle("INT", this::terminateWithTimeout);
     handleHangup();
   }
 
@@ -71,15 +71,15 @@ public final class Signals {
     return termination;
   }
 
-  private void terminateInTime(String name) {
-    EndWatch.begin(runner, EndWatch.END_MAX, Signals::endHung);
+  private void terminateWithTimeout(String name) {
+    ShutdownWatchdog.start(runner, ShutdownWatchdog.SHUTDOWN_TIMEOUT, Signals::haltHungProcess);
     terminate(name);
   }
 
   /// The log writes in the background, and what hangs may be its reader.
-  private static void endHung() {
+  private static void haltHungProcess() {
     try {
-      var _ = Thread.ofPlatform().daemon().start(Logging::close).join(LOG_PATIENCE);
+      var _ = Thread.ofPlatform().daemon().start(Logging::close).join(LOG_FLUSH_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -89,7 +89,7 @@ public final class Signals {
 
   synchronized void terminate(String name) {
     if (termination != null) {
-      Runtime.getRuntime().halt(EXIT_HURRIED); // asked twice: do not wait for what is in flight
+      Runtime.getRuntime().halt(EXIT_FORCED); // asked twice: do not wait for what is in flight
     }
     termination = name;
     runner.interrupt();

@@ -28,7 +28,7 @@ final class StandaloneMode implements NodeMode {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneMode.class);
 
   /// A load of so many records leaves tens of megabytes behind.
-  private static final long RECORDS_WORTH_COLLECTING = 200_000;
+  private static final long GC_RECORDS_MIN = 200_000;
 
   /// The longest wait for the founding change. A full disk, for example, prevents that change.
   private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(10);
@@ -36,27 +36,27 @@ final class StandaloneMode implements NodeMode {
   /// Ample space for the files of a new identity and a new log.
   private static final long FOUNDING_BYTES = 1 << 20;
 
-  private final NodeParts parts;
+  private final NodeContext context;
   private final ZoneDirectory directory;
-  private volatile @Nullable ClusterNode swarm;
-  private volatile @Nullable SwarmTasks tasks;
-  private @Nullable ActivationSocket firstCall;
+  private volatile @Nullable ClusterNode cluster;
+  private volatile @Nullable ClusterTasks tasks;
+  private @Nullable ActivationSocket activationSocket;
 
   /// @param cache of the zones that are read
   /// @throws IOException with a message for the operator
-  StandaloneMode(NodeParts parts, ZoneCache cache) throws IOException {
-    this.parts = parts;
-    if (parts.file().isPresent()) {
-      MemberMark.beside(parts.file().get()).requireNone(parts.files().dataDirectory());
+  StandaloneMode(NodeContext context, ZoneCache cache) throws IOException {
+    this.context = context;
+    if (context.file().isPresent()) {
+      MemberMarkerFile.forConfig(context.file().get()).requireAbsent(context.files().dataDirectory());
     }
-    var zones = parts.configuration().zones();
+    var zones = context.configuration().zones();
     // A node that started without would refuse its zones to the world.
-    NamedFiles.requireDirectory(zones.directory());
+    ConfigFileChecks.requireDirectory(zones.directory());
     directory =
         new ZoneDirectory(
-            parts.options().zoneFiles(),
-            parts.options().zoneLoadThreads(),
-            parts.zones().rootStore(),
+            context.options().zoneFiles(),
+            context.options().zoneLoadThreads(),
+            context.zones().rootStore(),
             cache,
             InstantSource.system());
   }
@@ -64,19 +64,19 @@ final class StandaloneMode implements NodeMode {
   @Override
   public void start() throws IOException, InterruptedException {
     LOG.info("alone: swarmdnsd init or swarmdnsd join would let others be asked, too");
-    parts.phases().accept(NodeState.INITIALIZE);
-    var socket = parts.options().swarm(parts.files()).adminSocket();
-    if (parts.files().hasLog()
-        || WebServices.areWanted(
-            parts.configuration())) { // before the files: what was released from them is not read
+    context.stateListener().accept(NodeState.INITIALIZE);
+    var socket = context.options().cluster(context.files()).adminSocket();
+    if (context.files().hasLog()
+        || WebServices.areEnabled(
+            context.configuration())) { // before the files: what was released from them is not read
       // there
-      becomeSwarm(socket);
+      startClusterNode(socket);
     }
-    readFiles();
-    parts.queries().start(Relay.NONE);
-    parts.phases().accept(NodeState.READY);
+    reloadZoneFiles();
+    context.queries().start(Relay.NONE);
+    context.stateListener().accept(NodeState.READY);
     LOG.info("ready");
-    if (swarm == null) {
+    if (cluster == null) {
       awaitFirstCall(socket);
     }
   }
@@ -84,7 +84,7 @@ final class StandaloneMode implements NodeMode {
   private void awaitFirstCall(Path socket) {
     var services = socket.resolveSibling("." + socket.getFileName() + ".node");
     try {
-      firstCall = ActivationSocket.listen(socket, () -> becomeSwarm(services));
+      activationSocket = ActivationSocket.listen(socket, () -> startClusterNode(services));
     } catch (IOException e) {
       LOG.warn("swarmctl cannot be answered here: {}", FailureText.of(e));
     }
@@ -93,45 +93,45 @@ final class StandaloneMode implements NodeMode {
   /// Gives the node what those of a swarm have: a log, settings, and services for swarmctl.
   ///
   /// @return the socket of these
-  private synchronized Path becomeSwarm(Path socket) throws IOException {
-    if (swarm != null) {
+  private synchronized Path startClusterNode(Path socket) throws IOException {
+    if (cluster != null) {
       return socket;
     }
-    var options = parts.options();
-    boolean isFounding = !parts.files().hasLog();
+    var options = context.options();
+    boolean isFounding = !context.files().hasLog();
     if (isFounding) {
       requireSpaceToFound();
     }
-    if (!parts.files().hasIdentity()) {
+    if (!context.files().hasIdentity()) {
       try {
-        ClusterFounder.foundStandalone(parts.files(), options.nodeName());
+        ClusterFounder.foundStandalone(context.files(), options.nodeName());
       } catch (GeneralSecurityException e) {
         throw new IOException("this node cannot certify itself", e);
       }
     }
     var ready = new CountDownLatch(1);
-    var member =
+    var node =
         new ClusterNode(
-            parts.files(),
-            options.swarm(parts.files()).standalone(socket),
-            parts.zones(),
+            context.files(),
+            options.cluster(context.files()).standalone(socket),
+            context.zones(),
             phase -> {
               if (phase == NodeState.READY) {
                 ready.countDown();
               }
             },
             () -> {});
-    member.state().setZoneFiles(new GroupState.ZoneFiles(member.name(), directory::hasRead));
-    var todo = parts.tasks(member);
+    node.state().setZoneFiles(new GroupState.ZoneFiles(node.name(), directory::hasRead));
+    var newTasks = context.tasks(node);
     try {
-      member.open();
-      todo.start(Optional.empty());
+      node.open();
+      newTasks.start(Optional.empty());
     } catch (IOException | RuntimeException e) {
-      member.close();
+      node.close();
       throw e;
     }
-    swarm = member;
-    tasks = todo;
+    cluster = node;
+    tasks = newTasks;
     ThreadPriorities.lowerAllButEventLoops(options.nodeName());
     if (isFounding) {
       awaitFounding(ready);
@@ -141,7 +141,7 @@ final class StandaloneMode implements NodeMode {
 
   /// A log that is only partly created would prevent the next start.
   private void requireSpaceToFound() throws IOException {
-    var data = parts.files().dataDirectory();
+    var data = context.files().dataDirectory();
     if (data.toFile().getUsableSpace() < FOUNDING_BYTES) {
       throw new IOException(
           "cannot create the log that swarmctl and the HTTP API need: the disk of "
@@ -164,27 +164,27 @@ final class StandaloneMode implements NodeMode {
   }
 
   @Override
-  public void readFiles() throws InterruptedException {
-    var report = directory.load(origin -> swarm().filter(it -> it.state().has(origin)).isPresent());
-    parts.loaded().loaded(report);
-    collectAfter(report);
+  public void reloadZoneFiles() throws InterruptedException {
+    var report = directory.load(origin -> cluster().filter(it -> it.state().has(origin)).isPresent());
+    context.loadStatus().update(report);
+    gcAfterLargeLoad(report);
   }
 
   /// Collects what a load has left on the heap, so that the system gets the memory back: nothing
   /// else would make the collector run for a long time.
-  private static void collectAfter(LoadReport report) {
-    if (report.records() >= RECORDS_WORTH_COLLECTING) {
+  private static void gcAfterLargeLoad(LoadReport report) {
+    if (report.records() >= GC_RECORDS_MIN) {
       System.gc();
     }
   }
 
   @Override
-  public Optional<ClusterNode> swarm() {
-    return Optional.ofNullable(swarm);
+  public Optional<ClusterNode> cluster() {
+    return Optional.ofNullable(cluster);
   }
 
   @Override
-  public Optional<SwarmTasks> tasks() {
+  public Optional<ClusterTasks> tasks() {
     return Optional.ofNullable(tasks);
   }
 
@@ -195,15 +195,15 @@ final class StandaloneMode implements NodeMode {
 
   @Override
   public void leave() throws IOException {
-    if (firstCall != null) {
-      firstCall.close();
+    if (activationSocket != null) {
+      activationSocket.close();
     }
-    tasks().ifPresent(SwarmTasks::close);
-    swarm().ifPresent(ClusterNode::leave);
+    tasks().ifPresent(ClusterTasks::close);
+    cluster().ifPresent(ClusterNode::leave);
   }
 
   @Override
   public void close() {
-    swarm().ifPresent(ClusterNode::close);
+    cluster().ifPresent(ClusterNode::close);
   }
 }

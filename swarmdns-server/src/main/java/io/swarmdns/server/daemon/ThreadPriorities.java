@@ -31,19 +31,19 @@ final class ThreadPriorities {
 
   /// What the names of threads begin with that keep their share: event loops, the one that relays
   /// queries, and what stops all others, for safepoints and for garbage collection.
-  private static final List<String> KEPT =
+  private static final List<String> HIGH_PRIORITY_THREADS =
       List.of(Frontends.LOOP_NAME, QueryRelay.THREAD_NAME, "VM ", "GC Thread");
 
-  private static final List<String> COMPILERS = List.of("C1 ", "C2 ");
+  private static final List<String> COMPILER_THREADS = List.of("C1 ", "C2 ");
 
   /// As much as compilers: where those go first, a leader whose code is not compiled yet sends its
   /// heartbeats so late under a flood of edits that it is deposed.
-  private static final int SWARM_NICE = COMPILER_NICE;
+  private static final int CLUSTER_NICE = COMPILER_NICE;
 
   /// What the names of threads begin with that keep the swarm together. Those of the log begin with
   /// the node's name. Any that begin later are to be started by one of these, not by a virtual
   /// thread: without privilege, a priority that was inherited cannot be raised.
-  private static final List<String> SWARM = List.of("grpc-default", "sc-cluster", "swarm-");
+  private static final List<String> CLUSTER_THREADS = List.of("grpc-default", "sc-cluster", "swarm-");
 
   /// The system's part of a thread's name.
   private static final int NAME_MAX = 15;
@@ -79,16 +79,16 @@ final class ThreadPriorities {
 
   /// @param name as the system knows it: its first 15 characters
   private static int niceOf(String name, String node) {
-    if (KEPT.stream().anyMatch(name::startsWith)) {
+    if (HIGH_PRIORITY_THREADS.stream().anyMatch(name::startsWith)) {
       return 0;
     }
-    if (COMPILERS.stream().anyMatch(name::startsWith)) {
+    if (COMPILER_THREADS.stream().anyMatch(name::startsWith)) {
       return COMPILER_NICE;
     }
     String ofLog = node + ".";
-    boolean isSwarm =
-        SWARM.stream().anyMatch(name::startsWith)
+    boolean isCluster =
+        CLUSTER_THREADS.stream().anyMatch(name::startsWith)
             || name.startsWith(ofLog.length() > NAME_MAX ? ofLog.substring(0, NAME_MAX) : ofLog);
-    return isSwarm ? SWARM_NICE : BACKGROUND_NICE;
+    return isCluster ? CLUSTER_NICE : BACKGROUND_NICE;
   }
 }

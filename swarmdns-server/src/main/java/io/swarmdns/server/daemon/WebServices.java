@@ -37,26 +37,26 @@ final class WebServices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WebServices.class);
 
   private final Configuration configuration;
-  private final Options options;
-  private final ClusterContext swarm;
+  private final NodeOptions options;
+  private final ClusterContext context;
   private final WebServer server;
   private final AdminChannel admin;
   private final ApiKeyAuthenticator gate;
   private final Optional<OpenIdClient> openId;
 
-  static boolean areWanted(Configuration configuration) {
+  static boolean areEnabled(Configuration configuration) {
     return configuration.api().port().enabled() || configuration.dyndns().enabled();
   }
 
-  /// @param forPeople what `swarmctl` asks
-  WebServices(Configuration configuration, ClusterContext swarm, List<BindableService> forPeople)
+  /// @param adminServices what `swarmctl` asks
+  WebServices(Configuration configuration, ClusterContext context, List<BindableService> adminServices)
       throws IOException {
     this.configuration = configuration;
-    this.swarm = swarm;
-    options = new Options(configuration);
+    this.context = context;
+    options = new NodeOptions(configuration);
     server = new WebServer(options.frontends().transport());
-    admin = new AdminChannel(forPeople, swarm.workers());
-    gate = new ApiKeyAuthenticator(swarm, configuration.api().requestsPerSecond());
+    admin = new AdminChannel(adminServices, context.workers());
+    gate = new ApiKeyAuthenticator(context, configuration.api().requestsPerSecond());
     openId =
         Optional.of(configuration.openId())
             .filter(section -> !section.issuer().isEmpty())
@@ -80,20 +80,20 @@ final class WebServices implements AutoCloseable {
     if (api.port().enabled()) {
       Optional<TrustManager> clients =
           api.clientCertificates()
-              ? Optional.of(swarm.trust().trustNodesAndAdmins())
+              ? Optional.of(context.trust().trustNodesAndAdmins())
               : Optional.empty();
       server.open(
           options.http(api.port()),
           clients,
-          new WebUiFiles(counts.counting("api", new ApiRouter(routes(metrics), gate, swarm, admin))));
-      LOG.info("API and page at {}; swarmctl web signs in", options.page().orElseThrow());
+          new WebUiFiles(counts.counting("api", new ApiRouter(routes(metrics), gate, context, admin))));
+      LOG.info("API and page at {}; swarmctl web signs in", options.webUrl().orElseThrow());
     }
     var dyndns = configuration.dyndns();
     if (dyndns.enabled()) {
       server.open(
           options.http(dyndns),
           Optional.empty(),
-          counts.counting("dyndns", new ApiRouter(new DynDnsRoutes(gate).routes(), gate, swarm, admin)));
+          counts.counting("dyndns", new ApiRouter(new DynDnsRoutes(gate).routes(), gate, context, admin)));
       LOG.info(
           "/nic/update {} TLS on {}",
           dyndns.isEncrypted() ? "with" : "without",
@@ -102,18 +102,18 @@ final class WebServices implements AutoCloseable {
   }
 
   private List<Route> routes(Supplier<String> metrics) {
-    var routes = new ArrayList<>(new PowerDnsRoutes(Version.ours(), metrics).all());
+    var routes = new ArrayList<>(new PowerDnsRoutes(ServerVersion.current(), metrics).all());
     routes.addAll(ChangeRoutes.routes());
     routes.addAll(BrowseRoutes.routes());
     routes.addAll(AdminRoutes.routes());
-    routes.addAll(new ServerSentEvents(swarm, gate.keys()).routes());
+    routes.addAll(new ServerSentEvents(context, gate.keys()).routes());
     routes.addAll(new SessionRoutes(gate, openId).routes());
-    routes.add(OpenApi.route(List.copyOf(routes), Version.ours()));
+    routes.add(OpenApi.route(List.copyOf(routes), ServerVersion.current()));
     return routes;
   }
 
   /// When the first certificate expires; empty without TLS.
-  Optional<Instant> certificateEnd() {
+  Optional<Instant> certificateExpiry() {
     return server.certificateEnd();
   }
 

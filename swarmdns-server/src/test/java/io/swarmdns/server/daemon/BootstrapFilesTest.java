@@ -54,7 +54,7 @@ class BootstrapFilesTest {
 
   @Test
   void theMemberMarkIsEvidence() throws Exception {
-    MemberMark.beside(file()).leave("n1", "aa", directory);
+    MemberMarkerFile.forConfig(file()).write("n1", "aa", directory);
     assertEvidence("swarmdns.yaml.member");
   }
 

@@ -25,27 +25,27 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aMissingDirectoryIsMade() throws IOException {
+  void aMissingDirectoryIsCreated() throws IOException {
     DataDirectory.lock(directory.resolve("a/b")).close();
     assertTrue(Files.isDirectory(directory.resolve("a/b")));
   }
 
   @Test
-  void nobodyElseCanLookIntoIt() throws IOException {
+  void onlyTheOwnerHasAccess() throws IOException {
     DataDirectory.lock(directory.resolve("own")).close();
     var mode = Files.getPosixFilePermissions(directory.resolve("own"));
     assertEquals("rwx------", PosixFilePermissions.toString(mode));
   }
 
   @Test
-  void aFileInItsPlaceIsNamed() throws IOException {
+  void aFileAtTheDirectoryPathIsReported() throws IOException {
     var file = Files.createFile(directory.resolve("file"));
     var e = assertThrows(IOException.class, () -> DataDirectory.lock(file));
     assertTrue(FailureText.of(e).endsWith("file: exists and is not a directory"));
   }
 
   @Test
-  void whatRootMakesInTheNodesDirectoryIsTheNodes() throws IOException {
+  void filesCreatedByRootGetTheDirectoryOwner() throws IOException {
     var users = directory.getFileSystem().getUserPrincipalLookupService();
     var node = users.lookupPrincipalByName("nobody");
     assumeTrue("root".equals(System.getProperty("user.name")));

@@ -72,10 +72,10 @@ final class HostileTrafficTest {
       s NS ns.s
       ns.s A 192.0.2.3
       """
-          + large();
+          + largeRRset();
 
   /// An RRset that fits into no datagram.
-  private static String large() {
+  private static String largeRRset() {
     var text = new StringBuilder();
     for (int i = 0; i < 60; i++) {
       text.append("big TXT \"%03d%s\"\n".formatted(i, "x".repeat(200)));
@@ -173,7 +173,7 @@ final class HostileTrafficTest {
   /// A query that something has happened to, or nothing but noise.
   private byte[] packet(int id) {
     byte[] packet =
-        random.nextInt(10) == 0 ? packets.noise() : packets.damaged(ask(random.nextInt(4)));
+        random.nextInt(10) == 0 ? packets.noise() : packets.damaged(query(random.nextInt(4)));
     if (packet.length >= 2) {
       packet[0] = (byte) (id >> 8);
       packet[1] = (byte) id;
@@ -183,7 +183,7 @@ final class HostileTrafficTest {
 
   /// The good query, or one of its kind for the large RRset: with EDNS, with a smaller size,
   /// without.
-  private static byte[] ask(int kind) {
+  private static byte[] query(int kind) {
     byte[] query = GOOD.clone();
     if (kind > 0) {
       query[13] = 'b';
@@ -218,16 +218,16 @@ final class HostileTrafficTest {
   }
 
   @Test
-  void badPacketsAreAnsweredByTheRulesAndHurtNobody() throws Exception {
+  void malformedPacketsAreHandledCorrectlyAndDoNotAffectOtherClients() throws Exception {
     try (var _ = start()) {
       var over = new AtomicBoolean();
       var prober = Thread.ofPlatform().start(() -> probeUntil(over));
-      hurt(PACKETS / WARM_UP_PART); // buffers and compiled code come to their size
+      sendHostileTraffic(PACKETS / WARM_UP_PART); // buffers and compiled code come to their size
       long zones = Region.bytesInUse();
       long heapBefore = heapBytes();
       long directBefore = directBytes();
       long residentBefore = residentBytes();
-      hurt(PACKETS);
+      sendHostileTraffic(PACKETS);
       long heapGrowth = heapBytes() - heapBefore;
       long directGrowth = directBytes() - directBefore;
       long residentGrowth = residentBytes() - residentBefore;
@@ -245,7 +245,7 @@ final class HostileTrafficTest {
     }
   }
 
-  private void hurt(int packets) throws IOException {
+  private void sendHostileTraffic(int packets) throws IOException {
     floodByUdp(packets / 2);
     floodByTcp(packets / 2);
     for (int opened = 0; opened < packets / PACKETS_PER_BAD; opened += BAD_CONNECTIONS_AT_ONCE) {
@@ -420,7 +420,7 @@ final class HostileTrafficTest {
 
   /// Asks until no more is taken.
   private static void neverRead(SocketChannel channel) {
-    byte[] query = framed(ask(1));
+    byte[] query = framed(query(1));
     try {
       for (int n = 0; n < 2000 && channel.write(ByteBuffer.wrap(query)) == query.length; n++) {}
     } catch (IOException _) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 final class PatientThreadTest {
   @Test
-  void itGetsWhatOthersLeave() throws Exception {
+  void theThreadHasTheLowestPriority() throws Exception {
     var nice = new FutureTask<>(ThisThread::nice);
     PatientThread.start("patient", nice);
     assertEquals(19, nice.get());

@@ -20,7 +20,7 @@ class SignalsTest {
   }
 
   @Test
-  void terminationInterruptsWhateverTheNodeDoes() {
+  void terminationInterruptsTheMainThread() {
     assertNull(signals.termination());
     signals.terminate("SIGTERM");
     assertTrue(Thread.currentThread().isInterrupted());
@@ -35,7 +35,7 @@ class SignalsTest {
   }
 
   @Test
-  void hangupsThatComeDuringALoadBecomeOneReload() throws Exception {
+  void sighupsDuringALoadCauseOneReload() throws Exception {
     signals.hangup();
     signals.hangup();
     signals.awaitHangup();
@@ -45,7 +45,7 @@ class SignalsTest {
   }
 
   @Test
-  void theEndDoesNotWaitForAReload() {
+  void terminationDoesNotWaitForAReload() {
     signals.hangup();
     signals.terminate("SIGTERM");
     Thread.interrupted();
@@ -53,7 +53,7 @@ class SignalsTest {
   }
 
   @Test
-  void aHangupWakesTheNodeThatWaits() throws Exception {
+  void sighupWakesTheMainThread() throws Exception {
     var waker = Thread.ofVirtual().start(signals::hangup);
     signals.awaitHangup();
     waker.join();
@@ -63,7 +63,7 @@ class SignalsTest {
   /// As the launcher and nohup start a node: the JVM alone would go on ignoring it.
   @Test
   @Timeout(30)
-  void hangupsCountThoughTheyWereIgnoredWhenTheProcessBegan() throws Exception {
+  void sighupIsHandledEvenIfIgnoredAtProcessStart() throws Exception {
     var ignore = 1;
     SystemCall.of("signal").call(1, ignore, 0);
     signals.handleHangup();

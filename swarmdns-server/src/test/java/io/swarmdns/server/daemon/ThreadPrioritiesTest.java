@@ -18,12 +18,12 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class ThreadPrioritiesTest {
   @Test
-  void eventLoopsGoBeforeOtherThreads() throws Exception {
+  void eventLoopsHaveTheHighestPriority() throws Exception {
     try (ExecutorService loop = thread(Frontends.LOOP_NAME + "-1");
         ExecutorService other = thread("zone-load-1")) {
       int before = on(loop, ThisThread::nice);
-      on(loop, ThreadPrioritiesTest::lowerThis);
-      on(other, ThreadPrioritiesTest::lowerThis);
+      on(loop, ThreadPrioritiesTest::lowerCurrentThread);
+      on(other, ThreadPrioritiesTest::lowerCurrentThread);
       assertEquals(before, on(loop, ThisThread::nice));
       assertEquals(before + 10, on(other, ThisThread::nice));
       assertEquals(before + 10, on(other, ThreadPrioritiesTest::niceOfAChild));
@@ -31,14 +31,14 @@ class ThreadPrioritiesTest {
   }
 
   @Test
-  void whatKeepsTheSwarmTogetherGoesWithTheCompilers() throws Exception {
+  void clusterThreadsHaveThePriorityOfCompilers() throws Exception {
     try (ExecutorService log = thread("n1.1@group-0882");
         ExecutorService other = thread("n12.1@group-088");
         ExecutorService gossip = thread("sc-cluster-n1@127.0.0.1")) {
       int before = on(log, ThisThread::nice);
-      on(log, ThreadPrioritiesTest::lowerThis);
-      on(gossip, ThreadPrioritiesTest::lowerThis);
-      on(other, ThreadPrioritiesTest::lowerThis);
+      on(log, ThreadPrioritiesTest::lowerCurrentThread);
+      on(gossip, ThreadPrioritiesTest::lowerCurrentThread);
+      on(other, ThreadPrioritiesTest::lowerCurrentThread);
       assertEquals(before + 4, on(log, ThisThread::nice));
       assertEquals(before + 4, on(gossip, ThisThread::nice));
       assertEquals(before + 10, on(other, ThisThread::nice));
@@ -55,7 +55,7 @@ class ThreadPrioritiesTest {
   }
 
   /// This thread alone: priorities do not rise again, and other tests run in this process.
-  private static int lowerThis() throws IOException {
+  private static int lowerCurrentThread() throws IOException {
     ThreadPriorities.lower(Path.of("/proc/thread-self").toRealPath(), "n1");
     return 0;
   }

@@ -10,11 +10,11 @@ import java.util.HexFormat;
 import java.util.List;
 
 /// Reads the secrets of DNS cookies: 32 hexadecimal digits a line, `#` begins a comment.
-final class CookieFile {
+final class CookieSecretFile {
   private static final int SIZE_MAX_BYTES = 4096;
   private static final int DIGITS = 2 * CookieSecrets.SECRET_BYTES;
 
-  private CookieFile() {}
+  private CookieSecretFile() {}
 
   /// @throws IOException with file, line and what to do; never with what stands there
   static CookieSecrets read(Path file) throws IOException {

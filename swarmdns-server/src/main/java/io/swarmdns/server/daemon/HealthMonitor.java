@@ -29,98 +29,98 @@ import org.slf4j.LoggerFactory;
 
 /// Looks at all parts of the node every few seconds, and tells its log and the other nodes what is
 /// wrong. Thread-safe.
-final class HealthWatch implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
-  private static final long LOOK_SECONDS = 5;
-  private static final int HEAP_LOOKS = 24;
+final class HealthMonitor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+  private static final long CHECK_INTERVAL_SECONDS = 5;
+  private static final int HEAP_SAMPLES = 24;
 
-  private final NodeParts parts;
+  private final NodeContext context;
   private final NodeMode mode;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("health").daemon().factory());
 
   // These belong to the timer.
-  private final TroubleBook book = new TroubleBook();
+  private final TroubleBook tracker = new TroubleBook();
   private final TrafficTroubles traffic;
-  private final long[] heapBytes = new long[HEAP_LOOKS];
-  private int nextHeapLook;
+  private final long[] heapBytes = new long[HEAP_SAMPLES];
+  private int nextHeapSample;
 
-  HealthWatch(NodeParts parts, NodeMode mode) {
-    this.parts = parts;
+  HealthMonitor(NodeContext context, NodeMode mode) {
+    this.context = context;
     this.mode = mode;
-    traffic = parts.queries().troubles();
+    traffic = context.queries().warnings();
   }
 
   void start() {
-    var _ = timer.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
-  private void look() {
+  private void check() {
     try {
       var now = Instant.now();
-      var troubles = book.update(troubles(now), now);
-      view().ifPresent(swarm -> swarm.context().peers().publishWarnings(troubles));
+      var warnings = tracker.update(warnings(now), now);
+      view().ifPresent(cluster -> cluster.context().peers().publishWarnings(warnings));
     } catch (RuntimeException e) {
       LOG.error("the node cannot look at itself", e); // and again at the next look
     }
   }
 
   /// The most urgent first.
-  private List<NodeWarning> troubles(Instant now) {
+  private List<NodeWarning> warnings(Instant now) {
     var all = new ArrayList<NodeWarning>();
     var tasks = mode.tasks();
     view()
-        .flatMap(swarm -> Troubles.ofLog(swarm.context().log().status().health()))
+        .flatMap(cluster -> Troubles.ofLog(cluster.context().log().status().health()))
         .ifPresent(all::add);
     view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
-    mode.swarm()
+    mode.cluster()
         .flatMap(ClusterNode::recentDuplicate)
         .map(RecoveryTroubles::ofDuplicate)
         .ifPresent(all::add);
-    mode.swarm()
+    mode.cluster()
         .map(ClusterNode::lostChanges)
         .flatMap(RecoveryTroubles::ofLostChanges)
         .ifPresent(all::add);
-    Troubles.ofPrimaries(unconfirmed(), now).ifPresent(all::add);
+    Troubles.ofPrimaries(unconfirmedZones(), now).ifPresent(all::add);
     all.addAll(traffic.look());
-    all.addAll(Troubles.ofCertificates(certificateEnds(), now));
-    heap().ifPresent(all::add);
-    mode.swarm()
+    all.addAll(Troubles.ofCertificates(certificateExpiries(), now));
+    heapWarning().ifPresent(all::add);
+    mode.cluster()
         .flatMap(ClusterNode::summary)
-        .flatMap(swarm ->
+        .flatMap(cluster ->
             Troubles.ofDisk(
-                parts.files().dataDirectory(),
-                swarm.diskFreeBytes().orElse(Long.MAX_VALUE),
-                parts.diskReserveBytes()))
+                context.files().dataDirectory(),
+                cluster.diskFreeBytes().orElse(Long.MAX_VALUE),
+                context.diskReserveBytes()))
         .ifPresent(all::add);
-    parts.loaded().trouble().ifPresent(all::add);
+    context.loadStatus().warning().ifPresent(all::add);
     tasks
         .flatMap(each -> each.servers().secondarySummary())
         .flatMap(Troubles::ofSecondaries)
         .ifPresent(all::add);
     tasks
-        .flatMap(SwarmTasks::backups)
+        .flatMap(ClusterTasks::backups)
         .map(BackupScheduler::journals)
         .flatMap(Troubles::ofJournal)
         .ifPresent(all::add);
-    tasks.flatMap(SwarmTasks::backupSummary).flatMap(Troubles::ofBackups).ifPresent(all::add);
+    tasks.flatMap(ClusterTasks::backupSummary).flatMap(Troubles::ofBackups).ifPresent(all::add);
     return all;
   }
 
-  private Optional<NodeWarning> heap() {
+  private Optional<NodeWarning> heapWarning() {
     var jvm = Runtime.getRuntime();
-    heapBytes[nextHeapLook] = jvm.totalMemory() - jvm.freeMemory();
-    nextHeapLook = (nextHeapLook + 1) % HEAP_LOOKS;
+    heapBytes[nextHeapSample] = jvm.totalMemory() - jvm.freeMemory();
+    nextHeapSample = (nextHeapSample + 1) % HEAP_SAMPLES;
     return Troubles.ofHeap(LongStream.of(heapBytes).min().orElseThrow(), jvm.maxMemory());
   }
 
   /// For metrics.
-  HealthSnapshot outlook() {
+  HealthSnapshot snapshot() {
     var now = Instant.now();
     var certificates = new TreeMap<String, Duration>();
-    certificateEnds().forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
-    var unconfirmed = unconfirmed();
+    certificateExpiries().forEach((use, end) -> certificates.put(use, Duration.between(now, end)));
+    var unconfirmed = unconfirmedZones();
     var expiries = new TreeMap<String, Duration>();
     view().flatMap(ClusterHealth::expiryWithoutLeader).ifPresent(left -> expiries.put("leader", left));
     unconfirmed.stream()
@@ -131,28 +131,28 @@ final class HealthWatch implements AutoCloseable {
         certificates,
         expiries,
         unconfirmed.size(),
-        Troubles.diskWarningBytes(parts.diskReserveBytes()),
-        view().map(swarm -> swarm.stalledEditors().size()).orElse(0),
+        Troubles.diskWarningBytes(context.diskReserveBytes()),
+        view().map(cluster -> cluster.stalledEditors().size()).orElse(0),
         view().flatMap(ClusterHealth::snapshot));
   }
 
   private Optional<ClusterHealth> view() {
-    return mode.tasks().flatMap(SwarmTasks::view);
+    return mode.tasks().flatMap(ClusterTasks::view);
   }
 
-  private List<UnconfirmedZone> unconfirmed() {
+  private List<UnconfirmedZone> unconfirmedZones() {
     return mode.tasks()
-        .flatMap(tasks -> tasks.servers().primaryWatch())
+        .flatMap(tasks -> tasks.servers().refreshScheduler())
         .map(RefreshScheduler::unconfirmed)
         .orElse(List.of());
   }
 
-  private Map<String, Instant> certificateEnds() {
+  private Map<String, Instant> certificateExpiries() {
     var ends = new TreeMap<>(view().map(ClusterHealth::certificateExpiries).orElse(Map.of()));
-    parts.queries().certificateEnd().ifPresent(end -> ends.put("tls", end));
+    context.queries().certificateExpiry().ifPresent(end -> ends.put("tls", end));
     mode.tasks()
-        .flatMap(SwarmTasks::web)
-        .flatMap(WebServices::certificateEnd)
+        .flatMap(ClusterTasks::web)
+        .flatMap(WebServices::certificateExpiry)
         .ifPresent(end -> ends.merge("tls", end, BinaryOperator.minBy(Comparator.naturalOrder())));
     return ends;
   }

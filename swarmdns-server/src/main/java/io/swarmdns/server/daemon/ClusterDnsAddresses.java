@@ -13,19 +13,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Where the nodes of the swarm answer queries, as they say themselves.
-record OwnServers(ClusterContext parts) implements Predicate<ServerAddress> {
+record ClusterDnsAddresses(ClusterContext context) implements Predicate<ServerAddress> {
   @Override
   public boolean test(ServerAddress address) {
-    return parts.state().settings().nodes().keySet().stream()
-        .flatMap(node -> parts.peers().status(node).stream())
+    return context.state().settings().nodes().keySet().stream()
+        .flatMap(node -> context.peers().status(node).stream())
         .anyMatch(heard -> answersAt(heard.metadata(), address));
   }
 
   /// Where living nodes answer, by name, as far as they say a number.
-  Map<String, ServerAddress> living() {
+  Map<String, ServerAddress> liveAddresses() {
     var all = new TreeMap<String, ServerAddress>();
-    for (var node : parts.state().settings().nodes().keySet()) {
-      parts
+    for (var node : context.state().settings().nodes().keySet()) {
+      context
           .peers()
           .status(node)
           .filter(Peers.PeerStatus::alive)
@@ -39,11 +39,11 @@ record OwnServers(ClusterContext parts) implements Predicate<ServerAddress> {
     try {
       for (var text : node.getDnsAddressesList()) {
         int colon = text.lastIndexOf(':');
-        var said = literal(text.substring(0, colon));
+        var advertised = literal(text.substring(0, colon));
         var ip =
-            !said.isAnyLocalAddress()
-                ? said
-                : node.getName().equals(parts.name())
+            !advertised.isAnyLocalAddress()
+                ? advertised
+                : node.getName().equals(context.name())
                     ? InetAddress.getLoopbackAddress()
                     : literal(node.getSwarmHost());
         return Optional.of(new ServerAddress(ip, Integer.parseInt(text.substring(colon + 1))));
@@ -55,26 +55,26 @@ record OwnServers(ClusterContext parts) implements Predicate<ServerAddress> {
   }
 
   private boolean answersAt(NodeMetadata node, ServerAddress address) {
-    return node.getDnsAddressesList().stream().anyMatch(text -> isAt(text, node, address));
+    return node.getDnsAddressesList().stream().anyMatch(text -> matches(text, node, address));
   }
 
-  private boolean isAt(String text, NodeMetadata node, ServerAddress address) {
+  private boolean matches(String text, NodeMetadata node, ServerAddress address) {
     int colon = text.lastIndexOf(':');
     if (colon < 0 || !text.substring(colon + 1).equals(Integer.toString(address.port()))) {
       return false;
     }
     try {
       var ip = literal(text.substring(0, colon));
-      return ip.isAnyLocalAddress() ? isOf(node, address.ip()) : ip.equals(address.ip());
+      return ip.isAnyLocalAddress() ? hasAddress(node, address.ip()) : ip.equals(address.ip());
     } catch (IllegalArgumentException e) {
       return false; // other nodes write it
     }
   }
 
   /// Whether a machine has an address, as far as is known here.
-  private boolean isOf(NodeMetadata node, InetAddress ip) {
-    return node.getName().equals(parts.name())
-        ? isOfThisMachine(ip)
+  private boolean hasAddress(NodeMetadata node, InetAddress ip) {
+    return node.getName().equals(context.name())
+        ? isLocalAddress(ip)
         : isLiteral(node.getSwarmHost(), ip);
   }
 
@@ -90,7 +90,7 @@ record OwnServers(ClusterContext parts) implements Predicate<ServerAddress> {
     return InetAddress.ofLiteral(text.replaceAll("[\\[\\]]", ""));
   }
 
-  private static boolean isOfThisMachine(InetAddress ip) {
+  private static boolean isLocalAddress(InetAddress ip) {
     try {
       return NetworkInterface.getByInetAddress(ip) != null;
     } catch (SocketException e) {

@@ -10,14 +10,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /// The engines of this node, one for each event loop, and their common settings. Thread-safe.
-final class Engines implements Supplier<Responder> {
+final class Responders implements Supplier<Responder> {
   private final ServedZones zones;
   private final EngineCounters counters;
   private final Supplier<QueryTap> taps;
-  private final List<Responder> engines = new CopyOnWriteArrayList<>();
+  private final List<Responder> responders = new CopyOnWriteArrayList<>();
   private volatile ResponderSettings settings;
 
-  Engines(
+  Responders(
       ServedZones zones,
       ResponderSettings settings,
       EngineCounters counters,
@@ -32,7 +32,7 @@ final class Engines implements Supplier<Responder> {
   @Override
   public Responder get() {
     var engine = new Responder(zones, settings, counters.add(), taps.get());
-    engines.add(engine);
+    responders.add(engine);
     engine.settings(settings);
     return engine;
   }
@@ -40,6 +40,6 @@ final class Engines implements Supplier<Responder> {
   /// All engines use these settings from their next batch on.
   void settings(ResponderSettings next) {
     settings = next;
-    engines.forEach(engine -> engine.settings(next));
+    responders.forEach(engine -> engine.settings(next));
   }
 }

@@ -4,11 +4,11 @@ import java.util.Objects;
 import picocli.CommandLine.IVersionProvider;
 
 /// The versions of this program and of what it runs on.
-public final class Version implements IVersionProvider {
+public final class ServerVersion implements IVersionProvider {
   /// Ours, from the archive's manifest.
-  static String ours() {
+  static String current() {
     return Objects.requireNonNullElse(
-        Version.class.getPackage().getImplementationVersion(), "development");
+        ServerVersion.class.getPackage().getImplementationVersion(), "development");
   }
 
   /// Of Java and the system.
@@ -28,6 +28,6 @@ public final class Version implements IVersionProvider {
 
   @Override
   public String[] getVersion() {
-    return new String[] {"SwarmDNS " + ours(), platform()};
+    return new String[] {"SwarmDNS " + current(), platform()};
   }
 }

@@ -17,18 +17,18 @@ import java.util.function.Consumer;
 /// @param configuration that it was started with
 /// @param file that the configuration was read from, to be saved with backups
 /// @param files of its identity and its log
-/// @param loaded what came of reading zone files
-/// @param phases is told of each
-record NodeParts(
+/// @param loadStatus what came of reading zone files
+/// @param stateListener is told of each
+record NodeContext(
     Configuration configuration,
     Optional<Path> file,
     ClusterFiles files,
     ClusterNode.ZoneStores zones,
     QueryServer queries,
-    LoadOutcome loaded,
-    Consumer<NodeState> phases) {
-  Options options() {
-    return new Options(configuration);
+    ZoneLoadStatus loadStatus,
+    Consumer<NodeState> stateListener) {
+  NodeOptions options() {
+    return new NodeOptions(configuration);
   }
 
   /// The free disk space below which the node rejects changes.
@@ -37,17 +37,17 @@ record NodeParts(
   }
 
   /// @param member open
-  SwarmTasks tasks(ClusterNode member) {
-    return new SwarmTasks(
+  ClusterTasks tasks(ClusterNode member) {
+    return new ClusterTasks(
         member,
         files.dataDirectory(),
         configuration,
         file,
-        loaded::loaded,
-        new OtherServers(
+        loadStatus::update,
+        new AuthorityServices(
             member, zones.served(), queries, configuration.transfers().sourceAddresses()),
         new LocalNodeInfo(
-            options().page(),
+            options().webUrl(),
             queries::count,
             () -> BackupSigners.of(member.trust().identity()).map(PointSigner::keys),
             this::diskReserveBytes));

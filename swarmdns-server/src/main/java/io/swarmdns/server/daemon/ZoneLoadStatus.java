@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /// What the last load said of the zones, for metrics and health. Thread-safe.
-final class LoadOutcome {
+final class ZoneLoadStatus {
   private final ZoneStore store;
   private volatile int failedCount;
   private volatile List<NodeStatus.FailedZone> failed = List.of();
 
-  LoadOutcome(ZoneStore store) {
+  ZoneLoadStatus(ZoneStore store) {
     this.store = store;
   }
 
-  void loaded(LoadReport report) {
+  void update(LoadReport report) {
     failed =
         report.failures().stream()
             .limit(NodeStatus.FAILED_MAX)
@@ -34,11 +34,11 @@ final class LoadOutcome {
     return failedCount;
   }
 
-  NodeStatus status(NodeState state, Optional<SwarmReadiness> swarm) {
-    return new NodeStatus(state, store.current().size(), failedCount, failed, swarm);
+  NodeStatus status(NodeState state, Optional<SwarmReadiness> cluster) {
+    return new NodeStatus(state, store.current().size(), failedCount, failed, cluster);
   }
 
-  Optional<NodeWarning> trouble() {
+  Optional<NodeWarning> warning() {
     return Troubles.ofFiles(failedCount, failed);
   }
 }

@@ -20,34 +20,34 @@ import org.slf4j.LoggerFactory;
 
 /// What the configuration says about answers, for the engines. Keeps what must outlast a reload:
 /// the cookie secret that the node made itself, and the table of the rate limits. Not thread-safe.
-final class AnswerPolicy {
+final class ResponderSettingsFactory {
   private static final int V4_BYTES = 4;
   private static final long MAPPED_V4 = 0x0000_ffffL << 32;
   private static final int MAPPED_BITS = 96;
 
-  private static final Logger LOG = LoggerFactory.getLogger(AnswerPolicy.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ResponderSettingsFactory.class);
 
-  private final CookieSecrets ownSecret = CookieSecrets.random();
+  private final CookieSecrets localSecret = CookieSecrets.random();
   private final int keepaliveTenths;
   private final int tableBytes;
   private @Nullable RateTable table;
-  private @Nullable CookieSecrets swarmSecrets;
+  private @Nullable CookieSecrets clusterSecrets;
 
-  /// @param started with it the node started: what cannot change while it runs is taken from here
-  AnswerPolicy(Configuration started) {
+  /// @param startupConfig with it the node started: what cannot change while it runs is taken from here
+  ResponderSettingsFactory(Configuration startupConfig) {
     // RFC 7828 §3.1: in units of 100 milliseconds.
-    keepaliveTenths = (int) (started.tcp().idleTimeout().toMillis() / 100);
-    tableBytes = started.rateLimit().tableBytes();
+    keepaliveTenths = (int) (startupConfig.tcp().idleTimeout().toMillis() / 100);
+    tableBytes = startupConfig.rateLimit().tableBytes();
   }
 
   /// From now on cookies are made with what all nodes of the swarm have, unless a file is
   /// configured.
-  void swarmSecrets(CookieSecrets secrets) {
-    swarmSecrets = secrets;
+  void clusterSecrets(CookieSecrets secrets) {
+    clusterSecrets = secrets;
   }
 
   /// @throws IOException when the file of cookie secrets cannot be used
-  ResponderSettings of(Configuration configuration) throws IOException {
+  ResponderSettings create(Configuration configuration) throws IOException {
     AnswersSection answers = configuration.answers();
     return new ResponderSettings(
         answers.udpSizeMaxBytes(),
@@ -57,7 +57,7 @@ final class AnswerPolicy {
         answers.any() == AnswersSection.Any.FULL,
         keepaliveTenths,
         secrets(configuration.cookies()),
-        limiting(configuration.rateLimit()),
+        rateLimiting(configuration.rateLimit()),
         answers.aliases() == AnswersSection.Aliases.SERVER);
   }
 
@@ -67,12 +67,12 @@ final class AnswerPolicy {
     }
     var file = cookies.secretFile();
     if (file.isPresent()) {
-      return CookieFile.read(file.get());
+      return CookieSecretFile.read(file.get());
     }
-    return swarmSecrets != null ? swarmSecrets : ownSecret;
+    return clusterSecrets != null ? clusterSecrets : localSecret;
   }
 
-  private @Nullable RateLimiting limiting(RateLimitSection section) {
+  private @Nullable RateLimiting rateLimiting(RateLimitSection section) {
     if (!section.enabled()) {
       return null;
     }
@@ -95,7 +95,7 @@ final class AnswerPolicy {
         section.slip(),
         section.ipv4PrefixLength(),
         section.ipv6PrefixLength(),
-        section.exempt().stream().map(AnswerPolicy::network).toList());
+        section.exempt().stream().map(ResponderSettingsFactory::network).toList());
   }
 
   /// The network as halves of an IPv6 address, IPv4 mapped.

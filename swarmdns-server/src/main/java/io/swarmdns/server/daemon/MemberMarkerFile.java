@@ -8,15 +8,15 @@ import java.nio.file.Path;
 /// A file beside the configuration that says that this machine is a node of a swarm. The data
 /// directory says it, too, but may be on a disk that is not mounted; the node would then run alone,
 /// and refuse every query.
-public record MemberMark(Path file) {
+public record MemberMarkerFile(Path file) {
   private static final String SUFFIX = ".member";
 
-  public static MemberMark beside(Path configuration) {
-    return new MemberMark(configuration.resolveSibling(configuration.getFileName() + SUFFIX));
+  public static MemberMarkerFile forConfig(Path configuration) {
+    return new MemberMarkerFile(configuration.resolveSibling(configuration.getFileName() + SUFFIX));
   }
 
   /// Leaves the mark where that may be written: a node works without.
-  public void leave(String node, String swarm, Path dataDirectory) {
+  public void write(String node, String cluster, Path dataDirectory) {
     try {
       Files.writeString(
           file,
@@ -25,7 +25,7 @@ public record MemberMark(Path file) {
           # %s
           # While this file is here, swarmdnsd run does not start the node without that data.
           """
-              .formatted(node, swarm, dataDirectory.toAbsolutePath().normalize()));
+              .formatted(node, cluster, dataDirectory.toAbsolutePath().normalize()));
     } catch (IOException _) {
       // A configuration that is not this user's to change.
     }
@@ -33,7 +33,7 @@ public record MemberMark(Path file) {
 
   /// @param dataDirectory in which no identity was found
   /// @throws IdentityException when the mark is there
-  public void requireNone(Path dataDirectory) throws IdentityException {
+  public void requireAbsent(Path dataDirectory) throws IdentityException {
     if (Files.exists(file)) {
       throw new IdentityException(
           "this machine is a node of a swarm, as "

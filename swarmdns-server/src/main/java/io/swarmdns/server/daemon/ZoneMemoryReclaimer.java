@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 /// Frees the memory of replaced zone versions that could not be freed when they were replaced,
 /// because an event loop was in the middle of a batch: without it, it would be kept until the next
 /// change, which may be a day away.
-final class Reclaimer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
+final class ZoneMemoryReclaimer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneMemoryReclaimer.class);
 
   private final Epochs epochs;
   private final ScheduledExecutorService thread =
@@ -20,7 +20,7 @@ final class Reclaimer implements AutoCloseable {
           Thread.ofPlatform().name("zone-reclaimer").daemon().factory());
 
   /// @param interval between two looks; each takes a microsecond when there is nothing to free
-  Reclaimer(Epochs epochs, Duration interval) {
+  ZoneMemoryReclaimer(Epochs epochs, Duration interval) {
     this.epochs = epochs;
     long nanos = interval.toNanos();
     var _ = thread.scheduleWithFixedDelay(this::collect, nanos, nanos, TimeUnit.NANOSECONDS);

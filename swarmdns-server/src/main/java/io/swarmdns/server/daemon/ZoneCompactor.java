@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /// searches look through them in addition, and their memory grows with every edit.
 ///
 /// One zone at a time: folding takes as much memory as the zone, for a moment.
-final class ZoneFolder implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ZoneFolder.class);
+final class ZoneCompactor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneCompactor.class);
 
   /// Edited names from which on a zone is folded, whatever its size.
   private static final int EDITED_MIN = 10_000;
@@ -31,7 +31,7 @@ final class ZoneFolder implements AutoCloseable {
 
   /// Small zones come by the ten thousand and are folded in no time: for them it is so many times
   /// their image, and this much at least.
-  private static final int SMALL_IMAGES = 8;
+  private static final int SMALL_IMAGE_FACTOR = 8;
 
   private static final long SMALL_BYTES_MIN = 64 << 10;
 
@@ -39,37 +39,37 @@ final class ZoneFolder implements AutoCloseable {
   private static final int BYTES_PER_EDITED = 4;
 
   /// A zone whose turn has not come yet.
-  private record Waiting(ZoneStore store, DomainName origin) {}
+  private record PendingCompaction(ZoneStore store, DomainName origin) {}
 
-  private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
+  private final Set<PendingCompaction> pending = ConcurrentHashMap.newKeySet();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("zone-folder").daemon().factory());
 
   /// Looks after the zones of a store from now on.
   void watch(ZoneStore store) {
-    store.subscribe((origin, _, after) -> changed(store, origin, after));
+    store.subscribe((origin, _, after) -> onChange(store, origin, after));
   }
 
-  private void changed(ZoneStore store, DomainName origin, @Nullable ZoneVersion after) {
-    var zone = new Waiting(store, origin);
-    if (after != null && isDue(after) && waiting.add(zone)) {
+  private void onChange(ZoneStore store, DomainName origin, @Nullable ZoneVersion after) {
+    var zone = new PendingCompaction(store, origin);
+    if (after != null && isDue(after) && pending.add(zone)) {
       try {
-        thread.execute(() -> fold(zone));
+        thread.execute(() -> compact(zone));
       } catch (RejectedExecutionException _) {
-        waiting.remove(zone); // the node is ending
+        pending.remove(zone); // the node is ending
       }
     }
   }
 
   private static boolean isDue(ZoneVersion version) {
     long bytesMin =
-        Math.clamp(SMALL_IMAGES * version.imageLength(), SMALL_BYTES_MIN, EDITED_BYTES_MIN);
+        Math.clamp(SMALL_IMAGE_FACTOR * version.imageLength(), SMALL_BYTES_MIN, EDITED_BYTES_MIN);
     return version.editedNames() >= Math.max(EDITED_MIN, version.recordCount() / RECORDS_PER_EDITED)
         || version.editedBytes() >= Math.max(bytesMin, version.imageLength() / BYTES_PER_EDITED);
   }
 
-  private void fold(Waiting zone) {
-    waiting.remove(zone);
+  private void compact(PendingCompaction zone) {
+    pending.remove(zone);
     var origin = zone.origin();
     long begun = System.nanoTime();
     try {

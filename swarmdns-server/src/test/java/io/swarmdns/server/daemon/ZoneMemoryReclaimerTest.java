@@ -9,12 +9,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class ReclaimerTest {
+class ZoneMemoryReclaimerTest {
   @Test
-  void whatALoopHeldUpIsFreedWithoutAnotherChange() throws InterruptedException {
+  void memoryPinnedByAnEventLoopIsFreedWithoutAnotherChange() throws InterruptedException {
     var epochs = new Epochs();
     var freed = new CountDownLatch(1);
-    try (var _ = new Reclaimer(epochs, Duration.ofMillis(5));
+    try (var _ = new ZoneMemoryReclaimer(epochs, Duration.ofMillis(5));
         var loop = epochs.register()) {
       loop.enter();
       epochs.retire(freed::countDown);

@@ -8,24 +8,24 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class EndWatchTest {
+class ShutdownWatchdogTest {
   @Test
-  void aNodeThatHangsIsCutShort() throws Exception {
+  void aHungShutdownIsHalted() throws Exception {
     var never = new CountDownLatch(1);
     var cut = new CountDownLatch(1);
     var ending = Thread.ofVirtual().start(() -> await(never));
-    EndWatch.begin(ending, Duration.ofMillis(50), cut::countDown);
+    ShutdownWatchdog.start(ending, Duration.ofMillis(50), cut::countDown);
     assertTrue(cut.await(30, TimeUnit.SECONDS));
     never.countDown();
     ending.join();
   }
 
   @Test
-  void aNodeThatEndsInTimeIsLeftAlone() throws Exception {
+  void aTimelyShutdownIsNotHalted() throws Exception {
     var cut = new CountDownLatch(1);
     var ending = Thread.ofVirtual().start(() -> {});
     ending.join();
-    EndWatch.begin(ending, Duration.ofMillis(20), cut::countDown);
+    ShutdownWatchdog.start(ending, Duration.ofMillis(20), cut::countDown);
     assertFalse(cut.await(100, TimeUnit.MILLISECONDS));
   }
 

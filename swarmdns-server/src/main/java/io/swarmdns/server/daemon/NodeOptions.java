@@ -31,7 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// What the configuration says, in the terms of each part: the parts do not know its file.
-public record Options(Configuration configuration) {
+public record NodeOptions(Configuration configuration) {
   private static final String LOOPBACK = "127.0.0.1";
 
   FrontendOptions frontends() {
@@ -39,7 +39,7 @@ public record Options(Configuration configuration) {
     return new FrontendOptions(
         listen.addresses(),
         transport(listen.transport()),
-        orProcessors(listen.eventLoops()),
+        threadsOrCpuCount(listen.eventLoops()),
         new UdpOptions(
             listen.receiveBufferBytes(), listen.sendBufferBytes(), listen.segmentation()),
         streams(configuration.tcp()),
@@ -49,15 +49,15 @@ public record Options(Configuration configuration) {
   }
 
   HttpOptions http(HttpListenerSection port) {
-    var usual = tls(configuration.tls());
+    var defaults = tls(configuration.tls());
     var identity =
         port.certificate()
             .<TlsOptions.Identity>map(
                 chain -> new TlsOptions.PemFiles(chain, port.privateKey().orElseThrow()))
-            .orElse(usual.identity());
+            .orElse(defaults.identity());
     var tls =
         new TlsOptions(
-            List.of(), identity, usual.engine(), usual.handshakeTimeout(), usual.certificatePoll());
+            List.of(), identity, defaults.engine(), defaults.handshakeTimeout(), defaults.certificatePoll());
     return new HttpOptions(
         port.enabled() ? port.addresses() : List.of(),
         Optional.of(tls).filter(_ -> port.isEncrypted()),
@@ -66,7 +66,7 @@ public record Options(Configuration configuration) {
   }
 
   /// Where browsers find this node; empty: nowhere.
-  Optional<String> page() {
+  Optional<String> webUrl() {
     var api = configuration.api();
     var first = api.port().addresses().getFirst();
     var place =
@@ -127,10 +127,10 @@ public record Options(Configuration configuration) {
   ///
   /// @param files of the node
   /// @throws IOException when a seed is not host:port
-  public ClusterOptions swarm(ClusterFiles files) throws IOException {
-    var swarm = configuration.cluster();
+  public ClusterOptions cluster(ClusterFiles files) throws IOException {
+    var cluster = configuration.cluster();
     var seeds = new ArrayList<HostPort>();
-    for (String seed : swarm.seeds()) {
+    for (String seed : cluster.seeds()) {
       seeds.add(
           HostPort.parse(seed)
               .orElseThrow(
@@ -138,20 +138,20 @@ public record Options(Configuration configuration) {
     }
     var found = files.detectedAddress();
     return new ClusterOptions(
-        swarm.address().or(() -> found).orElse(LOOPBACK),
-        swarm.bind().or(swarm::address).or(() -> found.map(Options::wildcard)).orElse(LOOPBACK),
-        swarm.port(),
-        swarm.region(),
-        swarm.zoneLabel(),
-        swarm.profile() == ClusterSection.Profile.WAN,
+        cluster.address().or(() -> found).orElse(LOOPBACK),
+        cluster.bind().or(cluster::address).or(() -> found.map(NodeOptions::wildcard)).orElse(LOOPBACK),
+        cluster.port(),
+        cluster.region(),
+        cluster.zoneLabel(),
+        cluster.profile() == ClusterSection.Profile.WAN,
         seeds,
-        swarm.adminSocket().orElseGet(files::adminSocket),
+        cluster.adminSocket().orElseGet(files::adminSocket),
         configuration.listen().addresses().stream().map(AddressText::of).toList(),
-        swarm.follow(),
-        swarm.freeBytesMin(),
+        cluster.follow(),
+        cluster.freeBytesMin(),
         configuration.signing().hsm(),
         configuration.bootstrap().plan(),
-        Version.ours());
+        ServerVersion.current());
   }
 
   /// Machines get other addresses, and their nodes are to start all the same.
@@ -178,7 +178,7 @@ public record Options(Configuration configuration) {
   }
 
   /// How this node looks after the backups that it keeps.
-  VaultMaintenance.Options vaultCare() {
+  VaultMaintenance.Options vaultMaintenance() {
     var backup = configuration.backup();
     var keeping =
         new Keeping(
@@ -187,7 +187,7 @@ public record Options(Configuration configuration) {
   }
 
   /// What backups may take of this node's disk.
-  Room backupRoom() {
+  Room backupCapacity() {
     long quota = configuration.backup().quotaBytes();
     return new Room(backupFreeBytesMin(), quota == 0 ? Long.MAX_VALUE : quota);
   }
@@ -203,7 +203,7 @@ public record Options(Configuration configuration) {
   }
 
   int zoneLoadThreads() {
-    return orProcessors(configuration.zones().loadThreads());
+    return threadsOrCpuCount(configuration.zones().loadThreads());
   }
 
   /// The configured name, else the host's.
@@ -212,7 +212,7 @@ public record Options(Configuration configuration) {
     return name.isEmpty() ? HostName.get() : name;
   }
 
-  private static int orProcessors(int threads) {
+  private static int threadsOrCpuCount(int threads) {
     return threads == 0 ? Runtime.getRuntime().availableProcessors() : threads;
   }
 

@@ -50,27 +50,27 @@ import org.jspecify.annotations.Nullable;
 
 /// What a node has to do with other DNS servers, once it has its parts: answers their requests,
 /// asks primaries, has what catalogs list, and tells secondaries. Thread-safe.
-final class OtherServers {
+final class AuthorityServices {
   /// What a transfer may take before a secondary counts as behind.
   private static final long BEHIND_MILLIS_MIN = 60_000;
 
-  private final ClusterNode member;
+  private final ClusterNode node;
   private final ServedZones served;
   private final QueryServer queries;
   private final ClientSockets sockets;
-  private final ZoneLocks turns = new ZoneLocks();
-  private volatile @Nullable DnsRequestHandler desk;
+  private final ZoneLocks zoneLocks = new ZoneLocks();
+  private volatile @Nullable DnsRequestHandler handler;
   private volatile Optional<RefreshScheduler> primaries = Optional.empty();
   private volatile Optional<NotifyService> secondaries = Optional.empty();
   private volatile Optional<SigningScheduler> signing = Optional.empty();
 
   /// @param sourceAddresses where this node's messages to them come from; none: the system chooses
-  OtherServers(
-      ClusterNode member,
+  AuthorityServices(
+      ClusterNode node,
       ServedZones served,
       QueryServer queries,
       List<InetAddress> sourceAddresses) {
-    this.member = member;
+    this.node = node;
     this.served = served;
     this.queries = queries;
     sockets = new SystemSockets(sourceAddresses);
@@ -79,7 +79,7 @@ final class OtherServers {
   /// What other nodes ask for their clients, and tell of primaries.
   List<BindableService> services() {
     return List.of(
-        new ForwardedRequestService(this::settings, this::desk),
+        new ForwardedRequestService(this::settings, this::handler),
         new TransferProxyService(
             this::settings,
             new DnsClient(
@@ -90,149 +90,149 @@ final class OtherServers {
   /// Begins.
   ///
   /// @return what tells secondaries
-  NotifyService start(ClusterContext parts) {
-    var asked = primaries(parts);
-    asked.start();
-    primaries = Optional.of(asked);
-    catalogs(parts).start();
-    var watch = signing(parts);
+  NotifyService start(ClusterContext context) {
+    var refresh = primaries(context);
+    refresh.start();
+    primaries = Optional.of(refresh);
+    catalogs(context).start();
+    var watch = signing(context);
     watch.start();
     signing = Optional.of(watch);
-    open(parts, asked);
-    var told = secondaries(parts);
-    told.start();
-    secondaries = Optional.of(told);
-    return told;
+    open(context, refresh);
+    var notifier = secondaries(context);
+    notifier.start();
+    secondaries = Optional.of(notifier);
+    return notifier;
   }
 
   private Settings settings() {
-    return member.state().settings();
+    return node.state().settings();
   }
 
-  private DnsRequestHandler desk() {
-    var made = desk;
-    if (made == null) {
+  private DnsRequestHandler handler() {
+    var created = handler;
+    if (created == null) {
       throw Status.UNAVAILABLE.withDescription("this node is starting").asRuntimeException();
     }
-    return made;
+    return created;
   }
 
   /// Takes requests that are more than a question.
   ///
-  /// @param asked hears what primaries say of their zones
-  private void open(ClusterContext parts, RefreshScheduler asked) {
-    if (!member.answersQueries()) {
+  /// @param refresh hears what primaries say of their zones
+  private void open(ClusterContext context, RefreshScheduler refresh) {
+    if (!node.answersQueries()) {
       return;
     }
-    var questions = new RelayedQueryResponder(queries.engine());
+    var responder = new RelayedQueryResponder(queries.newResponder());
     var unknown =
         new AutoPrimaries(
-            parts.settingsWriter(), new ZoneLocator(this::settings, parts.store()), smallQuestions(parts));
-    var updates = new UpdateHandler(this::settings, parts.groups());
-    var made =
+            context.settingsWriter(), new ZoneLocator(this::settings, context.store()), delegationCheck(context));
+    var updates = new UpdateHandler(this::settings, context.groups());
+    var created =
         new DnsRequestHandler(
             served,
             this::settings,
-            new XfrResponder(served.hasher(), differences(parts)),
-            (message, client) -> answer(questions, message, client),
-            (zone, asker) -> asked.onNotify(zone, asker) || unknown.onNotify(zone, asker),
+            new XfrResponder(served.hasher(), ixfrSource(context)),
+            (message, client) -> answer(responder, message, client),
+            (zone, requester) -> refresh.onNotify(zone, requester) || unknown.onNotify(zone, requester),
             updates,
             new UpdateForwardHandler(
-                this::settings, updates, new UpdateForwarder(line(parts)), queries.requestCounts()),
+                this::settings, updates, new UpdateForwarder(primaryClient(context)), queries.requestCounts()),
             queries.requestCounts(),
-            parts.clock());
-    desk = made;
-    queries.take(new Handlers(made, new RequestForwarder(served, parts.peers()::holderChannels)));
+            context.clock());
+    handler = created;
+    queries.setHandlers(new Handlers(created, new RequestForwarder(served, context.peers()::holderChannels)));
   }
 
   /// What has changed in a zone is known where it is held.
-  private static IxfrSource differences(ClusterContext parts) {
+  private static IxfrSource ixfrSource(ClusterContext context) {
     return (zone, from, to) -> {
-      int number = parts.state().settings().placedZone(zone).getGroup();
-      var group = parts.groups().apply(number);
+      int number = context.state().settings().placedZone(zone).getGroup();
+      var group = context.groups().apply(number);
       return group.isEmpty()
           ? Optional.empty()
           : group.get().state().changesBetween(zone, from, to);
     };
   }
 
-  private static Optional<byte[]> answer(RelayedQueryResponder questions, byte[] message, Client client) {
-    var way = ClientQuery.Transport.valueOf(client.transport().name());
-    var query = new ClientQuery(message, client.high(), client.low(), client.port(), way);
-    return questions.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)
+  private static Optional<byte[]> answer(RelayedQueryResponder responder, byte[] message, Client client) {
+    var transport = ClientQuery.Transport.valueOf(client.transport().name());
+    var query = new ClientQuery(message, client.high(), client.low(), client.port(), transport);
+    return responder.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)
         ? Optional.of(answer)
         : Optional.empty();
   }
 
-  private NotifyService secondaries(ClusterContext parts) {
-    var line =
+  private NotifyService secondaries(ClusterContext context) {
+    var client =
         new NotifyClient(
-            key -> TsigSharedKey.of(parts.state().settings(), key),
+            key -> TsigSharedKey.of(context.state().settings(), key),
             sockets,
-            parts.clock(),
-            parts.random());
+            context.clock(),
+            context.random());
     return new NotifyService(
-        parts.state(),
-        parts.groups(),
+        context.state(),
+        context.groups(),
         new NotifyService.Network(
-            line, InetAddress::getAllByName, new OwnServers(parts), ServerAddress.DNS_PORT),
-        parts.clock(),
-        parts.timer(),
-        parts.workers());
+            client, InetAddress::getAllByName, new ClusterDnsAddresses(context), ServerAddress.DNS_PORT),
+        context.clock(),
+        context.timer(),
+        context.workers());
   }
 
   /// Keeps the zones that come from other servers.
-  private RefreshScheduler primaries(ClusterContext parts) {
+  private RefreshScheduler primaries(ClusterContext context) {
     return new RefreshScheduler(
         new RefreshScheduler.RefreshContext(
-            parts.name(),
-            parts.rootGroup(),
-            parts.groups(),
-            parts.peers()::channel,
-            parts.workers(),
-            parts.timer()),
-        parts.settingsWriter(),
-        line(parts),
-        turns);
+            context.name(),
+            context.rootGroup(),
+            context.groups(),
+            context.peers()::channel,
+            context.workers(),
+            context.timer()),
+        context.settingsWriter(),
+        primaryClient(context),
+        zoneLocks);
   }
 
   /// Asks name servers about keys while somebody waits for it.
-  DnskeyCheck keysAtServers(ClusterContext parts) {
-    return new DnskeyCheck(this::settings, new OwnServers(parts)::living, smallQuestions(parts));
+  DnskeyCheck nameServerKeys(ClusterContext context) {
+    return new DnskeyCheck(this::settings, new ClusterDnsAddresses(context)::liveAddresses, delegationCheck(context));
   }
 
-  private RRsetClient smallQuestions(ClusterContext parts) {
+  private RRsetClient delegationCheck(ClusterContext context) {
     return new RRsetClient(
-        new DnsClient(TransferLimits.SMALL, sockets, parts.clock(), parts.random()));
+        new DnsClient(TransferLimits.SMALL, sockets, context.clock(), context.random()));
   }
 
-  private DnsClient line(ClusterContext parts) {
-    return new DnsClient(TransferLimits.DEFAULT, sockets, parts.clock(), parts.random());
+  private DnsClient primaryClient(ClusterContext context) {
+    return new DnsClient(TransferLimits.DEFAULT, sockets, context.clock(), context.random());
   }
 
   /// Keeps zones signed.
-  private SigningScheduler signing(ClusterContext parts) {
+  private SigningScheduler signing(ClusterContext context) {
     return new SigningScheduler(
         new SigningScheduler.SigningContext(
-            parts.rootGroup(), parts.groups(), parts.workers(), parts.timer()),
-        parts.settingsWriter(),
-        parts.signer(),
-        parts.zoneKeys(),
-        new RRsetClient(line(parts)),
-        turns,
-        keysAtServers(parts));
+            context.rootGroup(), context.groups(), context.workers(), context.timer()),
+        context.settingsWriter(),
+        context.signer(),
+        context.zoneKeys(),
+        new RRsetClient(primaryClient(context)),
+        zoneLocks,
+        nameServerKeys(context));
   }
 
   /// Keeps the zones that catalogs list.
-  private static CatalogScheduler catalogs(ClusterContext parts) {
+  private static CatalogScheduler catalogs(ClusterContext context) {
     return new CatalogScheduler(
         new CatalogContext(
-            parts.rootGroup(),
-            parts.groups(),
-            parts.settingsWriter(),
-            parts.workers(),
-            parts.timer(),
-            parts.random()));
+            context.rootGroup(),
+            context.groups(),
+            context.settingsWriter(),
+            context.workers(),
+            context.timer(),
+            context.random()));
   }
 
   /// Until the first signature ends in the zones that this node keeps signed; empty without any.
@@ -241,19 +241,19 @@ final class OtherServers {
   }
 
   /// What asks primaries; empty until the node has its parts.
-  Optional<RefreshScheduler> primaryWatch() {
+  Optional<RefreshScheduler> refreshScheduler() {
     return primaries;
   }
 
   /// How far secondaries are; empty until it is known.
   Optional<SecondarySummary> secondarySummary() {
-    return secondaries.map(told -> {
-      var states = told.states();
+    return secondaries.map(notifier -> {
+      var states = notifier.states();
       return new SecondarySummary(
           states.stream().filter(state -> state.behindMillis() > BEHIND_MILLIS_MIN).count(),
           states.stream().mapToLong(SecondaryState::zonesBehind).sum(),
-          told.sent(),
-          told.failed());
+          notifier.sent(),
+          notifier.failed());
     });
   }
 }

@@ -48,44 +48,44 @@ import org.slf4j.LoggerFactory;
 
 /// What a node does in its swarm beside answering: it backs up, follows files, and does what people
 /// ask of it. Thread-safe.
-final class SwarmTasks {
-  private static final Logger LOG = LoggerFactory.getLogger(SwarmTasks.class);
+final class ClusterTasks {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterTasks.class);
 
-  private final ClusterNode member;
+  private final ClusterNode node;
   private final Path dataDirectory;
   private final Configuration configuration;
-  private final Options options;
+  private final NodeOptions options;
   private final Optional<Path> file;
-  private final Consumer<LoadReport> loaded;
-  private final OtherServers servers;
+  private final Consumer<LoadReport> loadListener;
+  private final AuthorityServices servers;
   private final LocalNodeInfo facts;
   private volatile Optional<BackupScheduler> backups = Optional.empty();
-  private volatile Optional<VaultMaintenance> vaultCare = Optional.empty();
+  private volatile Optional<VaultMaintenance> vaultMaintenance = Optional.empty();
   private volatile Optional<ClusterHealth> view = Optional.empty();
   private volatile @Nullable ZoneFollower follower;
-  private volatile List<BindableService> forPeople = List.of();
+  private volatile List<BindableService> adminServices = List.of();
   private volatile Optional<WebServices> web = Optional.empty();
 
-  /// @param member open
+  /// @param node open
   /// @param configuration that the node was started with
   /// @param file that it is in, to be saved with backups
-  /// @param loaded is told what came of reading files
+  /// @param loadListener is told what came of reading files
   /// @param servers what the node has to do with other DNS servers
-  SwarmTasks(
-      ClusterNode member,
+  ClusterTasks(
+      ClusterNode node,
       Path dataDirectory,
       Configuration configuration,
       Optional<Path> file,
-      Consumer<LoadReport> loaded,
-      OtherServers servers,
+      Consumer<LoadReport> loadListener,
+      AuthorityServices servers,
       LocalNodeInfo facts) {
     this.facts = facts;
-    this.member = member;
+    this.node = node;
     this.dataDirectory = dataDirectory;
     this.configuration = configuration;
-    options = new Options(configuration);
+    options = new NodeOptions(configuration);
     this.file = file;
-    this.loaded = loaded;
+    this.loadListener = loadListener;
     this.servers = servers;
   }
 
@@ -95,44 +95,44 @@ final class SwarmTasks {
   void start(Optional<RelayEndpoints> relaying) throws IOException {
     var vault = vault();
     var files = fileBackups();
-    member.join(
+    node.join(
         relaying,
         services(
             new VaultService(
                 vault,
-                () -> member.state().settings().backupSigner(),
-                other -> NodePermissions.isRestricted(member.state().settings(), other),
+                () -> node.state().settings().backupSigner(),
+                other -> NodePermissions.isRestricted(node.state().settings(), other),
                 InstantSource.system()),
-            new FileBackupSigningService(member::authority)),
-        parts -> {
-          var holders = new VaultRegistry(parts, vault, configuration.backup().vaults());
+            new FileBackupSigningService(node::authority)),
+        context -> {
+          var holders = new VaultRegistry(context, vault, configuration.backup().vaults());
           var section = configuration.backup();
           var schedule =
               new BackupScheduler.Schedule(section.every(), section.journalDelay(), section.copies());
-          var saving = new BackupScheduler(parts, vault, holders, schedule);
+          var saving = new BackupScheduler(context, vault, holders, schedule);
           saving.start();
           backups = Optional.of(saving);
-          new BackupCopyReconciler(parts, vault, holders, configuration.backup().copies()).start();
-          new FileBackupScheduler(parts, vault, holders, files).start();
-          var care = new VaultMaintenance(parts, vault, holders, options.vaultCare());
-          care.start();
-          vaultCare = Optional.of(care);
-          follower = follower(parts);
-          var told = servers.start(parts);
-          new DnssecKeyEscrow(parts, parts.settingsWriter()).start();
-          var clocks = ClockSkewMonitor.of(parts);
-          clocks.schedule(parts.timer());
-          view = Optional.of(new ClusterHealth(parts, clocks));
-          var people =
-              new SwarmServices(
-                      new ClusterVaults(parts, vault, holders),
-                      told,
-                      servers.keysAtServers(parts),
+          new BackupCopyReconciler(context, vault, holders, configuration.backup().copies()).start();
+          new FileBackupScheduler(context, vault, holders, files).start();
+          var maintenance = new VaultMaintenance(context, vault, holders, options.vaultMaintenance());
+          maintenance.start();
+          vaultMaintenance = Optional.of(maintenance);
+          follower = follower(context);
+          var secondaries = servers.start(context);
+          new DnssecKeyEscrow(context, context.settingsWriter()).start();
+          var clocks = ClockSkewMonitor.of(context);
+          clocks.schedule(context.timer());
+          view = Optional.of(new ClusterHealth(context, clocks));
+          var admin =
+              new AdminServiceFactory(
+                      new ClusterVaults(context, vault, holders),
+                      secondaries,
+                      servers.nameServerKeys(context),
                       clocks,
                       facts)
-                  .of(parts);
-          forPeople = people.services();
-          return people;
+                  .create(context);
+          adminServices = admin.services();
+          return admin;
         });
   }
 
@@ -155,7 +155,7 @@ final class SwarmTasks {
 
   /// Lets people ask by HTTP, too. Comes after [#start], once the node has read its zones.
   void openWeb(ApiMetrics counts, Supplier<String> metrics) throws IOException {
-    var services = new WebServices(configuration, view.orElseThrow().context(), forPeople);
+    var services = new WebServices(configuration, view.orElseThrow().context(), adminServices);
     web = Optional.of(services);
     services.open(counts, metrics);
   }
@@ -171,10 +171,10 @@ final class SwarmTasks {
 
   /// What keeps backups from being read must not keep the node from answering.
   private DirectoryVault vault() {
-    var all = new DirectoryVault(dataDirectory.resolve(Node.VAULT), options.backupRoom());
+    var all = new DirectoryVault(dataDirectory.resolve(Node.VAULT_DIRECTORY), options.backupCapacity());
     try {
-      var swarm = member.trust().identity().subject().cluster();
-      return SwarmPart.of(all, BackupSigners.identity(swarm));
+      var cluster = node.trust().identity().subject().cluster();
+      return SwarmPart.of(all, BackupSigners.identity(cluster));
     } catch (IOException e) {
       LOG.error("the backups in {} cannot be read: {}", all.directory(), e.toString());
       return all;
@@ -183,61 +183,61 @@ final class SwarmTasks {
 
   /// Follows files where it is to; and brings along, once, what the node had before it was one of
   /// several.
-  private @Nullable ZoneFollower follower(ClusterContext parts) {
+  private @Nullable ZoneFollower follower(ClusterContext context) {
     boolean follows = configuration.cluster().follow();
-    boolean takesFiles = Files.exists(parts.files().zoneImportMarker());
-    if (!follows && !takesFiles && !parts.files().standaloneFiles().hasLog()) {
+    boolean importsFiles = Files.exists(context.files().zoneImportMarker());
+    if (!follows && !importsFiles && !context.files().standaloneFiles().hasLog()) {
       return null;
     }
-    var brought = new StandaloneZoneImporter(parts);
-    var directory = followedDirectory(parts);
+    var importer = new StandaloneZoneImporter(context);
+    var directory = followedDirectory(context);
     return new ZoneFollower(
         () -> {
-          if (!brought.importZones()) {
+          if (!importer.importZones()) {
             return new FollowedDirectory.Outcome(LoadReport.NOTHING, false);
           }
-          if (!follows && !Files.exists(parts.files().zoneImportMarker())) {
+          if (!follows && !Files.exists(context.files().zoneImportMarker())) {
             return new FollowedDirectory.Outcome(LoadReport.NOTHING, true);
           }
           var outcome = directory.load();
-          return outcome.complete() && !follows && !taken(parts, directory)
+          return outcome.complete() && !follows && !finishImport(context, directory)
               ? new FollowedDirectory.Outcome(outcome.report(), false)
               : outcome;
         },
-        loaded);
+        loadListener);
   }
 
   /// The zones of files are the swarm's, and edited there.
-  private static boolean taken(ClusterContext parts, FollowedDirectory directory)
+  private static boolean finishImport(ClusterContext context, FollowedDirectory directory)
       throws InterruptedException {
     if (!directory.release()) {
       return false;
     }
     try {
-      Files.delete(parts.files().zoneImportMarker());
+      Files.delete(context.files().zoneImportMarker());
       LOG.info("the zones of this node's files are the swarm's: the files are not read any more");
     } catch (IOException e) {
-      LOG.warn("{} cannot be deleted: {}", parts.files().zoneImportMarker(), e.toString());
+      LOG.warn("{} cannot be deleted: {}", context.files().zoneImportMarker(), e.toString());
     }
     return true;
   }
 
-  private FollowedDirectory followedDirectory(ClusterContext parts) {
-    var settings = parts.settingsWriter();
-    var everywhere = parts.rootGroup();
-    var names = new ZoneNameRegistry(everywhere, everywhere, settings);
-    var imports = new ZoneImport(everywhere, settings, names);
+  private FollowedDirectory followedDirectory(ClusterContext context) {
+    var settings = context.settingsWriter();
+    var rootGroup = context.rootGroup();
+    var names = new ZoneNameRegistry(rootGroup, rootGroup, settings);
+    var imports = new ZoneImport(rootGroup, settings, names);
     return new FollowedDirectory(
         options.zoneFiles(),
         new FollowedDirectory.Door(
-            parts.name(),
-            parts.store(),
-            parts.state(),
-            parts.leader(),
+            context.name(),
+            context.store(),
+            context.state(),
+            context.leader(),
             imports,
             settings,
-            parts.random()),
-        parts.clock());
+            context.random()),
+        context.clock());
   }
 
   /// What the journals of backups are like; empty until there are any.
@@ -252,17 +252,17 @@ final class SwarmTasks {
 
   /// How backups stand; empty until it is known.
   Optional<BackupSummary> backupSummary() {
-    return vaultCare.map(
-        care -> BackupSummaryCollector.of(member.state().settings(), care.health(), Instant.now()));
+    return vaultMaintenance.map(
+        maintenance -> BackupSummaryCollector.of(node.state().settings(), maintenance.health(), Instant.now()));
   }
 
   /// What the node has to do with other DNS servers.
-  OtherServers servers() {
+  AuthorityServices servers() {
     return servers;
   }
 
   /// Reads files again that zones follow.
-  void followFiles() {
+  void reloadZoneFiles() {
     var following = follower;
     if (following != null) {
       following.soon();

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Whether the files that a configuration names are there and hold what they should.
-public final class NamedFiles {
-  private NamedFiles() {}
+public final class ConfigFileChecks {
+  private ConfigFileChecks() {}
 
   /// What would keep a node from starting, or from doing as it is told; a line each, with the key.
   public static List<String> problems(Configuration configuration) {
@@ -29,7 +29,7 @@ public final class NamedFiles {
     }
     var secrets = configuration.cookies().secretFile();
     if (configuration.cookies().enabled() && secrets.isPresent()) {
-      check("cookies.secret-file", problems, () -> CookieFile.read(secrets.get()));
+      check("cookies.secret-file", problems, () -> CookieSecretFile.read(secrets.get()));
     }
     new TreeMap<>(
             Map.of(
@@ -40,7 +40,7 @@ public final class NamedFiles {
                 "dyndns",
                 configuration.dyndns()))
         .forEach((section, port) ->
-            new Options(configuration)
+            new NodeOptions(configuration)
                 .http(port)
                 .tls()
                 .filter(_ -> port.enabled())
@@ -53,7 +53,7 @@ public final class NamedFiles {
             file -> check("openid.client-secret-file", problems, () -> Files.readString(file)));
     if ((configuration.tls().enabled() || configuration.doq().enabled())
         && configuration.tls().certificate().isPresent()) {
-      var tls = new Options(configuration).frontends().tls();
+      var tls = new NodeOptions(configuration).frontends().tls();
       check("tls.certificate", problems, () -> Frontends.requireUsable(tls));
     }
     var queries = configuration.queryLog();
@@ -87,7 +87,7 @@ public final class NamedFiles {
                     ? TrialWalk.of(files).stream()
                     : Stream.<Omission>empty()) // trying a command might change something
             .map(omission -> "backup.include: " + omission + ", and would not be saved");
-    return Stream.of(device.stream(), secret.stream(), oddAddresses(configuration), unsaved)
+    return Stream.of(device.stream(), secret.stream(), ambiguousAddresses(configuration), unsaved)
         .flatMap(each -> each)
         .toList();
   }
@@ -104,7 +104,7 @@ public final class NamedFiles {
   }
 
   /// `::1:5300` is an address without a port, and hardly ever meant as one.
-  public static Stream<String> oddAddresses(Configuration configuration) {
+  public static Stream<String> ambiguousAddresses(Configuration configuration) {
     return Stream.concat(
             configuration.listen().addresses().stream(), configuration.tls().addresses().stream())
         .flatMap(socket -> {

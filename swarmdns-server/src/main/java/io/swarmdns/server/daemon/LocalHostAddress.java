@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /// The address at which other machines reach this one, as far as it can know. Nothing is sent.
-public final class OwnAddress {
+public final class LocalHostAddress {
   /// The kernel's table of routes: an interface a line, and the network behind it in hexadecimal.
   private static final Path ROUTES = Path.of("/proc/net/route");
 
-  private static final String EVERYWHERE = "00000000";
+  private static final String DEFAULT_ROUTE = "00000000";
 
-  private OwnAddress() {}
+  private LocalHostAddress() {}
 
   /// The one from which this machine would call the first of these that it has a way to.
   public static Optional<String> towards(List<HostPort> others) {
@@ -33,7 +33,7 @@ public final class OwnAddress {
       socket.connect(new InetSocketAddress(other.host(), other.port()));
       return Optional.of(socket.getLocalAddress())
           .filter(address -> !address.isAnyLocalAddress())
-          .map(OwnAddress::text);
+          .map(LocalHostAddress::text);
     } catch (IOException | RuntimeException _) {
       return Optional.empty(); // a name that is not known here, or no way there
     }
@@ -44,7 +44,7 @@ public final class OwnAddress {
     try (var lines = Files.lines(ROUTES)) {
       return lines
           .map(line -> line.split("\\s+", -1))
-          .filter(OwnAddress::isDefault)
+          .filter(LocalHostAddress::isDefault)
           .findFirst()
           .flatMap(route -> ofInterface(route[0]));
     } catch (IOException _) {
@@ -59,14 +59,14 @@ public final class OwnAddress {
           .flatMap(NetworkInterface::inetAddresses)
           .filter(address -> !address.isLinkLocalAddress())
           .min(Comparator.comparing(address -> !(address instanceof Inet4Address)))
-          .map(OwnAddress::text);
+          .map(LocalHostAddress::text);
     } catch (SocketException _) {
       return Optional.empty(); // it has gone meanwhile
     }
   }
 
   private static boolean isDefault(String[] route) {
-    return route.length > 1 && route[1].equals(EVERYWHERE);
+    return route.length > 1 && route[1].equals(DEFAULT_ROUTE);
   }
 
   /// Without the interface that Java puts behind some.

@@ -25,61 +25,61 @@ import java.util.List;
 /// @param backups where they are
 /// @param secondaries who are told when zones change
 /// @param nameServers tell which keys they have
-record SwarmServices(
+record AdminServiceFactory(
     ClusterVaults backups,
     NotifyService secondaries,
     DnskeyCheck nameServers,
     ClockSkewMonitor clocks,
     LocalNodeInfo facts)
     implements ClusterNode.ControlServicesFactory {
-  private record Issuing(ClusterContext parts) implements IssuerStore {
+  private record IssuerUpdater(ClusterContext context) implements IssuerStore {
     @Override
-    public X509Certificate above() {
-      return parts.trust().identity().chain().get(1);
+    public X509Certificate ownIssuer() {
+      return context.trust().identity().chain().get(1);
     }
 
     @Override
-    public void take(Identity.IssuerKey issuing) throws IOException, GeneralSecurityException {
-      parts.trust().installIssuerKey(issuing, parts.files().identity());
+    public void install(Identity.IssuerKey issuing) throws IOException, GeneralSecurityException {
+      context.trust().installIssuerKey(issuing, context.files().identity());
     }
   }
 
   @Override
-  public ClusterNode.ControlServices of(ClusterContext parts) {
-    var trust = parts.trust();
+  public ClusterNode.ControlServices create(ClusterContext context) {
+    var trust = context.trust();
 
     var adminParts =
         new AdminContext(
-            parts.name(),
+            context.name(),
             trust.identity().root(),
-            parts.groups().apply(0).orElseThrow(),
-            parts.groups(),
-            parts.leaders(),
-            parts.peers()::controlChannels,
+            context.groups().apply(0).orElseThrow(),
+            context.groups(),
+            context.leaders(),
+            context.peers()::controlChannels,
             node ->
-                parts
+                context
                     .peers()
                     .status(node)
                     .map(heard ->
                         new GossipNodeState(heard.metadata(), heard.alive(), heard.lastAliveMillis())),
-            parts.pheromones(),
-            parts.authority(),
-            new Issuing(parts),
-            parts.zoneKeys(),
+            context.pheromones(),
+            context.authority(),
+            new IssuerUpdater(context),
+            context.zoneKeys(),
             nameServers,
             clocks::last,
             facts,
-            new ZoneTextLoader(parts.store().hasher(), parts.clock()),
-            parts.files().dataDirectory(),
+            new ZoneTextLoader(context.store().hasher(), context.clock()),
+            context.files().dataDirectory(),
             backups::reachable,
             secondaries,
-            parts.workers(),
-            parts.timer(),
-            parts.clock(),
-            parts.random());
+            context.workers(),
+            context.timer(),
+            context.clock(),
+            context.random());
     var admin = new AdminService(adminParts);
     var enrolment =
-        parts
+        context
             .options()
             .bootstrap()
             .<EnrolmentHandler>map(plan -> new BootstrapEnrolment(adminParts, plan, admin.enrolment()))
