@@ -1,4 +1,4 @@
-// What people do with the page, one after the other. PageIT makes the swarm, and runs this.
+// What people do with the page, one after the other. WebUiIT makes the swarm, and runs this.
 
 import assert from "node:assert/strict";
 import { Resolver } from "node:dns/promises";

@@ -60,7 +60,7 @@ class TransferFromPrimaryTest {
   private static final String ZONE = "z.example.";
   private static final long EXPIRE_SECONDS = 1_209_600;
 
-  /// `ThroughPeersIT` makes 200.
+  /// `TransferChainIT` makes 200.
   private static final int EDITS = 40;
 
   /// Each edit of a file takes NSD about a second.

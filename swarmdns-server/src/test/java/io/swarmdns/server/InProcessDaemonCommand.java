@@ -1,6 +1,6 @@
 package io.swarmdns.server;
 
-import io.swarmdns.server.it.JavaProgram.Ran;
+import io.swarmdns.server.it.JavaProgram.Result;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -9,11 +9,11 @@ import java.util.List;
 public final class InProcessDaemonCommand {
   private InProcessDaemonCommand() {}
 
-  public static Ran run(List<String> arguments) {
+  public static Result run(List<String> arguments) {
     var text = new StringWriter();
     var output = new PrintWriter(text);
     int code =
         Main.commandLine().setOut(output).setErr(output).execute(arguments.toArray(String[]::new));
-    return new Ran(code, text.toString());
+    return new Result(code, text.toString());
   }
 }

@@ -26,8 +26,8 @@ record ApiClient(String url, String key) {
   /// With a new key.
   ///
   /// @param arguments of `swarmctl api-key create`
-  static ApiClient of(Daemons swarm, Daemon node, String... arguments) throws Exception {
-    swarm.until(node.name() + " is ready", node::isReady);
+  static ApiClient of(TestCluster cluster, TestNode node, String... arguments) throws Exception {
+    cluster.await(node.name() + " is ready", node::isReady);
     var made =
         node.ctl(
                 Stream.concat(Stream.of("api-key", "create"), Stream.of(arguments))
@@ -36,7 +36,7 @@ record ApiClient(String url, String key) {
     return new ApiClient("", made.replaceFirst("(?s).*(swk\\w+).*", "$1")).at(node);
   }
 
-  ApiClient at(Daemon node) {
+  ApiClient at(TestNode node) {
     return new ApiClient("http://" + node.address() + ":8081", key);
   }
 
@@ -46,7 +46,7 @@ record ApiClient(String url, String key) {
     var words = (line + " ").split(" ", 3);
     var path = words[1].startsWith("/") ? words[1] : "/api/v1/servers/localhost/" + words[1];
     return HttpRequest.newBuilder(URI.create(url + path))
-        .timeout(Daemons.LONG)
+        .timeout(TestCluster.TIMEOUT)
         .header("X-API-Key", key)
         .method(words[0], HttpRequest.BodyPublishers.ofString(words[2].strip().replace('\'', '"')));
   }

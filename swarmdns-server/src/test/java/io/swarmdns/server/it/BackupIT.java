@@ -31,17 +31,17 @@ class BackupIT {
   }
 
   @Test
-  void aSwarmRisesAgainFromABucket() throws Exception {
+  void aClusterIsRestoredFromABucket() throws Exception {
     var alice = directory.resolve("alice");
     var identity = directory.resolve("alice.key");
     try (var store = S3Server.mock(directory);
-        var swarm = new Daemons(_ -> "default", List.of(Daemons.SHARED_VAULT, bucketOf(store)))) {
-      swarm.inProcessExcept("n1", "risen");
-      var n1 = swarm.found("n1");
-      var n2 = swarm.join(n1, "n2");
-      var n3 = swarm.join(n1, "n3", "--role", "backup");
+        var cluster = new TestCluster(_ -> "default", List.of(TestCluster.SHARED_VAULT, bucketOf(store)))) {
+      cluster.inProcessExcept("n1", "risen");
+      var n1 = cluster.found("n1");
+      var n2 = cluster.join(n1, "n2");
+      var n3 = cluster.join(n1, "n3", "--role", "backup");
       var all = List.of(n1, n2, n3);
-      swarm.until("all are ready", () -> all.stream().allMatch(Daemon::isReady));
+      cluster.await("all are ready", () -> all.stream().allMatch(TestNode::isReady));
       n1.ctl("group", "spread", "3", "--copies", "2").mustSucceed(); // nothing comes into the third
       for (int group = 0; group <= 2; group++) {
         String zone = "planted" + group + ".example.";
@@ -58,10 +58,10 @@ class BackupIT {
       assertEquals(4, list.lines().count(), list);
       assertTrue(list.contains(shared.toString()), list);
       String saved = Instant.now().toString();
-      all.forEach(node -> assertHasNoWordOfIt(node.vault()));
+      all.forEach(node -> assertNoPlaintext(node.vault()));
       String vault = n3.vault().toString();
       n1.ctl("backup", "verify", vault, "--key", identity.toString()).mustSucceed();
-      swarm.until(
+      cluster.await(
           "a node that cannot sign has saved its files",
           () ->
               n1.ctl("backup", "list", "--files")
@@ -75,16 +75,16 @@ class BackupIT {
       assertTrue(shown.contains("planted2.example."), shown);
       for (int group = 1; group <= 2; group++) {
         String zone = "planted" + group + ".example.";
-        n1.ctl(restoring(identity, List.of("--zone", zone, "--until", saved))).mustSucceed();
+        n1.ctl(restoreArguments(identity, List.of("--zone", zone, "--until", saved))).mustSucceed();
         String owner = "www." + zone;
         String address = "192.0.2." + group;
-        swarm.until(owner + " is back", () -> n1.answers(owner, address));
+        cluster.await(owner + " is back", () -> n1.answers(owner, address));
       }
       String history = n1.ctl("zone", "history", "planted2.example.").mustSucceed();
       assertTrue(history.contains("deleted") && history.lines().count() >= 5, history);
       var copy = List.of("--zone", "planted1.example.", "--as", "copy.test", "--until", saved);
-      n1.ctl(restoring(identity, copy)).mustSucceed();
-      swarm.until("there is a copy", () -> n1.answers("www.copy.test.", "192.0.2.1"));
+      n1.ctl(restoreArguments(identity, copy)).mustSucceed();
+      cluster.await("there is a copy", () -> n1.answers("www.copy.test.", "192.0.2.1"));
       n1.ctl("backup", "now", "--wait", "60s").mustSucceed();
       n1.ctl("record", "set", "planted1.example.", "new", "A", "192.0.2.7").mustSucceed();
       String drill = n1.ctl("backup", "drill", "--key", identity.toString()).mustSucceed();
@@ -94,7 +94,7 @@ class BackupIT {
       n1.kill();
       n2.stop();
       n3.stop();
-      var risen = swarm.add("risen");
+      var risen = cluster.add("risen");
       var files = directory.resolve("files");
       risen.restoreFiles(shared, identity, "n3", files).mustSucceed();
       assertEquals(
@@ -107,16 +107,16 @@ class BackupIT {
       for (int group = 0; group <= 2; group++) {
         String owner = "www.planted" + group + ".example.";
         String address = "192.0.2." + group;
-        swarm.until(owner + " is answered", () -> risen.answers(owner, address));
+        cluster.await(owner + " is answered", () -> risen.answers(owner, address));
       }
-      swarm.until("it takes edits", risen::isReady);
+      cluster.await("it takes edits", risen::isReady);
       risen.ctl("record", "set", "planted1.example.", "www", "A", "192.0.2.9").mustSucceed();
       assertTrue(
           risen.ctl("zone", "history", "planted1.example.").mustSucceed().lines().count() >= 4);
       risen.ctl("backup", "now", "--wait", "60s").mustSucceed();
       String next = risen.vault().toString();
       risen.ctl("backup", "verify", next, "--key", "" + identity).mustSucceed();
-      risen.ctl(restoring(identity, List.of("--zone", "planted2.example."))).mustSucceed();
+      risen.ctl(restoreArguments(identity, List.of("--zone", "planted2.example."))).mustSucceed();
       String drilled = risen.ctl("backup", "drill", "--key", "" + identity).mustSucceed();
       assertTrue(drilled.contains("good"), drilled);
       var renewed = directory.resolve("renewed");
@@ -125,8 +125,8 @@ class BackupIT {
           .mustSucceed();
       risen.ctl("backup", "verify", next, "--key", renewed + ".key").mustSucceed();
       assertFormerRecipientsAreNamed(risen);
-      var joined = swarm.join(risen, "joined");
-      swarm.until(
+      var joined = cluster.join(risen, "joined");
+      cluster.await(
           "a node that joins has it all",
           () ->
               joined.answers("www.planted1.example.", "192.0.2.9")
@@ -134,19 +134,19 @@ class BackupIT {
 
       risen.kill();
       joined.stop();
-      var third = swarm.add("third");
+      var third = cluster.add("third");
       String which = third.restore("" + shared, identity).text();
       var swarms = which.lines().filter(line -> line.contains("last saved")).toList();
       assertEquals(2, swarms.size(), which);
       String later = swarms.getLast().strip().split(" ", -1)[0];
       third.restore("" + shared, identity, "--swarm", later).mustSucceed();
       third.start();
-      swarm.until(
+      cluster.await(
           "the last swarm goes on", () -> third.answers("www.planted1.example.", "192.0.2.9"));
     }
   }
 
-  private void assertFormerRecipientsAreNamed(Daemon node) throws Exception {
+  private void assertFormerRecipientsAreNamed(TestNode node) throws Exception {
     String bob = directory.resolve("bob").toString();
     node.ctl("backup", "keygen", bob).mustSucceed();
     node.ctl("backup", "recipients", "add", "bob", bob + ".pub").mustSucceed();
@@ -163,13 +163,13 @@ class BackupIT {
     node.ctl("backup", "report", "-o", "json").mustSucceed();
   }
 
-  private static String[] restoring(Path identity, List<String> what) {
+  private static String[] restoreArguments(Path identity, List<String> what) {
     var words = new ArrayList<>(List.of("backup", "restore", "--key", "" + identity, "-y"));
     words.addAll(what);
     return words.toArray(new String[0]);
   }
 
-  private static void assertHasNoWordOfIt(Path vault) {
+  private static void assertNoPlaintext(Path vault) {
     try (var files = Files.walk(vault)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);

@@ -17,7 +17,7 @@ class BootstrapIT {
 
   @Test
   void nodesFoundOneClusterAndTheFounderRejoinsItAfterLosingItsDisk() throws Exception {
-    try (var cluster = new Daemons()) {
+    try (var cluster = new TestCluster()) {
       var n1 = cluster.add("n1");
       var n2 = cluster.add("n2");
       var n3 = cluster.add("n3");
@@ -38,14 +38,14 @@ class BootstrapIT {
         node.start(environment);
       }
 
-      cluster.until("n1 reports the wrong secret", () -> n1.logTail().contains("secrets differ"));
-      assertTrue(n1.page("/ready").contains("SETUP"));
+      cluster.await("n1 reports the wrong secret", () -> n1.logTail().contains("secrets differ"));
+      assertTrue(n1.httpGet("/ready").contains("SETUP"));
       assertFalse(n1.isReady());
       assertEquals(-1, n1.rcode("example.org."));
       assertFalse(Files.exists(n1.rootKey()));
 
       writeSecret(n3, SECRET);
-      cluster.until("all nodes are ready", () -> all.stream().allMatch(Daemon::isReady));
+      cluster.await("all nodes are ready", () -> all.stream().allMatch(TestNode::isReady));
       n2.ctl("zone", "create", "example.org", "--ns", "ns.example.net.").mustSucceed();
       n2.ctl("record", "set", "example.org", "www", "A", "192.0.2.1").mustSucceed();
 
@@ -54,7 +54,7 @@ class BootstrapIT {
       Files.delete(n1.rootKey());
       Files.delete(n1.administrator());
       n1.start(environment);
-      cluster.until(
+      cluster.await(
           "n1 serves the zone again",
           () -> n1.isReady() && n1.answers("www.example.org.", "192.0.2.1"));
       assertFalse(Files.exists(n1.rootKey()), "n1 has founded a second cluster");
@@ -62,7 +62,7 @@ class BootstrapIT {
     }
   }
 
-  private static void writeSecret(Daemon node, String secret) throws IOException {
+  private static void writeSecret(TestNode node, String secret) throws IOException {
     Files.writeString(node.configuration().resolveSibling("secret"), secret);
   }
 }

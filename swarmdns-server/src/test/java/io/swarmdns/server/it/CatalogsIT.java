@@ -25,27 +25,27 @@ import org.xbill.DNS.Type;
 final class CatalogsIT {
   private static final String CATALOG = "catalog.example";
   private static final String KEY = "transfer.example";
-  private static final List<PastedPeer.Kind> CONSUMERS =
-      List.of(PastedPeer.Kind.bind, PastedPeer.Kind.knot, PastedPeer.Kind.pdns);
+  private static final List<GeneratedConfigPeer.Kind> CONSUMERS =
+      List.of(GeneratedConfigPeer.Kind.bind, GeneratedConfigPeer.Kind.knot, GeneratedConfigPeer.Kind.pdns);
   private static final Pattern SECRET = Pattern.compile("secret \"([^\"]+)\"");
 
   @TempDir Path directory;
   private final List<RunningServer> consumers = new ArrayList<>();
 
-  private static int rcode(Daemon node, TSIG key) throws IOException {
+  private static int rcode(TestNode node, TSIG key) throws IOException {
     var resolver = new SimpleResolver(node.nameServer());
     resolver.setTSIGKey(key);
     var question = Record.newRecord(Name.fromString(CATALOG + "."), Type.SOA, DClass.IN);
     return resolver.send(Message.newQuery(question)).getRcode();
   }
 
-  private static void create(Daemon node, String zone) throws Exception {
+  private static void create(TestNode node, String zone) throws Exception {
     node.ctl("zone", "create", zone, "--ns", "ns1.example.net.").mustSucceed();
   }
 
   private boolean allHave(String zone) throws IOException {
     for (var consumer : consumers) {
-      if (!PastedConfigurationIT.has(consumer.address(), zone)) {
+      if (!GeneratedPeerConfigIT.has(consumer.address(), zone)) {
         return false;
       }
     }
@@ -54,7 +54,7 @@ final class CatalogsIT {
 
   private boolean noneHas(String zone) throws IOException {
     for (var consumer : consumers) {
-      if (PastedConfigurationIT.has(consumer.address(), zone)) {
+      if (GeneratedPeerConfigIT.has(consumer.address(), zone)) {
         return false;
       }
     }
@@ -62,26 +62,26 @@ final class CatalogsIT {
   }
 
   @Test
-  void othersHaveWhatTheCatalogListsWhoeverLeads() throws Exception {
-    try (var swarm = new Daemons()) {
-      var first = swarm.found("n1");
-      var second = swarm.join(first, "n2");
-      var third = swarm.join(first, "n3");
-      swarm.until("all are ready", () -> second.isReady() && third.isReady());
-      offer(swarm, first);
+  void consumersFollowTheCatalogAcrossLeaderChanges() throws Exception {
+    try (var cluster = new TestCluster()) {
+      var first = cluster.found("n1");
+      var second = cluster.join(first, "n2");
+      var third = cluster.join(first, "n3");
+      cluster.await("all are ready", () -> second.isReady() && third.isReady());
+      createCatalog(cluster, first);
       for (var kind : CONSUMERS) {
         kind.program().assumeInstalled();
-        consumers.add(PastedPeer.start(kind, first, KEY, directory, CATALOG));
+        consumers.add(GeneratedConfigPeer.start(kind, first, KEY, directory, CATALOG));
       }
-      swarm.until("they have the first zone", () -> allHave("one.org"));
+      cluster.await("they have the first zone", () -> allHave("one.org"));
 
-      var leader = swarm.named(swarm.leader(first));
+      var leader = cluster.named(cluster.leader(first));
       leader.kill();
       var left = leader == first ? second : first;
       create(left, "two.org");
       left.ctl("zone", "delete", "one.org", "--yes").mustSucceed();
-      swarm.until("they have the second zone", () -> allHave("two.org"));
-      swarm.until("the first is gone", () -> noneHas("one.org"));
+      cluster.await("they have the second zone", () -> allHave("two.org"));
+      cluster.await("the first is gone", () -> noneHas("one.org"));
       assertTrue(noneHas("one.net"));
     } finally {
       consumers.forEach(RunningServer::close);
@@ -89,8 +89,8 @@ final class CatalogsIT {
   }
 
   /// Makes the catalog, which only those see who may transfer it.
-  private static void offer(Daemons swarm, Daemon node) throws Exception {
-    swarm.until(
+  private static void createCatalog(TestCluster cluster, TestNode node) throws Exception {
+    cluster.await(
         "every node knows catalogs",
         () -> node.ctl("catalog", "create", CATALOG, "--zone", "org").code() == 0);
     var secret = SECRET.matcher(node.ctl("key", "create", KEY).mustSucceed());
@@ -98,7 +98,7 @@ final class CatalogsIT {
     node.ctl("grant", "transfer", "--all-zones", "--key", KEY).mustSucceed();
     create(node, "one.org");
     create(node, "one.net");
-    swarm.until("the catalog is there", () -> node.ctl("zone", "show", CATALOG).code() == 0);
+    cluster.await("the catalog is there", () -> node.ctl("zone", "show", CATALOG).code() == 0);
     assertEquals(Rcode.REFUSED, node.rcode(CATALOG + "."));
     var key = new TSIG(TSIG.HMAC_SHA256, KEY + ".", secret.group(1));
     assertEquals(Rcode.NOERROR, rcode(node, key));

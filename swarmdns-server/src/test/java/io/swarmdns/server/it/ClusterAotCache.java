@@ -30,9 +30,9 @@ final class ClusterAotCache {
 
   /// The JVM writes the cache when the node exits.
   private static void train(Path cache) throws Exception {
-    try (var swarm = new Daemons()) {
-      swarm.configure(ApiClient.CONFIGURATION);
-      var node = swarm.add("n1");
+    try (var cluster = new TestCluster()) {
+      cluster.configure(ApiClient.CONFIGURATION);
+      var node = cluster.add("n1");
       node.init();
       node.start(
           Map.of(
@@ -40,19 +40,19 @@ final class ClusterAotCache {
               "-XX:AOTCacheOutput=" + cache,
               "JDK_AOT_VM_OPTIONS",
               "-XX:TieredStopAtLevel=1"));
-      swarm.until("n1 is ready", node::isReady);
-      var other = swarm.join(node, "n2");
+      cluster.await("n1 is ready", node::isReady);
+      var other = cluster.join(node, "n2");
       var key = node.configuration().resolveSibling("key").toString();
       node.ctl("backup", "keygen", key).mustSucceed();
       node.ctl("backup", "recipients", "add", "training", key + ".pub").mustSucceed();
-      ApiClient.of(swarm, node, "training", "--level", "owner")
+      ApiClient.of(cluster, node, "training", "--level", "owner")
           .expect(201, ApiClient.create("example.org."));
       node.ctl("zone", "sign", "example.org").mustSucceed();
-      swarm.until("n2 is ready", other::isReady);
+      cluster.await("n2 is ready", other::isReady);
       other.ctl("record", "set", "example.org", "www", "A", "192.0.2.1").mustSucceed();
       node.ctl("backup", "now", "--wait", "60s").mustSucceed();
       node.ctl("status").mustSucceed();
-      node.page("/metrics");
+      node.httpGet("/metrics");
       other.kill();
       node.stop();
     }

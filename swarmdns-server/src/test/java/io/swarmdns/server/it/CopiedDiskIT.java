@@ -22,50 +22,50 @@ class CopiedDiskIT {
 
   @Test
   void aCloneIsRefusedAndChangesLostToARollbackAreExported() throws Exception {
-    try (var cluster = new Daemons().inProcess()) {
+    try (var cluster = new TestCluster().inProcess()) {
       var n1 = cluster.found("n1");
       var n2 = cluster.join(n1, "n2");
       var n3 = cluster.join(n1, "n3");
-      cluster.untilReady(List.of(n1, n2, n3));
+      cluster.awaitReady(List.of(n1, n2, n3));
       n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.", "--wait", "live").mustSucceed();
-      cluster.until(
+      cluster.await(
           "three nodes vote", () -> n1.ctl("status", "-o", "json").text().contains("\"voters\":3"));
 
       n2.stop();
       copy(n2.data(), snapshots.resolve("n2"));
       n2.start();
-      cluster.until("n2 is back", n2::isReady);
+      cluster.await("n2 is back", n2::isReady);
 
       var clone = cluster.add("clone");
       Files.writeString(
           clone.configuration(),
           Files.readString(clone.configuration()).replace("name: clone", "name: n2"));
       copy(snapshots.resolve("n2"), clone.data());
-      var refusal = clone.runToEnd();
+      var refusal = clone.runUntilExit();
       assertEquals(6, refusal.code(), refusal.text());
       assertTrue(refusal.text().contains("already running at " + n2.address()), refusal.text());
-      cluster.until(
+      cluster.await(
           "status reports the clone",
           () -> n1.ctl("status").text().contains("a second process at " + clone.address()));
 
       // Only n1 and n2 get the change, and then n2 forgets it.
       n3.stop();
       change(n1, "lost");
-      cluster.until("n1 has applied it", () -> n1.answers("lost." + ZONE, "192.0.2.1"));
+      cluster.await("n1 has applied it", () -> n1.answers("lost." + ZONE, "192.0.2.1"));
       n1.stop();
       n2.stop();
       Files.move(n2.data(), snapshots.resolve("discarded"));
       copy(snapshots.resolve("n2"), n2.data());
       n2.start();
       n3.start();
-      cluster.until("n2 and n3 are ready", () -> n2.isReady() && n3.isReady());
+      cluster.await("n2 and n3 are ready", () -> n2.isReady() && n3.isReady());
       change(n2, "kept");
 
       n1.start();
-      cluster.until(
+      cluster.await(
           "status reports the loss",
           () -> n2.ctl("status").text().contains("has lost committed changes"));
-      cluster.until(
+      cluster.await(
           "n1 has resynchronized", () -> n1.isReady() && n1.answers("kept." + ZONE, "192.0.2.1"));
       assertEquals(Rcode.NXDOMAIN, n1.rcode("lost." + ZONE));
       String report;
@@ -79,7 +79,7 @@ report = Files.readString(reports.findFirst().orElseThrow());
     }
   }
 
-  private static void change(Daemon at, String label) {
+  private static void change(TestNode at, String label) {
     at.ctl("record", "set", ZONE, label, "A", "192.0.2.1", "--timeout", "60s").mustSucceed();
   }
 

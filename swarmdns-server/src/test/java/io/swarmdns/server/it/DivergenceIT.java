@@ -40,33 +40,33 @@ class DivergenceIT {
   @TempDir private Path directory = Path.of("zones");
 
   @Test
-  void aNodeWhoseZonesDifferTakesThoseOfTheLeader() throws Exception {
-    try (var swarm = new Daemons()) {
-      var n1 = swarm.found("n1");
-      var n3 = swarm.join(n1, "n3");
-      var n2 = swarm.add("n2");
-      n2.join(swarm.token(n1)).mustSucceed();
+  void aDivergedNodeResyncsFromTheLeader() throws Exception {
+    try (var cluster = new TestCluster()) {
+      var n1 = cluster.found("n1");
+      var n3 = cluster.join(n1, "n3");
+      var n2 = cluster.add("n2");
+      n2.join(cluster.token(n1)).mustSucceed();
       try (var node = new Node(Configuration.read(n2.configuration(), Map.of()))) {
         node.start();
-        swarm.until("all are ready", () -> n2.isReady() && n3.isReady());
+        cluster.await("all are ready", () -> n2.isReady() && n3.isReady());
         apply(n1, ZONE.toString());
         apply(n1, QUIET);
-        swarm.until("it has the zones", () -> n2.answers(WWW_QUIET, "192.0.2.1"));
+        cluster.await("it has the zones", () -> n2.answers(WWW_QUIET, "192.0.2.1"));
         // A follower: what leads cannot differ from the leader.
-        swarm.until("another leads", () -> !List.of("n2", "").contains(swarm.leader(n1)));
+        cluster.await("another leads", () -> !List.of("n2", "").contains(cluster.leader(n1)));
 
-        falsify(node, ZONE);
-        falsify(node, DomainName.parse(QUIET));
+        corruptZone(node, ZONE);
+        corruptZone(node, DomainName.parse(QUIET));
         assertTrue(n2.answers(WWW, "192.0.2.66") && n2.answers(WWW_QUIET, "192.0.2.66"));
         edit(n1, "192.0.2.3");
-        swarm.until("the edited zone is healed", () -> n2.answers(WWW, "192.0.2.3"));
-        swarm.until("so is the other", () -> n2.answers(WWW_QUIET, "192.0.2.1"));
-        swarm.until("it is ready", n2::isReady);
+        cluster.await("the edited zone is healed", () -> n2.answers(WWW, "192.0.2.3"));
+        cluster.await("so is the other", () -> n2.answers(WWW_QUIET, "192.0.2.1"));
+        cluster.await("it is ready", n2::isReady);
         assertTrue(Files.exists(n2.data().resolve("log").resolve("lost-1")), "nothing is deleted");
 
         edit(n2, "192.0.2.4");
-        swarm.until("it follows again", () -> n2.answers(WWW, "192.0.2.4"));
-        swarm.until(
+        cluster.await("it follows again", () -> n2.answers(WWW, "192.0.2.4"));
+        cluster.await(
             "no node differs",
             () -> !n1.ctl("status", "-o", "json").text().contains("answers with other zones"));
         assertFalse(Files.exists(n2.data().resolve("log").resolve("lost-2")), "once is enough");
@@ -74,13 +74,13 @@ class DivergenceIT {
     }
   }
 
-  private void apply(Daemon at, String origin) throws IOException, InterruptedException {
+  private void apply(TestNode at, String origin) throws IOException, InterruptedException {
     var file = Files.writeString(directory.resolve(origin), TEXT.formatted("192.0.2.1"));
     at.ctl("apply", file.toString(), "--origin", origin, "--yes").mustSucceed();
   }
 
   /// Changes a zone behind the back of everything that is to guard it.
-  private static void falsify(Node node, DomainName origin) {
+  private static void corruptZone(Node node, DomainName origin) {
     var zone =
         new ZoneTextLoader(node.store().hasher(), InstantSource.system())
             .load(TextSource.of("fault", TEXT.formatted("192.0.2.66")), origin, _ -> {})
@@ -90,7 +90,7 @@ class DivergenceIT {
     assertTrue(commit instanceof Commit.Done, String.valueOf(commit));
   }
 
-  private static void edit(Daemon at, String address) throws IOException, InterruptedException {
+  private static void edit(TestNode at, String address) throws IOException, InterruptedException {
     at.ctl("record", "set", ZONE.toString(), "www", "A", address, "--timeout", "60s").mustSucceed();
   }
 }

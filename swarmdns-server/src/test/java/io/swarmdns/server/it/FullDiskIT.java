@@ -20,57 +20,57 @@ final class FullDiskIT {
 
   @Test
   void aClusterMemberStartsOnAFullDisk() throws Exception {
-    try (var swarm = new Daemons().inProcess()) {
-      var node = swarm.add("n1");
+    try (var cluster = new TestCluster().inProcess()) {
+      var node = cluster.add("n1");
       try (var disk = new Disk(node)) {
         node.init();
         node.start();
-        swarm.until("it is ready", node::isReady);
+        cluster.await("it is ready", node::isReady);
         var file = node.configuration().resolveSibling("a.zone");
         Files.writeString(
             file, "@ 60 SOA ns.example. h 1 7200 900 1209600 60\n@ 60 NS ns.example.\n");
         node.ctl("zone", "import", "a.test", file.toString()).mustSucceed();
         node.ctl("zone", "sign", "a.test").mustSucceed();
         node.ctl("record", "set", "a.test", "www", "A", "192.0.2.1").mustSucceed();
-        swarm.until("it is signed", () -> hasKeys(node));
+        cluster.await("it is signed", () -> hasKeys(node));
         node.stop();
 
         disk.fill();
         node.start();
-        swarm.until("it answers", () -> node.answers("www.a.test.", "192.0.2.1"));
+        cluster.await("it answers", () -> node.answers("www.a.test.", "192.0.2.1"));
         assertTrue(hasKeys(node));
-        swarm.until("status names the disk", () -> node.ctl("status").text().contains("disk"));
+        cluster.await("status names the disk", () -> node.ctl("status").text().contains("disk"));
         var status = node.ctl("status").text();
         assertFalse(
             status.startsWith("zones can be changed") || status.contains("token create"), status);
 
         disk.free();
-        swarm.until(
+        cluster.await(
             "it accepts changes",
             () -> node.ctl("record", "set", "a.test", "www", "A", "192.0.2.2").code() == 0);
-        swarm.until("it serves the change", () -> node.answers("www.a.test.", "192.0.2.2"));
+        cluster.await("it serves the change", () -> node.answers("www.a.test.", "192.0.2.2"));
       }
     }
   }
 
-  private static boolean hasKeys(Daemon node) throws IOException {
-    return !node.ask("a.test.", Type.DNSKEY).orElse(List.of()).isEmpty();
+  private static boolean hasKeys(TestNode node) throws IOException {
+    return !node.query("a.test.", Type.DNSKEY).orElse(List.of()).isEmpty();
   }
 
   @Test
   void aSingleNodeCreatesItsSocketAndItsLogWhenThereIsSpace() throws Exception {
-    try (var swarm = new Daemons().inProcess()) {
-      var node = swarm.add("n1");
+    try (var cluster = new TestCluster().inProcess()) {
+      var node = cluster.add("n1");
       Files.createDirectory(node.configuration().resolveSibling("zones"));
       try (var disk = new Disk(node)) {
         Files.createFile(node.data().resolve("lock")); // the node has run before
         disk.fill();
         node.start();
-        swarm.until("it warns", () -> node.logTail().contains("swarmctl works again"));
+        cluster.await("it warns", () -> node.logTail().contains("swarmctl works again"));
         assertTrue(node.isReady());
 
         disk.freeInodes();
-        swarm.until("it has a socket", () -> Files.exists(node.data().resolve("admin.sock")));
+        cluster.await("it has a socket", () -> Files.exists(node.data().resolve("admin.sock")));
         assertNotEquals(0, node.ctl("status", "--timeout", "1s").code());
         assertFalse(Files.exists(node.data().resolve("identity")));
 
@@ -82,10 +82,10 @@ final class FullDiskIT {
 
   /// A tmpfs that is mounted on a node's data directory. Closing it stops the node.
   private static final class Disk implements AutoCloseable {
-    private final Daemon node;
+    private final TestNode node;
     private final List<Path> ballast = new ArrayList<>();
 
-    Disk(Daemon node) throws IOException {
+    Disk(TestNode node) throws IOException {
       this.node = node;
       var data = Files.createDirectory(node.data()).toString();
       var options = "size=64m,mode=700,nr_inodes=" + INODES;

@@ -30,21 +30,21 @@ class FullVaultIT {
     }
   }
 
-  private static void configure(Daemon node, String backup) throws IOException {
+  private static void configure(TestNode node, String backup) throws IOException {
     String text = Files.readString(node.configuration());
     Files.writeString(node.configuration(), text.replace("backup: {", "backup: {" + backup + ", "));
   }
 
   @Test
-  void whatIsNotSavedIsNamedAndAnotherNodeWithRoomSavesIt() throws Exception {
+  void aFailedBackupIsReportedAndANodeWithSpaceTakesOver() throws Exception {
     var alice = directory.resolve("alice");
-    try (var swarm = new Daemons().inProcess()) {
-      var n1 = swarm.add("n1");
+    try (var cluster = new TestCluster().inProcess()) {
+      var n1 = cluster.add("n1");
       configure(n1, "quota: 1GiB");
       fill(n1.vault());
       n1.init();
       n1.start();
-      swarm.until("n1 is ready", n1::isReady);
+      cluster.await("n1 is ready", n1::isReady);
       n1.ctl("zone", "create", "example.org", "--ns", "ns.example.net.").mustSucceed();
       n1.ctl("backup", "keygen", alice.toString()).mustSucceed();
       n1.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
@@ -63,18 +63,18 @@ class FullVaultIT {
       assertNotEquals(0, n1.metric("swarmdns_swarm_backup_late_seconds"));
       assertEquals(1, n1.metric("swarmdns_backup_groups{spread=\"none\"}"));
 
-      var n2 = swarm.add("n2");
+      var n2 = cluster.add("n2");
       configure(n2, "include: [/nowhere]");
-      n2.join(swarm.token(n1)).mustSucceed();
+      n2.join(cluster.token(n1)).mustSucceed();
       n2.start();
-      var n3 = swarm.join(n1, "n3"); // else n2 has no vote, and cannot lead
-      swarm.until("all are ready", () -> n2.isReady() && n3.isReady());
+      var n3 = cluster.join(n1, "n3"); // else n2 has no vote, and cannot lead
+      cluster.await("all are ready", () -> n2.isReady() && n3.isReady());
       String saved = n1.ctl("backup", "now", "--timeout", "60s").mustSucceed();
       assertTrue(saved.contains("n2") && !saved.contains("cannot be saved"), saved);
-      assertNotEquals("n1", swarm.leader(n1));
-      swarm.until("nothing is late", () -> n1.metric("swarmdns_swarm_backup_late_seconds") == 0);
+      assertNotEquals("n1", cluster.leader(n1));
+      cluster.await("nothing is late", () -> n1.metric("swarmdns_swarm_backup_late_seconds") == 0);
 
-      swarm.until(
+      cluster.await(
           "n2 names what it has not saved",
           () ->
               n1.ctl("backup", "list", "--files")

@@ -21,10 +21,10 @@ class GroupRecoveryIT {
 
   @Test
   void everyGroupAcceptsChangesAfterItsVotersAreLost() throws Exception {
-    try (var cluster = new Daemons(name -> name).inProcess()) {
+    try (var cluster = new TestCluster(name -> name).inProcess()) {
       var n1 = cluster.found("n1");
       var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
-      cluster.untilReady(nodes);
+      cluster.awaitReady(nodes);
       n1.ctl("group", "spread", Integer.toString(GROUPS), "--copies", "2").mustSucceed();
       for (int group = 0; group <= GROUPS; group++) {
         n1.ctl("zone", "create", zone(group), "--ns", "ns.example.net.", "--group", "" + group)
@@ -38,18 +38,18 @@ class GroupRecoveryIT {
       n1.ctl("backup", "now").mustSucceed();
 
       var survivor = cluster.named(SURVIVOR);
-      nodes.stream().filter(node -> node != survivor).forEach(Daemon::close);
+      nodes.stream().filter(node -> node != survivor).forEach(TestNode::close);
       survivor.stop();
       var report = survivor.recover().mustSucceed();
       assertTrue(report.contains("group " + LISTENS + ": recovered from this node"), report);
       assertTrue(report.contains("swarmctl group recover " + ABSENT + " --from-backup"), report);
 
       survivor.start();
-      cluster.until("the survivor is ready", survivor::isReady);
+      cluster.await("the survivor is ready", survivor::isReady);
       var status = survivor.ctl("status").text();
       assertTrue(status.contains("placement group " + ABSENT + " has no leader"), status);
       var metrics =
-          survivor.page("/metrics").lines().filter(line -> line.contains("leader")).toList();
+          survivor.httpGet("/metrics").lines().filter(line -> line.contains("leader")).toList();
       assertTrue(
           metrics.contains(
               "swarmdns_swarm_group_leaderless{group=\"3\",port=\"7535\",voters=\"n1,n2\"} 1.0"),
@@ -59,36 +59,36 @@ class GroupRecoveryIT {
           .mustSucceed();
       for (int group = 0; group <= GROUPS; group++) {
         var zone = zone(group);
-        cluster.until(
+        cluster.await(
             zone + " accepts a change",
             () -> survivor.ctl("record", "set", zone, "after", "A", "192.0.2.1").code() == 0);
         assertTrue(survivor.answers("before." + zone, "192.0.2.1"), zone);
         assertTrue(survivor.answers("after." + zone, "192.0.2.1"), zone);
-        assertFalse(survivor.ask(zone, Type.DNSKEY).orElseThrow().isEmpty(), zone + " is signed");
+        assertFalse(survivor.query(zone, Type.DNSKEY).orElseThrow().isEmpty(), zone + " is signed");
       }
     }
   }
 
   @Test
   void aGroupContinuesFromAListenerAndItsFormerVoterIsFenced() throws Exception {
-    try (var cluster = new Daemons(name -> name).inProcess()) {
+    try (var cluster = new TestCluster(name -> name).inProcess()) {
       var n1 = cluster.found("n1");
       var nodes = List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3"));
-      cluster.untilReady(nodes);
+      cluster.awaitReady(nodes);
       n1.ctl("group", "spread", "1", "--copies", "2").mustSucceed();
       n1.ctl("zone", "create", zone(1), "--ns", "ns.example.net.", "--group", "1").mustSucceed();
       var voter = cluster.named(VOTER_OF_1);
       var listener = cluster.named(LISTENER_OF_1);
       change(n1, 1, "before");
-      cluster.until(
+      cluster.await(
           "three nodes vote", () -> n1.ctl("status", "-o", "json").text().contains("\"voters\":3"));
-      cluster.until(
+      cluster.await(
           "the listener has the change",
           () -> !n1.ctl("group", "list", "-o", "json").text().contains("\"not_ready\":[\""));
 
       voter.stop();
       var command = "swarmctl group recover 1 --from " + listener.name();
-      cluster.until(
+      cluster.await(
           "status names the command", () -> listener.ctl("status").text().contains(command));
       var refusal = listener.ctl("node", "remove", voter.name(), "--yes");
       assertTrue(refusal.code() != 0 && refusal.text().contains(command), refusal.text());
@@ -98,7 +98,7 @@ class GroupRecoveryIT {
       change(listener, 1, "after");
 
       voter.start();
-      cluster.until(
+      cluster.await(
           "the former voter has the new log",
           () ->
               Files.exists(voter.data().resolve("groups/1.2"))
@@ -112,7 +112,7 @@ class GroupRecoveryIT {
     return "g" + group + ".example.";
   }
 
-  private static void change(Daemon at, int group, String label) {
+  private static void change(TestNode at, int group, String label) {
     at.ctl(
             "record",
             "set",

@@ -37,10 +37,10 @@ public record JavaProgram(String launcher, String mainClass) {
       Optional.ofNullable(System.getProperty("swarmdns.install")).map(Path::of);
 
   /// How long a command may take on a slow machine.
-  private static final Duration COMMAND_MAX = Duration.ofSeconds(90);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(90);
 
   /// How a command ended, and what it wrote on both its outputs.
-  public record Ran(int code, String text) {
+  public record Result(int code, String text) {
     /// What it wrote, when it has succeeded.
     String mustSucceed() {
       if (code != 0) {
@@ -66,16 +66,16 @@ public record JavaProgram(String launcher, String mainClass) {
   }
 
   /// Runs it to its end.
-  Ran run(List<String> arguments) throws IOException, InterruptedException {
+  Result run(List<String> arguments) throws IOException, InterruptedException {
     Path output = Files.createTempFile("swarm", ".txt");
     try {
       Process process = start(output, arguments);
-      if (!process.waitFor(COMMAND_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly().waitFor();
         throw new AssertionError(
-            "not ended after " + COMMAND_MAX + ": " + arguments + "\n" + Files.readString(output));
+            "not ended after " + COMMAND_TIMEOUT + ": " + arguments + "\n" + Files.readString(output));
       }
-      return new Ran(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
+      return new Result(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     } finally {
       Files.deleteIfExists(output);
     }

@@ -29,13 +29,13 @@ class JournalIT {
   private final List<String> acknowledged = new ArrayList<>();
 
   @Test
-  void whatWasAcknowledgedASecondAgoIsInEveryRegion() throws Exception {
+  void acknowledgedEditsReachEveryRegionWithinASecond() throws Exception {
     var alice = directory.resolve("alice");
     BackupIdentity identity;
-    try (var swarm = new Daemons(name -> "region-" + name)) {
-      var n1 = swarm.found("n1");
-      var all = new ArrayList<>(List.of(n1, swarm.join(n1, "n2"), swarm.join(n1, "n3")));
-      swarm.until("all are ready", () -> all.stream().allMatch(Daemon::isReady));
+    try (var cluster = new TestCluster(name -> "region-" + name)) {
+      var n1 = cluster.found("n1");
+      var all = new ArrayList<>(List.of(n1, cluster.join(n1, "n2"), cluster.join(n1, "n3")));
+      cluster.await("all are ready", () -> all.stream().allMatch(TestNode::isReady));
       n1.ctl("zone", "create", ZONE, "--ns", "ns.example.net.").mustSucceed();
       n1.ctl("backup", "keygen", alice.toString()).mustSucceed();
       n1.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
@@ -44,13 +44,13 @@ class JournalIT {
           IdentityFile.read(
               Files.readString(Path.of(alice + ".key")), JavaProgram.PASSPHRASE.toCharArray());
       edit(n1, 3);
-      swarm.until("the swarm knows", () -> n1.ctl("backup", "list").text().contains("n2, n3"));
+      cluster.await("the swarm knows", () -> n1.ctl("backup", "list").text().contains("n2, n3"));
       edit(n1, 2);
-      var leader = swarm.named(swarm.leader(n1));
+      var leader = cluster.named(cluster.leader(n1));
       leader.kill();
       all.remove(leader);
       var next = all.getFirst();
-      swarm.until("another leads", () -> isLedByOneOf(swarm, next, all));
+      cluster.await("another leads", () -> isLedByOneOf(cluster, next, all));
       edit(next, 3);
       Thread.sleep(1_000);
       for (var node : all) {
@@ -59,22 +59,22 @@ class JournalIT {
       for (var node : all) {
         assertHasEverything(node.vault(), identity);
       }
-      var risen = swarm.add("risen");
+      var risen = cluster.add("risen");
       risen.restore("" + all.getLast().vault(), Path.of(alice + ".key")).mustSucceed();
       risen.start();
       for (String owner : acknowledged) {
-        swarm.until(owner + " is answered", () -> risen.answers(owner + "." + ZONE, ADDRESS));
+        cluster.await(owner + " is answered", () -> risen.answers(owner + "." + ZONE, ADDRESS));
       }
     }
   }
 
-  private static boolean isLedByOneOf(Daemons swarm, Daemon asked, List<Daemon> nodes)
+  private static boolean isLedByOneOf(TestCluster cluster, TestNode asked, List<TestNode> nodes)
       throws Exception {
-    String leader = swarm.leader(asked);
+    String leader = cluster.leader(asked);
     return nodes.stream().anyMatch(node -> node.name().equals(leader));
   }
 
-  private void edit(Daemon node, int count) throws Exception {
+  private void edit(TestNode node, int count) throws Exception {
     for (int i = 0; i < count; i++) {
       String owner = "edit-" + acknowledged.size() + "-";
       node.ctl("record", "set", ZONE, owner, "A", ADDRESS).mustSucceed();

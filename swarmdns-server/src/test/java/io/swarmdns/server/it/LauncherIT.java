@@ -3,7 +3,7 @@ package io.swarmdns.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.server.it.JavaProgram.Ran;
+import io.swarmdns.server.it.JavaProgram.Result;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 final class LauncherIT {
   @Test
   void theProgramsFoundJoinAndAdministerACluster(@TempDir Path home) throws Exception {
-    try (var swarm = new Daemons()) {
-      var first = swarm.add("n1");
+    try (var cluster = new TestCluster()) {
+      var first = cluster.add("n1");
       swarmdnsd(first, "init").mustSucceed();
       first.start();
-      swarm.until("n1 is ready", first::isReady);
-      swarmdnsd(swarm.add("n2"), "join", swarm.token(first)).mustSucceed();
+      cluster.await("n1 is ready", first::isReady);
+      swarmdnsd(cluster.add("n2"), "join", cluster.token(first)).mustSucceed();
 
       swarmctl(first, "zone", "create", "example.org", "--ns", "ns.example.net.").mustSucceed();
       swarmctl(first, "record", "set", "example.org", "www", "A", "192.0.2.1").mustSucceed();
@@ -43,11 +43,11 @@ final class LauncherIT {
     }
   }
 
-  private static Ran swarmdnsd(Daemon node, String... arguments) throws Exception {
+  private static Result swarmdnsd(TestNode node, String... arguments) throws Exception {
     return run(JavaProgram.SWARMDNSD, arguments, "--config", node.configuration().toString());
   }
 
-  private static Ran swarmctl(Daemon node, String... arguments) throws Exception {
+  private static Result swarmctl(TestNode node, String... arguments) throws Exception {
     return run(
         JavaProgram.SWARMCTL,
         arguments,
@@ -57,7 +57,7 @@ final class LauncherIT {
         node.administrator().toString());
   }
 
-  private static Ran run(JavaProgram program, String[] arguments, String... options)
+  private static Result run(JavaProgram program, String[] arguments, String... options)
       throws Exception {
     List<String> all = Stream.concat(Stream.of(arguments), Stream.of(options)).toList();
     return program.run(all);

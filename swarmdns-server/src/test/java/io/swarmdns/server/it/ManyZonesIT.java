@@ -3,7 +3,7 @@ package io.swarmdns.server.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.swarmdns.server.it.JavaProgram.Ran;
+import io.swarmdns.server.it.JavaProgram.Result;
 import io.swarmdns.testkit.peer.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,17 +22,17 @@ final class ManyZonesIT {
       "$TTL 60\n@ SOA ns.example. h.example. 1 4h 1h 2w 5m\n@ NS ns.example.\nwww A 192.0.2.1\n";
 
   @Test
-  void aHostersDay(@TempDir Path home) throws Exception {
+  void bulkCommandsWorkAcrossPlacementGroups(@TempDir Path home) throws Exception {
     Path zones = Files.createDirectory(home.resolve("zones"));
     for (int i = 0; i < 300; i++) {
       Files.writeString(zones.resolve("z" + i + ".test.zone"), TEXT);
     }
     Files.writeString(zones.resolve("large.test.zone"), TEXT + "$GENERATE 1-3000 h$ A 192.0.2.2\n");
     Files.writeString(zones.resolve("0\\04725.2.0.192.in-addr.arpa.zone"), TEXT);
-    try (var swarm = new Daemons().inProcess()) {
-      var first = swarm.found("n1");
-      var node = swarm.join(first, "n2");
-      swarm.until("it has joined", node::isReady);
+    try (var cluster = new TestCluster().inProcess()) {
+      var first = cluster.found("n1");
+      var node = cluster.join(first, "n2");
+      cluster.await("it has joined", node::isReady);
       ctl(node, "group spread 2 --copies 1");
       ctl(node, "apply --yes " + zones.resolve("z7.test.zone"));
       assertEquals(301, count(ctl(node, "apply --yes -o json " + zones), "\"committed\""));
@@ -56,9 +56,9 @@ final class ManyZonesIT {
       assertEquals(2, run(node, "zone delete --zones *").code());
       assertEquals(
           31, count(ctl(node, "zone delete --yes --zones " + list(home)), "deleted, committed"));
-      changeWithFewRights(node, home);
-      var witness = swarm.join(first, "w", "--role", "witness");
-      swarm.until("the witness has joined", witness::isReady);
+      changeWithLimitedPermissions(node, home);
+      var witness = cluster.join(first, "w", "--role", "witness");
+      cluster.await("the witness has joined", witness::isReady);
       assertEquals(
           1,
           count(
@@ -67,7 +67,7 @@ final class ManyZonesIT {
     }
   }
 
-  private static void changeAll(Daemon node) throws Exception {
+  private static void changeAll(TestNode node) throws Exception {
     var set = "record set --zones * @ MX 10 mail.example.net";
     assertEquals(2, run(node, set + " --yes").code(), "the dot is missing");
     var mistyped = run(node, "record set --zones * @ MX mail.example.net. --yes");
@@ -83,7 +83,7 @@ final class ManyZonesIT {
     assertEquals(1, count(partly.text(), "9 zones done, 1 not"), partly.toString());
   }
 
-  private static void changeWithFewRights(Daemon node, Path home) throws Exception {
+  private static void changeWithLimitedPermissions(TestNode node, Path home) throws Exception {
     Path identity = home.resolve("kim.pem");
     ctl(node, "admin create kim --level editor --zone z100.test --out " + identity);
     var asKim = " --server " + node.control() + " --identity " + identity;
@@ -108,7 +108,7 @@ final class ManyZonesIT {
         StandardCharsets.UTF_16LE);
   }
 
-  private static void runTheExample(Daemon node, Path home) throws Exception {
+  private static void runTheExample(TestNode node, Path home) throws Exception {
     new Program("grpc_python_plugin", "protobuf-compiler-grpc").assumeInstalled();
     var blocks = Files.readString(Path.of("../docs/grpc.md")).split("```\\w*", -1);
     Files.writeString(home.resolve("create.py"), blocks[3]);
@@ -123,11 +123,11 @@ final class ManyZonesIT {
         new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8));
   }
 
-  private static Ran run(Daemon node, String words) throws Exception {
+  private static Result run(TestNode node, String words) throws Exception {
     return node.ctl(words.split(" ", -1));
   }
 
-  private static String ctl(Daemon node, String words) throws Exception {
+  private static String ctl(TestNode node, String words) throws Exception {
     return run(node, words).mustSucceed();
   }
 

@@ -20,7 +20,7 @@ class PlacementIT {
           "\"group\":([0-9]+),\"zones\":[0-9]+,\"nodes\":\\[([^]]*)\\],\"not_ready\":\\[\\]");
 
   /// The nodes that hold a group, once all of them are ready; empty before.
-  private static Set<String> holders(Daemon at, int group) throws Exception {
+  private static Set<String> holders(TestNode at, int group) throws Exception {
     var matcher = GROUP.matcher(at.ctl("group", "list", "-o", "json").mustSucceed());
     while (matcher.find()) {
       if (Integer.parseInt(matcher.group(1)) == group) {
@@ -34,30 +34,30 @@ class PlacementIT {
 
   /// Three groups on two of five nodes each, and requests at nodes that do not hold the zone.
   @Test
-  void anyNodeTakesRequestsAboutAnyZone() throws Exception {
-    try (var swarm = new Daemons()) {
-      var first = swarm.found("n1");
+  void anyNodeAcceptsRequestsForAnyZone() throws Exception {
+    try (var cluster = new TestCluster()) {
+      var first = cluster.found("n1");
       var all = new ArrayList<>(List.of(first));
       for (int i = 2; i <= 5; i++) {
-        all.add(swarm.join(first, "n" + i));
+        all.add(cluster.join(first, "n" + i));
       }
-      swarm.untilReady(all);
+      cluster.awaitReady(all);
       first.ctl("group", "spread", "3", "--copies", "2").mustSucceed();
       for (int group = 1; group <= 3; group++) {
         int number = group;
-        swarm.until("two hold group " + group, () -> holders(first, number).size() == 2);
+        cluster.await("two hold group " + group, () -> holders(first, number).size() == 2);
         var zone = "z" + group + ".example.";
-        var at = outside(all, holders(first, group));
+        var at = nonHolder(all, holders(first, group));
         at.ctl("zone", "create", zone, "--ns", "ns.example.net.", "--group", "" + group)
             .mustSucceed();
         var live = at.ctl("record", "set", zone, "www", "A", "192.0.2." + group, "--wait", "live");
         assertEquals(
-            holders(first, group), named(live.mustSucceed()), "nodes that answer with the edit");
+            holders(first, group), liveNodesIn(live.mustSucceed()), "nodes that answer with the edit");
         var shown = at.ctl("zone", "show", zone, "-o", "json").mustSucceed();
         assertTrue(shown.contains("\"group\":" + group), shown);
         assertTrue(at.ctl("zone", "export", zone).mustSucceed().contains("192.0.2." + group));
         for (var node : all) {
-          swarm.until(
+          cluster.await(
               node.name() + " answers for " + zone,
               () -> node.answers("www." + zone, "192.0.2." + number));
         }
@@ -67,22 +67,22 @@ class PlacementIT {
       }
 
       var holders = holders(first, 1);
-      var at = outside(all, holders);
-      var killed = swarm.named(holders.iterator().next());
+      var at = nonHolder(all, holders);
+      var killed = cluster.named(holders.iterator().next());
       killed.kill();
-      swarm.until(
+      cluster.await(
           "the other holder answers what is relayed",
           () -> at.answers("www.z1.example.", "192.0.2.1"));
       assertTrue(at.ctl("zone", "export", "z1.example.").mustSucceed().contains("192.0.2.1"));
       killed.start();
-      swarm.until("the group is whole again", () -> holders(at, 1).equals(holders));
+      cluster.await("the group is whole again", () -> holders(at, 1).equals(holders));
 
       for (int group : new int[] {2, 0, 3, 1}) {
         at.ctl("zone", "move", "z1.example.", "" + group).mustSucceed();
         at.ctl("record", "set", "z1.example.", "www", "A", "192.0.3." + group).mustSucceed();
         if (group == 0) {
           for (var node : all) {
-            swarm.until(
+            cluster.await(
                 node.name() + " answers", () -> node.answers("www.z1.example.", "192.0.3.0"));
           }
         }
@@ -93,12 +93,12 @@ class PlacementIT {
     }
   }
 
-  private static Daemon outside(List<Daemon> all, Set<String> holders) {
+  private static TestNode nonHolder(List<TestNode> all, Set<String> holders) {
     return all.stream().filter(node -> !holders.contains(node.name())).findFirst().orElseThrow();
   }
 
   /// The nodes that an edit was said to be live on.
-  private static Set<String> named(String text) {
+  private static Set<String> liveNodesIn(String text) {
     return text.lines()
         .filter(line -> line.endsWith(" live"))
         .map(line -> line.strip().split(" ", -1)[0])

@@ -36,7 +36,7 @@ final class PowerDnsApiIT {
   private static final Path FILES = Path.of("src/test/resources/api").toAbsolutePath();
 
   /// Fields whose values are each server's own.
-  private static final Set<String> OWN =
+  private static final Set<String> SERVER_SPECIFIC_FIELDS =
       Set.of(
           "version",
           "serial",
@@ -47,8 +47,8 @@ final class PowerDnsApiIT {
           "ds",
           "privatekey");
 
-  private Daemons swarm;
-  private Daemon node;
+  private TestCluster cluster;
+  private TestNode node;
   private RunningServer peer;
   private ApiClient ours;
   private ApiClient theirs;
@@ -68,14 +68,14 @@ final class PowerDnsApiIT {
                 "@ 60 SOA ns.example.net. kim 1 1 2 3000 4\n@ 60 NS ns.example.net.\n"));
     peer = RunningServer.start(new PowerDns(home, api), home, FreePort.choose(), List.of(zone));
     theirs = new ApiClient("http://127.0.0.1:" + port, "k");
-    swarm = new Daemons().inProcess();
-    swarm.configure(ApiClient.CONFIGURATION);
-    node = swarm.add("alone");
+    cluster = new TestCluster().inProcess();
+    cluster.configure(ApiClient.CONFIGURATION);
+    node = cluster.add("alone");
     Files.createDirectory(node.data().resolveSibling("zones"));
     node.configure("zones: {directory: zones}\n");
     node.start();
-    swarm.until("it listens", () -> node.logTail().contains("/nic/update"));
-    ours = ApiClient.of(swarm, node, "all", "--level", "owner");
+    cluster.await("it listens", () -> node.logTail().contains("/nic/update"));
+    ours = ApiClient.of(cluster, node, "all", "--level", "owner");
   }
 
   @BeforeEach
@@ -90,15 +90,15 @@ final class PowerDnsApiIT {
 
   @AfterAll
   void stop() throws Exception {
-    try (var _ = swarm;
+    try (var _ = cluster;
         var _ = peer) {
       assertTrue(
-          node == null || !Files.readString(node.log()).contains(" ERROR "), () -> swarm.logs());
+          node == null || !Files.readString(node.log()).contains(" ERROR "), () -> cluster.logs());
     }
   }
 
   @Test
-  void bothAnswerAlike() throws Exception {
+  void responsesMatchPowerDns() throws Exception {
     var differences = new StringBuilder();
     for (var line : Files.readAllLines(FILES.resolve("conversation.txt"))) {
       if (!line.isEmpty() && !line.startsWith("#")) {
@@ -147,7 +147,7 @@ final class PowerDnsApiIT {
           object.entrySet().stream()
               .map(field ->
                   field.getKey()
-                      + (OWN.contains(field.getKey()) ? "" : "=" + comparable(field.getValue())))
+                      + (SERVER_SPECIFIC_FIELDS.contains(field.getKey()) ? "" : "=" + comparable(field.getValue())))
               .toList()
               .toString();
       default -> value.toString();
@@ -168,7 +168,7 @@ final class PowerDnsApiIT {
   private void getWildcardCertificate(String client, Path home) throws Exception {
     new Program(client, client).assumeInstalled();
     new Program("pebble", "pebble").assumeInstalled();
-    var limited = ApiClient.of(swarm, node, client.replace('.', '-'), "--acme", "*.Example.org");
+    var limited = ApiClient.of(cluster, node, client.replace('.', '-'), "--acme", "*.Example.org");
     assertBothPrint("DNS:*.example.org DNS:example.org", client, limited, home);
     assertEquals(answer(theirs, "GET zones/example.org."), answer(ours, "GET zones/example.org."));
   }
@@ -212,7 +212,7 @@ final class PowerDnsApiIT {
     var router =
         new ApiClient(
             ours.url().replace(":8081", ":8245"),
-            ApiClient.of(swarm, node, "router", "--dyndns", "home.example.org").key());
+            ApiClient.of(cluster, node, "router", "--dyndns", "home.example.org").key());
     assertEquals("good: IP address set to 192.0.2.77", run("ddclient", router, node.dns(), home));
     assertTrue(node.answers("home.example.org.", "192.0.2.77"));
     var update = router.url() + "/nic/update?hostname=";

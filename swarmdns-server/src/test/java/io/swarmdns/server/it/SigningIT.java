@@ -42,32 +42,32 @@ class SigningIT {
       "$TTL 1\n@ SOA ns.example.net. host 1 60 60 600 1\n@ NS ns.example.net.\n* TXT wildcard\n";
 
   @TempDir private Path directory;
-  private Optional<Daemons> swarm = Optional.empty();
-  private List<Daemon> nodes = List.of();
+  private Optional<TestCluster> cluster = Optional.empty();
+  private List<TestNode> nodes = List.of();
   private int edits;
   private int digests;
 
   @BeforeEach
   void requireVerifier() {
-    ZoneVerifier.assumeThere();
+    ZoneVerifier.assumeInstalled();
   }
 
-  private void found(Daemons started) throws Exception {
-    swarm = Optional.of(started);
+  private void found(TestCluster started) throws Exception {
+    cluster = Optional.of(started);
     nodes = List.of(started.found("n1"));
   }
 
   /// Three nodes, and the zone, signed.
   private void sign() throws Exception {
-    var started = swarm.orElseThrow();
+    var started = cluster.orElseThrow();
     var first = nodes.getFirst();
     nodes = List.of(first, started.join(first, "n2"), started.join(first, "n3"));
-    started.until("all are ready", () -> nodes.stream().allMatch(Daemon::isReady));
+    started.await("all are ready", () -> nodes.stream().allMatch(TestNode::isReady));
     first.ctl("zone", "create", PARENT, "--ns", "ns.example.net.").mustSucceed();
     var text = Files.writeString(directory.resolve("text"), TEXT);
     first.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
     first.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
-    started.until(
+    started.await(
         "zones can be signed",
         () ->
             first
@@ -86,33 +86,33 @@ class SigningIT {
                     .code()
                 == 0);
     first.ctl("zone", "sign", ZONE).mustSucceed();
-    until(
+    await(
         "it is signed",
-        node -> node.ask(ZONE, Type.DNSKEY).filter(keys -> !keys.isEmpty()).isPresent());
+        node -> node.query(ZONE, Type.DNSKEY).filter(keys -> !keys.isEmpty()).isPresent());
   }
 
   @AfterEach
   void stop() throws IOException {
-    if (swarm.isPresent()) {
-      swarm.get().close();
+    if (cluster.isPresent()) {
+      cluster.get().close();
     }
   }
 
-  private static String address(Daemon node) {
+  private static String address(TestNode node) {
     return node.dns().getAddress().getHostAddress() + ":" + node.dns().getPort();
   }
 
   /// What holds of a node at some time.
   @FunctionalInterface
-  private interface State {
-    boolean holds(Daemon node) throws Exception;
+  private interface Condition {
+    boolean holds(TestNode node) throws Exception;
   }
 
   /// Waits, and goes on editing and verifying meanwhile.
-  private void until(String what, State state) throws Exception {
-    swarm
+  private void await(String what, Condition state) throws Exception {
+    cluster
         .orElseThrow()
-        .until(
+        .await(
             what,
             () -> {
               edit();
@@ -128,8 +128,8 @@ class SigningIT {
             });
   }
 
-  private Daemon alive() {
-    return nodes.stream().filter(Daemon::isAlive).findFirst().orElseThrow();
+  private TestNode alive() {
+    return nodes.stream().filter(TestNode::isAlive).findFirst().orElseThrow();
   }
 
   private void edit() throws Exception {
@@ -138,13 +138,13 @@ class SigningIT {
     alive().ctl("record", "set", ZONE, name, "A", "192.0.2." + edits % 250, "--ttl", "1");
   }
 
-  private void verify(Daemon node) throws Exception {
+  private void verify(TestNode node) throws Exception {
     if (new ZoneVerifier(directory).verify(node, ZONE) == Signing.DIGESTED) {
       digests++;
     }
   }
 
-  private void toParent() throws Exception {
+  private void publishDs() throws Exception {
     var records =
         alive()
             .ctl("dnssec", "ds", ZONE)
@@ -162,8 +162,8 @@ class SigningIT {
     return alive().ctl("dnssec", "keys", ZONE).text();
   }
 
-  private String keys(Daemon node) throws IOException {
-    return node.ask(ZONE, Type.DNSKEY).orElse(List.of()).stream()
+  private String keys(TestNode node) throws IOException {
+    return node.query(ZONE, Type.DNSKEY).orElse(List.of()).stream()
         .sorted()
         .collect(Collectors.joining("\n"));
   }
@@ -178,8 +178,8 @@ class SigningIT {
 
   /// As BIND's tools have signed it, by a KSK and a ZSK of RSA.
   @Test
-  void aSignedZoneMovesInWithItsKeys() throws Exception {
-    found(new Daemons().inProcess());
+  void aSignedZoneIsImportedWithItsKeys() throws Exception {
+    found(new TestCluster().inProcess());
     var node = nodes.getFirst();
     Files.writeString(directory.resolve("text"), TEXT);
     for (var flag : new String[][] {{"-f", "KSK"}, {"-n", "ZONE"}}) {
@@ -198,7 +198,7 @@ class SigningIT {
         "-f",
         "signed",
         "text");
-    swarm.orElseThrow().until("the node is ready", node::isReady);
+    cluster.orElseThrow().await("the node is ready", node::isReady);
     node.ctl("zone", "import", ZONE, directory.resolve("signed").toString()).mustSucceed();
     node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
     var before = keys(node);
@@ -210,17 +210,17 @@ class SigningIT {
     node.ctl("zone", "create", PARENT, "--ns", "ns.example.net.").mustSucceed();
     files.addAll(List.of("--parent", address(node)));
     node.ctl("record", "set", PARENT, ZONE, "DS", "7 8 2 " + "00".repeat(32)).mustSucceed();
-    swarm
+    cluster
         .orElseThrow()
-        .until(
+        .await(
             "keys that the parent does not lead to are refused",
             () -> node.ctl(files.toArray(String[]::new)).text().contains("lead to the keys 7,"));
     var ds = run(directory, "dnssec-dsfromkey", "-f", "signed", ZONE).strip().split(" DS ", 2)[1];
     node.ctl("record", "set", PARENT, ZONE, "DS", ds).mustSucceed();
     node.ctl(files.toArray(String[]::new)).mustSucceed();
-    until(
+    await(
         "the chain is ours",
-        each -> each.ask(ZONE, Type.NSEC3PARAM).orElseThrow().toString().contains("1 0 0 -"));
+        each -> each.query(ZONE, Type.NSEC3PARAM).orElseThrow().toString().contains("1 0 0 -"));
     assertEquals(before, keys(node));
     node.ctl("dnssec", "export", ZONE, directory.resolve("out").toString()).mustSucceed();
     run(directory, "dnssec-signzone", "-S", "-K", "out", "-o", ZONE, "-f", "again", "text");
@@ -228,10 +228,10 @@ class SigningIT {
 
   /// It is too large for one edit, and for one renewal.
   @Test
-  void aZoneThatIsEditedAllTheTimeIsSignedAndGetsAnotherKey() throws Exception {
-    found(new Daemons().inProcess());
+  void aContinuouslyEditedZoneIsSignedAndRolledOver() throws Exception {
+    found(new TestCluster().inProcess());
     var node = nodes.getFirst();
-    var daemons = swarm.orElseThrow();
+    var daemons = cluster.orElseThrow();
     var hosts =
         IntStream.range(0, 3_000)
             .mapToObj(i -> "h" + i + " A 192.0.2.1\n")
@@ -242,14 +242,14 @@ class SigningIT {
             ZONE,
             Files.writeString(directory.resolve("text"), TEXT + hosts).toString())
         .mustSucceed();
-    daemons.until(
+    daemons.await(
         "grants are taken",
         () -> node.ctl("grant", "update", ZONE, "--from", "127.0.0.0/8").code() == 0);
     node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
     var client = new SimpleResolver(node.dns());
     client.setTCP(true);
     node.ctl("zone", "sign", ZONE).mustSucceed();
-    daemons.until(
+    daemons.await(
         "it is signed",
         () -> {
           var update = new Update(Name.fromString(ZONE));
@@ -258,10 +258,10 @@ class SigningIT {
         });
     assertFalse(node.logTail().contains("not signed at this moment"), node::logTail);
     var last = "h999." + ZONE;
-    var before = node.ask(last, Type.RRSIG);
+    var before = node.query(last, Type.RRSIG);
     var read = serial(node);
     node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
-    daemons.until("the last name is signed anew", () -> !node.ask(last, Type.RRSIG).equals(before));
+    daemons.await("the last name is signed anew", () -> !node.query(last, Type.RRSIG).equals(before));
     verify(node);
 
     // New signatures make no edit stale; other edits do.
@@ -277,82 +277,82 @@ class SigningIT {
     assertTrue(node.answers("c." + ZONE, "192.0.2.3"));
     var exported = serial(node);
     node.ctl("dnssec", "policy", "default", "--denial", "nsec3").mustSucceed();
-    daemons.until(
-        "it has another chain", () -> !node.ask(ZONE, Type.NSEC3PARAM).orElseThrow().isEmpty());
+    daemons.await(
+        "it has another chain", () -> !node.query(ZONE, Type.NSEC3PARAM).orElseThrow().isEmpty());
     var text = directory.resolve("text").toString();
     assertNotEquals(0, node.ctl("zone", "import", ZONE, text, "--if-serial", read).code());
     node.ctl("zone", "import", ZONE, text, "--if-serial", exported).mustSucceed();
     verify(node);
   }
 
-  private static String serial(Daemon node) throws IOException {
-    return node.ask(ZONE, Type.SOA).orElseThrow().getFirst().split(" ", -1)[2];
+  private static String serial(TestNode node) throws IOException {
+    return node.query(ZONE, Type.SOA).orElseThrow().getFirst().split(" ", -1)[2];
   }
 
-  private boolean isVouchedFor(Daemon node) throws IOException {
+  private boolean hasBootstrapSignal(TestNode node) throws IOException {
     var owner = "_dsboot." + ZONE + "_signal.ns.example.net.";
-    var copies = node.ask(owner, Type.CDS).orElse(List.of());
-    return !copies.isEmpty() && copies.equals(node.ask(ZONE, Type.CDS).orElseThrow());
+    var copies = node.query(owner, Type.CDS).orElse(List.of());
+    return !copies.isEmpty() && copies.equals(node.query(ZONE, Type.CDS).orElseThrow());
   }
 
   @Test
   @Tag("long")
-  void keysAreSealedAnewWhenTheIssuingKeyIsReplaced() throws Exception {
-    found(new Daemons().inProcess());
+  void keysAreResealedWhenTheIssuingKeyIsReplaced() throws Exception {
+    found(new TestCluster().inProcess());
     var node = nodes.getFirst();
-    var daemons = swarm.orElseThrow();
-    daemons.until("the node is ready", node::isReady);
+    var daemons = cluster.orElseThrow();
+    daemons.await("the node is ready", node::isReady);
     var text = Files.writeString(directory.resolve("text"), TEXT);
     node.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
     node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
-    daemons.until("it is to be signed", () -> node.ctl("zone", "sign", ZONE).code() == 0);
-    until("it is signed", each -> !keys(each).isEmpty());
+    daemons.await("it is to be signed", () -> node.ctl("zone", "sign", ZONE).code() == 0);
+    await("it is signed", each -> !keys(each).isEmpty());
     node.ctl("issuer", "replace", "--timeout", "80s", "--root-key", node.rootKey().toString())
         .mustSucceed();
-    until("keys are sealed anew", each -> each.logTail().contains("sealed by another secret"));
+    await("keys are sealed anew", each -> each.logTail().contains("sealed by another secret"));
     node.ctl("dnssec", "roll", ZONE, "--now").mustSucceed();
     node.stop();
     node.start();
-    daemons.until("the node is ready again", node::isReady);
-    var before = node.ask(ZONE, Type.SOA);
-    until("both keys are there, and edits signed", each -> keys(each).contains("\n"));
-    assertNotEquals(before, node.ask(ZONE, Type.SOA));
+    daemons.await("the node is ready again", node::isReady);
+    var before = node.query(ZONE, Type.SOA);
+    await("both keys are there, and edits signed", each -> keys(each).contains("\n"));
+    assertNotEquals(before, node.query(ZONE, Type.SOA));
     node.ctl("dnssec", "export", ZONE, directory.resolve("out").toString()).mustSucceed();
   }
 
   /// RFC 9615 §4.
   @Test
   @Tag("long")
-  void namesOfServersVouchForFirstKeys() throws Exception {
-    found(new Daemons().inProcess());
+  void dnssecBootstrappingSignalsArePublished() throws Exception {
+    found(new TestCluster().inProcess());
     var node = nodes.getFirst();
-    var daemons = swarm.orElseThrow();
-    daemons.until("the node is ready", node::isReady);
+    var daemons = cluster.orElseThrow();
+    daemons.await("the node is ready", node::isReady);
     var text = Files.writeString(directory.resolve("text"), TEXT);
     for (var zone : List.of(ZONE, "example.net.")) {
       node.ctl("zone", "import", zone, text.toString()).mustSucceed();
     }
     node.ctl("grant", "transfer", "--all-zones", "--from", "127.0.0.0/8").mustSucceed();
     var policy = "dnssec policy default --key-ttl 1 --propagation 1 --bootstrap true";
-    daemons.until("zones can be signed", () -> node.ctl(policy.split(" ")).code() == 0);
+    daemons.await("zones can be signed", () -> node.ctl(policy.split(" ")).code() == 0);
     node.ctl("zone", "sign", "example.net.").mustSucceed();
     node.ctl("zone", "sign", ZONE).mustSucceed();
-    until("the first keys are vouched for", this::isVouchedFor);
+    await("the first keys are vouched for", this::hasBootstrapSignal);
     node.ctl("dnssec", "ds", ZONE, "--published").mustSucceed();
-    until("they are not any more", each -> !isVouchedFor(each));
+    await("they are not any more", each -> !hasBootstrapSignal(each));
   }
 
   @Test
   @Tag("long")
-  void keysWaitForASecondaryThatIsBehind() throws Exception {
-    found(new Daemons().inProcess());
+  void aRolloverWaitsForALaggingSecondary() throws Exception {
+    found(new TestCluster().inProcess());
     var node = nodes.getFirst();
-    var daemons = swarm.orElseThrow();
-    daemons.until("the node is ready", node::isReady);
+    var daemons = cluster.orElseThrow();
+    daemons.await("the node is ready", node::isReady);
     var text = Files.writeString(directory.resolve("text"), TEXT);
     node.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
     node.ctl("grant", "transfer", ZONE, "--from", "127.0.0.0/8").mustSucceed();
-    daemons.until(
+    daemons.await(
         "zones can be signed",
         () ->
             node.ctl("dnssec", "policy", "default", "--key-ttl", "1", "--propagation", "1").code()
@@ -361,7 +361,7 @@ class SigningIT {
       var secondary = "127.0.0.1:" + closed.number();
       node.ctl("secondary", "add", secondary).mustSucceed();
       node.ctl("zone", "sign", ZONE).mustSucceed();
-      until("it is signed", each -> !keys(each).isEmpty());
+      await("it is signed", each -> !keys(each).isEmpty());
       Poll.throughout(
           Duration.ofSeconds(3),
           "the key waits for the secondary",
@@ -373,88 +373,88 @@ class SigningIT {
           });
       node.ctl("secondary", "remove", secondary).mustSucceed();
     }
-    until("the next stage", _ -> status().contains("wanted"));
+    await("the next stage", _ -> status().contains("wanted"));
   }
 
   @Test
-  void aRestoredSwarmSignsOn() throws Exception {
-    found(new Daemons().inProcessExcept("n1"));
+  void aRestoredClusterContinuesSigning() throws Exception {
+    found(new TestCluster().inProcessExcept("n1"));
     var node = nodes.getFirst();
-    var daemons = swarm.orElseThrow();
+    var daemons = cluster.orElseThrow();
     var key = directory.resolve("operator.key");
-    daemons.until("the node is ready", node::isReady);
+    daemons.await("the node is ready", node::isReady);
     node.ctl("backup", "keygen", directory.resolve("operator").toString()).mustSucceed();
     node.ctl("backup", "recipients", "add", "operator", directory.resolve("operator.pub") + "")
         .mustSucceed();
     var text = Files.writeString(directory.resolve("text"), TEXT);
     node.ctl("zone", "import", ZONE, text.toString()).mustSucceed();
     node.ctl("grant", "transfer", "--all-zones", "--from", "127.0.0.0/8").mustSucceed();
-    daemons.until(
+    daemons.await(
         "zones can be signed",
         () ->
             node.ctl("dnssec", "policy", "default", "--key-ttl", "1", "--propagation", "6").code()
                 == 0);
     node.ctl("zone", "sign", ZONE).mustSucceed();
     assertTrue(node.ctl("dnssec", "ds", ZONE, "--published").text().contains("no DS record yet"));
-    until("it is signed", each -> !keys(each).isEmpty());
-    until(
+    await("it is signed", each -> !keys(each).isEmpty());
+    await(
         "the parent is to have its DS",
         each -> each.ctl("dnssec", "ds", ZONE).text().contains(" IN DS "));
     node.ctl("dnssec", "ds", ZONE, "--published").mustSucceed();
-    until("the parent has it", _ -> !status().contains("wanted"));
+    await("the parent has it", _ -> !status().contains("wanted"));
     node.ctl("backup", "now", "--wait", "60s").mustSucceed();
     var moment = Instant.now();
     node.ctl("dnssec", "roll", ZONE).mustSucceed();
     node.ctl("record", "set", ZONE, "mistake", "A", "192.0.2.1").mustSucceed();
-    until("the next key is there", each -> keys(each).contains("\n"));
+    await("the next key is there", each -> keys(each).contains("\n"));
     var before = keys(node);
     node.ctl("backup", "now", "--wait", "60s").mustSucceed();
     node.ctl("backup", "restore", "--key", key + "", "-y", "--zone", ZONE, "--as", "copy.test")
         .mustSucceed();
-    assertEquals(Optional.of(List.of("\"wildcard\"")), node.ask("any.copy.test.", Type.TXT));
-    assertEquals(Optional.of(List.of()), node.ask("copy.test.", Type.DNSKEY));
+    assertEquals(Optional.of(List.of("\"wildcard\"")), node.query("any.copy.test.", Type.TXT));
+    assertEquals(Optional.of(List.of()), node.query("copy.test.", Type.DNSKEY));
 
     node.kill();
     var risen = daemons.add("risen");
     risen.restore(node.vault().toString(), key, "--until", moment.toString()).mustSucceed();
     risen.start();
     nodes = List.of(risen);
-    daemons.until("it takes edits", risen::isReady);
+    daemons.await("it takes edits", risen::isReady);
     risen.ctl("record", "set", ZONE, "later", "A", "192.0.2.1").mustSucceed();
-    until("its edits are signed", each -> each.answers("later." + ZONE, "192.0.2.1"));
+    await("its edits are signed", each -> each.answers("later." + ZONE, "192.0.2.1"));
     assertEquals(before, keys(risen), "the newest keys");
     assertFalse(risen.answers("mistake." + ZONE, "192.0.2.1"), "with earlier data");
     risen.ctl("dnssec", "export", ZONE, directory.resolve("out").toString()).mustSucceed();
   }
 
   @Test
-  void keysAreReplacedWhileLeadersDie() throws Exception {
-    found(new Daemons());
+  void aRolloverSurvivesLeaderFailures() throws Exception {
+    found(new TestCluster());
     sign();
-    until("the parent is to have its DS", _ -> status().contains("wanted"));
-    toParent();
-    until("the parent has it", _ -> !status().contains("wanted"));
+    await("the parent is to have its DS", _ -> status().contains("wanted"));
+    publishDs();
+    await("the parent has it", _ -> !status().contains("wanted"));
     var before = keys(alive());
     alive().ctl("dnssec", "roll", ZONE).mustSucceed();
-    var leader = swarm.orElseThrow().named(swarm.orElseThrow().leader(alive()));
+    var leader = cluster.orElseThrow().named(cluster.orElseThrow().leader(alive()));
     leader.kill();
-    until("the next key is wanted", _ -> status().contains("wanted"));
-    toParent();
+    await("the next key is wanted", _ -> status().contains("wanted"));
+    publishDs();
     leader.start();
-    until(
+    await(
         "the former key is gone", node -> !keys(node).contains("\n") && !keys(node).equals(before));
     alive()
         .ctl("dnssec", "policy", "default", "--algorithm", "ed25519", "--denial", "nsec3")
         .mustSucceed();
-    until("the other algorithm's key is wanted", _ -> status().contains("wanted"));
-    toParent();
-    until(
+    await("the other algorithm's key is wanted", _ -> status().contains("wanted"));
+    publishDs();
+    await(
         "the former algorithm is gone",
         node -> !keys(node).contains("\n") && keys(node).contains(" 15 "));
     assertTrue(digests > 5, "the zone has a digest");
     alive().ctl("zone", "unsign", ZONE).mustSucceed();
     alive().ctl("record", "delete", PARENT, ZONE, "DS").mustSucceed();
-    until("it is signed no more", node -> keys(node).isEmpty());
+    await("it is signed no more", node -> keys(node).isEmpty());
     assertTrue(alive().ctl("zone", "export", ZONE).text().contains("host1"));
   }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /// Another project's server that signs one zone, with keys that it makes or that it is given.
 ///
-/// @param given a directory with keys in BIND's files; empty: it makes its own
-record SigningPeer(PastedPeer.Kind kind, String zone, Optional<Path> given) implements ServerKind {
+/// @param keyDirectory a directory with keys in BIND's files; empty: it makes its own
+record SigningPeer(GeneratedConfigPeer.Kind kind, String zone, Optional<Path> keyDirectory) implements ServerKind {
   @Override
   public String name() {
     return kind.name();
@@ -21,12 +21,12 @@ record SigningPeer(PastedPeer.Kind kind, String zone, Optional<Path> given) impl
   @Override
   public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
     var command =
-        new PastedPeer(kind, configuration().formatted(zone)).prepare(directory, port, zones);
+        new GeneratedConfigPeer(kind, configuration().formatted(zone)).prepare(directory, port, zones);
     shell(
         directory,
-        given.isPresent()
-            ? taking()
-            : kind == PastedPeer.Kind.pdns ? "pdnsutil secure-zone $ZONE" : "");
+        keyDirectory.isPresent()
+            ? keyImportCommands()
+            : kind == GeneratedConfigPeer.Kind.pdns ? "pdnsutil secure-zone $ZONE" : "");
     return command;
   }
 
@@ -59,7 +59,7 @@ record SigningPeer(PastedPeer.Kind kind, String zone, Optional<Path> given) impl
   }
 
   /// As docs/signing.md has it.
-  private String taking() {
+  private String keyImportCommands() {
     return switch (kind) {
       case bind, nsd -> "cp $KEYS/K* .";
       case knot ->
@@ -85,7 +85,7 @@ record SigningPeer(PastedPeer.Kind kind, String zone, Optional<Path> given) impl
   private String shell(Path directory, String script) throws IOException {
     var head =
         "ZONE=%s; KEYS=%s; PATH=$PATH:/usr/sbin; pdnsutil() { command pdnsutil --config-dir=. \"$@\"; }\n"
-            .formatted(zone, given.orElse(directory));
+            .formatted(zone, keyDirectory.orElse(directory));
     try {
       return new Program("sh", "dash").run(directory, List.of("-ec", head + script)).mustSucceed();
     } catch (InterruptedException e) {

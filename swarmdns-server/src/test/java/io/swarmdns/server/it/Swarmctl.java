@@ -3,7 +3,7 @@ package io.swarmdns.server.it;
 import io.swarmdns.ctl.Main;
 import io.swarmdns.ctl.command.ProcessContext;
 import io.swarmdns.ctl.output.Terminal;
-import io.swarmdns.server.it.JavaProgram.Ran;
+import io.swarmdns.server.it.JavaProgram.Result;
 import java.io.BufferedReader;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -19,7 +19,7 @@ final class Swarmctl {
 
   private Swarmctl() {}
 
-  static Ran run(List<String> arguments) {
+  static Result run(List<String> arguments) {
     var text = new StringWriter();
     var output = Terminal.writer(text, false);
     var terminal =
@@ -27,6 +27,6 @@ final class Swarmctl {
     var surroundings =
         new ProcessContext(terminal, JavaProgram.ENVIRONMENT, NOWHERE, NOWHERE, NOWHERE);
     int code = Main.run(surroundings, arguments.toArray(String[]::new));
-    return new Ran(code, text.toString());
+    return new Result(code, text.toString());
   }
 }

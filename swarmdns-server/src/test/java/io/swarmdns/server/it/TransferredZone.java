@@ -18,21 +18,21 @@ import org.xbill.DNS.ZoneTransferIn;
 
 /// A zone at several servers, all of which must have the same versions of it. Thread-safe.
 final class TransferredZone {
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  final NumberedZone content;
+  final VersionedZone content;
   private final TSIG key;
   private final Map<Long, Integer> versions = new HashMap<>();
   private final Map<InetSocketAddress, Integer> seen = new HashMap<>();
 
-  TransferredZone(NumberedZone content, TSIG key) {
+  TransferredZone(VersionedZone content, TSIG key) {
     this.content = content;
     this.key = key;
   }
 
   /// Whether the server has the version. Fails if it answers with what never was a version, with
   /// another one than others have under its serial, or with an older one than before.
-  boolean isAt(InetSocketAddress server, int version) throws IOException {
+  boolean hasVersion(InetSocketAddress server, int version) throws IOException {
     try {
       var transfer =
           ZoneTransferIn.newAXFR(
@@ -40,7 +40,7 @@ final class TransferredZone {
               server.getAddress().getHostAddress(),
               server.getPort(),
               key);
-      transfer.setTimeout(SILENCE_MAX);
+      transfer.setTimeout(TIMEOUT);
       transfer.run();
       return check(server, transfer.getAXFR()) == version;
     } catch (IOException | ZoneTransferException e) {

@@ -1,6 +1,6 @@
 package io.swarmdns.server.it;
 
-import io.swarmdns.server.it.TransferTrial.Followed;
+import io.swarmdns.server.it.TransferScenario.RecoveryTimes;
 import io.swarmdns.testkit.peer.Bind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,14 +18,14 @@ final class TransfersIT {
   @TempDir private Path directory;
 
   @Test
-  void leadersMayDieDuringTransfers(TestReporter reporter) throws Exception {
+  void transfersSurviveLeaderFailures(TestReporter reporter) throws Exception {
     run(2, reporter);
   }
 
   @Test
   @Tag("long")
   @Timeout(1_800)
-  void manyLeadersMayDieDuringTransfers(TestReporter reporter) throws Exception {
+  void transfersSurviveManyLeaderFailures(TestReporter reporter) throws Exception {
     run(50, reporter);
   }
 
@@ -33,21 +33,21 @@ final class TransfersIT {
     Bind.PROGRAM.assumeInstalled();
     long seed = System.nanoTime();
     reporter.publishEntry("seed", "" + seed);
-    try (var swarm = new Daemons();
-        var trial = new TransferTrial(swarm, directory, seed)) {
+    try (var cluster = new TestCluster();
+        var trial = new TransferScenario(cluster, directory, seed)) {
       trial.connect();
-      var all = new ArrayList<Followed>();
+      var all = new ArrayList<RecoveryTimes>();
       for (int round = 0; round < rounds; round++) {
         all.add(trial.round());
         reporter.publishEntry("round " + round, all.getLast().toString());
       }
-      reporter.publishEntry("secondary", figures(all, Followed::secondary));
-      reporter.publishEntry("swarm", figures(all, Followed::swarm));
-      reporter.publishEntry("back", figures(all, Followed::back));
+      reporter.publishEntry("secondary", statistics(all, RecoveryTimes::secondary));
+      reporter.publishEntry("swarm", statistics(all, RecoveryTimes::cluster));
+      reporter.publishEntry("back", statistics(all, RecoveryTimes::restart));
     }
   }
 
-  private static String figures(List<Followed> all, Function<Followed, Duration> part) {
+  private static String statistics(List<RecoveryTimes> all, Function<RecoveryTimes, Duration> part) {
     var sorted = all.stream().map(part).sorted().toList();
     return "median " + sorted.get(sorted.size() / 2) + ", worst " + sorted.getLast();
   }

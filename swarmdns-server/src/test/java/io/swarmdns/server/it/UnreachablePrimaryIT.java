@@ -20,7 +20,7 @@ final class UnreachablePrimaryIT {
   @TempDir Path directory;
 
   @Test
-  void anotherNodeAsks() throws Exception {
+  void theTransferGoesThroughAnotherNode() throws Exception {
     Bind.PROGRAM.assumeInstalled();
     var text =
         new StringBuilder(
@@ -29,22 +29,22 @@ final class UnreachablePrimaryIT {
       text.append("h" + i + " A 192.0.2.1\n");
     }
     var zone = new ZoneFile(ZONE, Files.writeString(directory.resolve("text"), text));
-    try (var swarm = new Daemons().inProcessExcept("n2")) {
-      var leader = swarm.found("n1");
-      var other = swarm.join(leader, "n2");
+    try (var cluster = new TestCluster().inProcessExcept("n2")) {
+      var leader = cluster.found("n1");
+      var other = cluster.join(leader, "n2");
       var deaf =
-          new PastedPeer(
-              PastedPeer.Kind.bind,
+          new GeneratedConfigPeer(
+              GeneratedConfigPeer.Kind.bind,
               """
               options { blackhole { %s; }; notify no; };
               key k { algorithm hmac-sha256; secret "%s"; };
               zone "%s" { type primary; file "far.example.zone"; allow-transfer { key k; }; };
               """
-                  .formatted(leader.dns().getHostString(), MiddlePeer.SECRET, ZONE));
+                  .formatted(leader.dns().getHostString(), IntermediateServer.SECRET, ZONE));
       int port = FreePort.choose();
       try (var _ = RunningServer.start(deaf, directory, port, List.of(zone))) {
-        swarm.until("the other is ready", other::isReady);
-        swarm.until(
+        cluster.await("the other is ready", other::isReady);
+        cluster.await(
             "the key is known",
             () ->
                 leader.ctl("key", "import", directory.resolve("peer.conf").toString()).code() == 0);

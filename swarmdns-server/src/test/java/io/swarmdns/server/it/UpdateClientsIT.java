@@ -39,16 +39,16 @@ final class UpdateClientsIT {
   /// What external-dns puts into one datagram.
   private static final int CHANGES = 50;
 
-  private static Daemons swarm;
-  private static Daemon node;
+  private static TestCluster cluster;
+  private static TestNode node;
 
   @BeforeAll
-  static void aNodeWithAZoneAndAKey() throws Exception {
-    swarm = new Daemons().inProcess();
-    node = swarm.add("n1");
+  static void start() throws Exception {
+    cluster = new TestCluster().inProcess();
+    node = cluster.add("n1");
     Files.createDirectories(node.configuration().resolveSibling("zones"));
     node.start();
-    swarm.until("it is there", () -> node.ctl("key", "list").code() == 0);
+    cluster.await("it is there", () -> node.ctl("key", "list").code() == 0);
     var key = node.configuration().resolveSibling("client.key");
     Files.writeString(
         key, "key \"" + KEY + "\" { algorithm hmac-sha256; secret \"" + SECRET + "\"; };");
@@ -58,8 +58,8 @@ final class UpdateClientsIT {
   }
 
   @AfterAll
-  static void end() throws IOException {
-    swarm.close();
+  static void stop() throws IOException {
+    cluster.close();
   }
 
   private static Name name(String owner) throws IOException {
@@ -70,23 +70,23 @@ final class UpdateClientsIT {
     return new Update(Name.fromString(ZONE));
   }
 
-  private void answers(int rcode, Update update, TSIG key) throws IOException {
-    assertEquals(Rcode.string(rcode), Rcode.string(new SentUpdate(update, key).send(node.dns())));
+  private void assertRcode(int rcode, Update update, TSIG key) throws IOException {
+    assertEquals(Rcode.string(rcode), Rcode.string(new SignedUpdate(update, key).send(node.dns())));
   }
 
-  private void answers(int rcode, Update update) throws IOException {
-    answers(rcode, update, SIGNER);
+  private void assertRcode(int rcode, Update update) throws IOException {
+    assertRcode(rcode, update, SIGNER);
   }
 
-  private void logHas(String text) throws Exception {
-    swarm.until("the log says: " + text, () -> node.logTail().contains(text));
+  private void awaitLogLine(String text) throws Exception {
+    cluster.await("the log says: " + text, () -> node.logTail().contains(text));
   }
 
   @Test
-  void updatesAreTakenAsProgramsSendThem() throws Exception {
+  void updatesOfCommonClientsAreAccepted() throws Exception {
     manyChangesComeInOneMessage();
     manyChangesComeInOneDatagram();
-    aNameBelongsToTheClientThatHasItsLease();
+    dhcidPrerequisitesProtectALeasedName();
   }
 
   /// octoDNS, nsupdate.
@@ -95,7 +95,7 @@ final class UpdateClientsIT {
     for (int i = 0; i < MANY; i++) {
       update.add(name("host" + i), Type.A, 60, "192.0.2.1");
     }
-    answers(Rcode.NOERROR, update);
+    assertRcode(Rcode.NOERROR, update);
     assertTrue(node.answers("host" + (MANY - 1) + "." + ZONE, "192.0.2.1"));
   }
 
@@ -113,19 +113,19 @@ final class UpdateClientsIT {
   }
 
   /// Kea and ISC's dhcpd: whoever has the name has its DHCID (RFC 4703).
-  private void aNameBelongsToTheClientThatHasItsLease() throws Exception {
+  private void dhcidPrerequisitesProtectALeasedName() throws Exception {
     var laptop = name("laptop");
     var first = dhcid(laptop, 1);
-    answers(Rcode.NOERROR, newLease(laptop, first, "192.0.2.20"));
-    answers(Rcode.YXDOMAIN, newLease(laptop, first, "192.0.2.21"));
-    answers(Rcode.NOERROR, renewedLease(laptop, first, "192.0.2.21"));
-    answers(Rcode.NXRRSET, renewedLease(laptop, dhcid(laptop, 2), "192.0.2.22"));
+    assertRcode(Rcode.NOERROR, newLease(laptop, first, "192.0.2.20"));
+    assertRcode(Rcode.YXDOMAIN, newLease(laptop, first, "192.0.2.21"));
+    assertRcode(Rcode.NOERROR, renewedLease(laptop, first, "192.0.2.21"));
+    assertRcode(Rcode.NXRRSET, renewedLease(laptop, dhcid(laptop, 2), "192.0.2.22"));
     assertTrue(node.answers(laptop.toString(), "192.0.2.21"));
     var over = update();
     over.present(first);
     over.absent(laptop, Type.A);
     over.delete(laptop);
-    answers(Rcode.YXRRSET, over);
+    assertRcode(Rcode.YXRRSET, over);
   }
 
   private static Record dhcid(Name owner, int client) {
@@ -157,29 +157,29 @@ final class UpdateClientsIT {
 
   /// One line in ten seconds tells of signatures that are wrong.
   @Test
-  void whoIsConfiguredWronglyFindsTheReasonInTheLog() throws Exception {
+  void theLogExplainsRejectedUpdatesOfMisconfiguredClients() throws Exception {
     var late = Clock.fixed(Instant.now().minusSeconds(400), ZoneOffset.UTC);
     var secret = new SecretKeySpec(Base64.getDecoder().decode(SECRET), "HmacSHA256");
     var behind = new TSIG(TSIG.HMAC_SHA256, Name.fromString(KEY), secret, late);
-    answers(Rcode.NOTAUTH, ordinary(), behind);
-    logHas("s behind");
-    answers(Rcode.NOTAUTH, ordinary(), new TSIG(TSIG.HMAC_SHA512, KEY, SECRET));
+    assertRcode(Rcode.NOTAUTH, ordinary(), behind);
+    awaitLogLine("s behind");
+    assertRcode(Rcode.NOTAUTH, ordinary(), new TSIG(TSIG.HMAC_SHA512, KEY, SECRET));
 
     var withoutZone = update();
     withoutZone.removeAllRecords(Section.QUESTION);
-    answers(Rcode.FORMERR, withoutZone);
+    assertRcode(Rcode.FORMERR, withoutZone);
 
     var elsewhere = new Update(name("www"));
     elsewhere.add(new Name("x", name("www")), Type.A, 60, "192.0.2.1");
-    answers(Rcode.NOTAUTH, elsewhere);
-    logHas("the name is in zone " + ZONE);
+    assertRcode(Rcode.NOTAUTH, elsewhere);
+    awaitLogLine("the name is in zone " + ZONE);
     var notOurs = new Update(Name.fromString("example.net."));
     notOurs.add(Name.fromString("www.example.net."), Type.A, 60, "192.0.2.1");
-    answers(Rcode.REFUSED, notOurs);
-    logHas("REFUSED: no grant lets");
+    assertRcode(Rcode.REFUSED, notOurs);
+    awaitLogLine("REFUSED: no grant lets");
     var beside = update();
     beside.add(name("@"), Type.CNAME, 60, "www.example.net.");
-    answers(Rcode.NOERROR, beside);
-    logHas("as with a CNAME beside other records");
+    assertRcode(Rcode.NOERROR, beside);
+    awaitLogLine("as with a CNAME beside other records");
   }
 }

@@ -9,24 +9,24 @@ import org.junit.jupiter.api.Timeout;
 /// die.
 final class UpdatesIT {
   @Test
-  void leadersMayDieDuringUpdates(TestReporter reporter) throws Exception {
+  void updatesSurviveLeaderFailures(TestReporter reporter) throws Exception {
     run(2, reporter);
   }
 
   @Test
   @Tag("long")
   @Timeout(1_800)
-  void manyLeadersMayDieDuringUpdates(TestReporter reporter) throws Exception {
+  void updatesSurviveManyLeaderFailures(TestReporter reporter) throws Exception {
     run(50, reporter);
   }
 
   private static void run(int rounds, TestReporter reporter) throws Exception {
-    try (var swarm = new Daemons();
-        var trial = new UpdateTrial(swarm)) {
+    try (var cluster = new TestCluster();
+        var trial = new UpdateScenario(cluster)) {
       for (int round = 0; round < rounds; round++) {
         trial.round();
       }
-      reporter.publishEntry("updates", trial.end());
+      reporter.publishEntry("updates", trial.stopAndVerify());
     }
   }
 }

@@ -17,11 +17,11 @@ import org.xbill.DNS.ZoneTransferIn;
 record ZoneVerifier(Path directory) {
   private static final Program PROGRAM = new Program("dnssec-verify", "bind9-utils");
 
-  private static final Program OF_DIGESTS = new Program("ldns-verify-zone", "ldnsutils");
+  private static final Program ZONEMD_VERIFIER = new Program("ldns-verify-zone", "ldnsutils");
 
   /// Skips a test where a tool is missing.
-  static void assumeThere() {
-    for (var program : List.of(PROGRAM, OF_DIGESTS)) {
+  static void assumeInstalled() {
+    for (var program : List.of(PROGRAM, ZONEMD_VERIFIER)) {
       program.assumeInstalled();
     }
   }
@@ -35,7 +35,7 @@ record ZoneVerifier(Path directory) {
     DIGESTED
   }
 
-  Signing verify(Daemon node, String zone) throws Exception {
+  Signing verify(TestNode node, String zone) throws Exception {
     var address = node.dns().getAddress().getHostAddress();
     var transfer =
         ZoneTransferIn.newAXFR(Name.fromString(zone), address, node.dns().getPort(), null);
@@ -49,11 +49,11 @@ record ZoneVerifier(Path directory) {
     if (records.stream().noneMatch(record -> record.contains("ZONEMD\t"))) {
       return Signing.SIGNED;
     }
-    run(node, OF_DIGESTS.path(), "-Z", file.toString());
+    run(node, ZONEMD_VERIFIER.path(), "-Z", file.toString());
     return Signing.DIGESTED;
   }
 
-  private static void run(Daemon node, String... command) throws Exception {
+  private static void run(TestNode node, String... command) throws Exception {
     var verifying = new ProcessBuilder(command).redirectErrorStream(true).start();
     var said = new String(verifying.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, verifying.waitFor(), () -> node.name() + ": " + said);

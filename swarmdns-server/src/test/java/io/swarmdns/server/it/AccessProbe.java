@@ -1,0 +1,74 @@
+package io.swarmdns.server.it;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.swarmdns.proto.EditProgress;
+import io.swarmdns.proto.PlanPiece;
+import io.swarmdns.proto.Refused;
+import io.swarmdns.proto.SubmitReply;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Whether somebody is let in: one message is sent, and the first that comes back is looked at.
+/// What is wrong with the message beside does not count.
+///
+/// @param status how the call ended when nothing came back
+/// @param reply the first message
+record AccessProbe(Status status, Optional<Object> reply) {
+  private static final int ANSWER_MAX_SECONDS = 30;
+
+  static <Q, R> AccessProbe call(Channel channel, MethodDescriptor<Q, R> method, Q message)
+      throws Exception {
+    var options = CallOptions.DEFAULT.withDeadlineAfter(ANSWER_MAX_SECONDS, TimeUnit.SECONDS);
+    var call = channel.newCall(method, options);
+    var answer = new CompletableFuture<AccessProbe>();
+    call.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onMessage(R reply) {
+            answer.complete(new AccessProbe(Status.OK, Optional.of(reply)));
+          }
+
+          @Override
+          public void onClose(Status status, Metadata trailers) {
+            answer.complete(new AccessProbe(status, Optional.empty()));
+          }
+        },
+        new Metadata());
+    call.request(1);
+    call.sendMessage(message);
+    call.halfClose();
+    var knock = answer.get();
+    call.cancel("that is all", null);
+    return knock;
+  }
+
+  /// @throws AssertionError when nobody could tell
+  boolean isAllowed() {
+    return switch (status.getCode()) {
+      case PERMISSION_DENIED, UNAUTHENTICATED, UNAVAILABLE -> false;
+      case UNIMPLEMENTED, DEADLINE_EXCEEDED -> throw new AssertionError(status.toString());
+      default -> refused().filter(kind -> kind == Refused.Kind.NOT_ALLOWED).isEmpty();
+    };
+  }
+
+  private Optional<Refused.Kind> refused() {
+    return reply.flatMap(message ->
+        switch (message) {
+          case EditProgress edit when edit.hasRefused() -> Optional.of(edit.getRefused().getKind());
+          case PlanPiece plan when plan.hasRefused() -> Optional.of(plan.getRefused().getKind());
+          case SubmitReply edit when edit.hasRefused() -> Optional.of(edit.getRefused().getKind());
+          default -> Optional.empty();
+        });
+  }
+
+  /// Whether the connection itself was refused: no call has got there.
+  boolean isConnectionRejected() {
+    return status.getCode() == Status.Code.UNAVAILABLE;
+  }
+}

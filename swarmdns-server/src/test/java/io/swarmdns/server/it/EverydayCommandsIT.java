@@ -1,0 +1,170 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// What people type first for ordinary jobs does what they mean: with `swarmctl`, and a node that
+/// is alone.
+final class EverydayCommandsIT {
+  private static final String ZONE = "acme.example";
+
+  private static TestCluster cluster;
+  private static TestNode node;
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster = new TestCluster().inProcess();
+    node = cluster.add("n1");
+    Files.createDirectories(node.configuration().resolveSibling("zones"));
+    node.start();
+    cluster.await("it takes calls", () -> node.ctl("zone", "list").code() == 0);
+    assertSucceeds("zone", "create", ZONE, "--ns", "ns1.example.net.", "--contact", "jo.doe@example.net");
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    cluster.close();
+  }
+
+  private static String assertSucceeds(String... words) throws Exception {
+    return node.ctl(words).mustSucceed();
+  }
+
+  /// The data of the records that a name and type have.
+  private static List<String> data(String owner, String type) throws Exception {
+    var text = assertSucceeds("record", "list", ZONE, owner, type, "-o", "json");
+    return Arrays.stream(text.split("\"data\":", -1))
+        .skip(1)
+        .map(rest -> rest.replaceFirst("(?s)\\}.*", ""))
+        .toList();
+  }
+
+  @Test
+  void txtDataKeepsItsSpaces() throws Exception {
+    assertSucceeds("record", "add", ZONE, "@", "TXT", "v=spf1 include:_spf.example.net -all");
+    assertEquals(List.of("\"\\\"v=spf1 include:_spf.example.net -all\\\"\""), data("@", "TXT"));
+    assertSucceeds("record", "add", ZONE, "_dmarc", "TXT", "v=DMARC1; p=none");
+    assertEquals(List.of("\"\\\"v=DMARC1; p=none\\\"\""), data("_dmarc", "TXT"));
+    assertSucceeds("record", "add", ZONE, "k0._domainkey", "TXT", "v=DKIM1; p=" + "A".repeat(392));
+    assertEquals(3, data("k0._domainkey", "TXT").getFirst().split("\\\\\" ?", -1).length / 2 + 1);
+  }
+
+  @Test
+  void rdataFieldsCanBeSeparateArguments() throws Exception {
+    assertSucceeds("record", "add", ZONE, "@", "MX", "10", "mail.acme.example");
+    assertEquals(List.of("\"10 mail.acme.example.\""), data("@", "MX"));
+    assertSucceeds("record", "add", ZONE, "@", "CAA", "0", "issue", "ca.example");
+    assertSucceeds("record", "add", ZONE, "_sip._tcp", "SRV", "10", "5", "5060", "sip.acme.example");
+    assertEquals(List.of("\"10 5 5060 sip.acme.example.\""), data("_sip._tcp", "SRV"));
+    assertSucceeds("record", "add", ZONE, "@", "HTTPS", "1", ".", "alpn=h2");
+  }
+
+  @Test
+  void aNameCanBeRenamedAndItsTtlChangedSeparately() throws Exception {
+    assertSucceeds("record", "add", ZONE, "www.acme.example", "A", "192.0.2.2", "192.0.2.3");
+    assertEquals(2, data("www", "A").size());
+    assertSucceeds("record", "set", ZONE, "www", "A", "--ttl", "5m");
+    assertTrue(assertSucceeds("record", "list", ZONE, "www").contains("300"));
+    assertSucceeds("record", "rename", ZONE, "www", "web");
+    assertEquals(List.of(), data("www", "A"));
+    assertEquals(2, data("web", "A").size());
+    assertFalse(node.ctl("record", "rename", ZONE, "www", "other").code() == 0);
+  }
+
+  @Test
+  void missingRecordsAreReported() throws Exception {
+    assertSucceeds("record", "add", ZONE, "ftp", "A", "192.0.2.7");
+    var nothing = node.ctl("record", "delete", ZONE, "ftp", "A", "192.0.2.99");
+    assertEquals(0, nothing.code());
+    assertTrue(nothing.text().contains("A 192.0.2.7"), nothing.text());
+    assertEquals(
+        3, node.ctl("record", "delete", ZONE, "ftp", "A", "192.0.2.99", "--must-exist").code());
+  }
+
+  @Test
+  void anEditShowsWhatItChangedAndHowToUndoIt() throws Exception {
+    var text = assertSucceeds("record", "set", ZONE, "undo", "A", "192.0.2.8");
+    assertTrue(text.contains("192.0.2.8"), text);
+    var undo = text.lines().filter(line -> line.startsWith("to undo: swarmctl ")).findFirst();
+    var words = undo.orElseThrow().replace("to undo: swarmctl ", "").split(" ");
+    var all = Arrays.copyOf(words, words.length + 1);
+    all[words.length] = "--yes";
+    assertSucceeds(all);
+    assertEquals(List.of(), data("undo", "A"));
+  }
+
+  @Test
+  void suspiciousEditsWarnAndHistoryFiltersByName() throws Exception {
+    var odd = assertSucceeds("record", "add", ZONE, "office", "MX", "10", "nowhere");
+    assertTrue(
+        odd.contains("warning: office.acme.example.: MX target nowhere.acme.example. has no"), odd);
+    var other = assertSucceeds("record", "add", ZONE, "office", "TXT", "nothing odd");
+    assertFalse(other.contains("warning"), other);
+    assertSucceeds("record", "set", ZONE, "past", "A", "192.0.2.8");
+    assertSucceeds("record", "set", ZONE, "past", "A", "192.0.2.9");
+    assertEquals(4, assertSucceeds("zone", "history", ZONE, "past").lines().count()); // with the creation
+    assertEquals(2, assertSucceeds("zone", "history", ZONE, "past", "AAAA").lines().count());
+  }
+
+  @Test
+  void severalChangesAreOneEdit() throws Exception {
+    assertSucceeds("record", "add", ZONE, "old", "A", "192.0.2.8");
+    var file =
+        Files.writeString(
+            node.configuration().resolveSibling("changes"),
+            """
+            # a new web site
+            set shop A 192.0.2.1 --ttl 5m
+            add shop TXT "two words"
+            delete old
+            """);
+    assertSucceeds("record", "batch", ZONE, file.toString());
+    assertEquals(List.of("\"192.0.2.1\""), data("shop", "A"));
+    assertEquals(List.of("\"\\\"two words\\\"\""), data("shop", "TXT"));
+    assertEquals(List.of(), data("old", "A"));
+    Files.writeString(file, "add shop A 192.0.2.2\nadd shop A nonsense\n");
+    assertEquals(3, node.ctl("record", "batch", ZONE, file.toString()).code());
+    assertEquals(List.of("\"192.0.2.1\""), data("shop", "A"));
+  }
+
+  @Test
+  void newZonesGetTheirDefaults() throws Exception {
+    var without = node.ctl("zone", "create", "new.example");
+    assertEquals(2, without.code());
+    assertTrue(without.text().contains("swarmctl zone defaults --ns"), without.text());
+    assertSucceeds("zone", "defaults", "--ns", "ns1.example.net", "--contact", "dns@example.net");
+    assertSucceeds("zone", "defaults", "--serials", "date");
+    assertSucceeds("zone", "create", "new.example");
+    var text = assertSucceeds("record", "list", "new.example");
+    assertTrue(text.contains("ns1.example.net. dns.example.net."), text);
+    assertSucceeds("record", "add", "new.example", "www", "A", "192.0.2.1");
+    var dated = assertSucceeds("zone", "show", "new.example");
+    var today = LocalDate.now(ZoneOffset.UTC).format(DateTimeFormatter.BASIC_ISO_DATE);
+    assertTrue(dated.contains(today + "00"), dated);
+    assertSucceeds("zone", "defaults", "--serials", "count");
+  }
+
+  @Test
+  void anExportedZoneIncludesItsOrigin() throws Exception {
+    var file =
+        Files.writeString(
+            node.configuration().resolveSibling("db.acme"), assertSucceeds("zone", "export", ZONE));
+    assertTrue(assertSucceeds("apply", file.toString()).contains("nothing to change"));
+    assertTrue(assertSucceeds("zone", "import", file.toString()).contains("nothing had to change"));
+    var turned = node.ctl("create", "zone", "acme2.example");
+    assertEquals(2, turned.code());
+    assertTrue(turned.text().contains("swarmctl zone create acme2.example"), turned.text());
+  }
+}

@@ -1,0 +1,219 @@
+package io.swarmdns.server.it;
+
+import io.swarmdns.testkit.peer.Bind;
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.Knot;
+import io.swarmdns.testkit.peer.Nsd;
+import io.swarmdns.testkit.peer.Program;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ServerKind;
+import io.swarmdns.testkit.peer.ZoneFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Another server with the configuration that `swarmctl zone show --peer` prints for it, below what
+/// an administrator has said before.
+///
+/// @param generated as printed
+record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
+  private static final String ZONE = "\n\n# For ";
+  private static final Path POWERDNS_SCHEMA =
+      Path.of("/usr/share/pdns-backend-sqlite3/schema/schema.sqlite3.sql");
+
+  enum Kind {
+    bind("named-checkconf %s/peer.conf"),
+    knot("knotc -c %s/peer.conf conf-check"),
+    nsd("nsd-checkconf %s/peer.conf"),
+    pdns("sh -e %s/peer.conf");
+
+    private final String check;
+
+    Kind(String check) {
+      this.check = check;
+    }
+
+    Program program() {
+      return switch (this) {
+        case bind -> Bind.PROGRAM;
+        case knot -> Knot.PROGRAM;
+        case nsd -> Nsd.PROGRAM;
+        case pdns -> new Program("pdns_server", "pdns-backend-sqlite3");
+      };
+    }
+  }
+
+  /// Starts one on a port that is free. It has a zone of its own, named after the program, which
+  /// the swarm is to have from it.
+  ///
+  /// @param key that it knows the swarm by
+  /// @param zones that it has from the swarm
+  static RunningServer start(Kind kind, TestNode node, String key, Path directory, String... zones)
+      throws IOException, InterruptedException {
+    int port = FreePort.choose();
+    var address = "127.0.0.1:" + port;
+    var own = kind + ".example";
+    node.ctl("secondary", "add", address, "--key", key).mustSucceed();
+    // Nobody is there yet who has it.
+    node.ctl("zone", "create", own, "--from", address, "--key", key, "--timeout", "5s");
+    var file =
+        Files.writeString(
+            directory.resolve(kind + ".zone"),
+            """
+            $ORIGIN %s.
+            @ 300 SOA ns hostmaster 1 7200 3600 1209600 300
+            @ 300 NS ns
+            ns 300 A 192.0.2.1
+            """
+                .formatted(own));
+    var all = Stream.concat(Stream.of(zones), Stream.of(own)).toArray(String[]::new);
+    return RunningServer.start(
+        of(kind, node, all),
+        directory.resolve(kind.name()),
+        port,
+        List.of(new ZoneFile(own + ".", file)));
+  }
+
+  /// For several zones: what is there once is that of the first.
+  private static GeneratedConfigPeer of(Kind kind, TestNode node, String... zones)
+      throws IOException, InterruptedException {
+    var text = new StringBuilder();
+    for (var zone : zones) {
+      var printed = node.ctl("zone", "show", zone, "--peer", kind.name()).mustSucceed();
+      text.append(text.isEmpty() ? printed : printed.substring(printed.indexOf(ZONE)));
+    }
+    return new GeneratedConfigPeer(kind, text.toString());
+  }
+
+  @Override
+  public String name() {
+    return kind.name();
+  }
+
+  /// @param zones that it has already
+  @Override
+  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    for (var zone : zones) {
+      var origin = zone.origin().replaceFirst("\\.$", "");
+      Files.copy(zone.file(), directory.resolve(origin + ".zone"));
+    }
+    var file = directory.resolve("peer.conf");
+    Files.writeString(file, text(directory, port, zones));
+    run(directory, kind.check.formatted(directory).split(" ", -1));
+    return switch (kind) {
+      case bind -> command("-g", "-n", "1", "-c", file.toString());
+      case knot -> command("-c", file.toString());
+      case nsd -> command("-d", "-c", file.toString());
+      case pdns -> command("--config-dir=" + directory);
+    };
+  }
+
+  private List<String> command(String... arguments) {
+    var command = new ArrayList<>(List.of(kind.program().path()));
+    command.addAll(List.of(arguments));
+    return command;
+  }
+
+  private static void run(Path directory, String... command) throws IOException {
+    var process =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
+    var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.onExit().join().exitValue() != 0) {
+      throw new AssertionError(String.join(" ", command) + ": " + said);
+    }
+  }
+
+  private String text(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    return switch (kind) {
+      case bind -> bind(directory, port);
+      case knot ->
+          """
+          server:
+              listen: 127.0.0.1@%2$d
+              rundir: "%1$s"
+              udp-workers: 1
+              tcp-workers: 1
+              background-workers: 1
+          database:
+              storage: "%1$s/db"
+              journal-db-max-size: 32M
+              kasp-db-max-size: 16M
+              timer-db-max-size: 16M
+              catalog-db-max-size: 16M
+          log:
+            - target: stderr
+              any: notice
+          template:
+            - id: default
+              storage: "%1$s"
+          """
+                  .formatted(directory, port)
+              + generated.replace("id: member\n", "id: member\n    storage: " + directory + "\n");
+      case nsd ->
+          """
+          server:
+            ip-address: 127.0.0.1@%2$d
+            username: ""
+            zonesdir: "%1$s"
+            database: ""
+            pidfile: "%1$s/nsd.pid"
+            xfrdfile: "%1$s/xfrd.state"
+            zonelistfile: "%1$s/zone.list"
+            xfrdir: "%1$s"
+            server-count: 1
+          remote-control:
+            control-enable: no
+          """
+                  .formatted(directory, port)
+              + generated;
+      case pdns -> powerDns(directory, port, zones);
+    };
+  }
+
+  /// There is one statement of options: what is printed for them belongs into it.
+  private String bind(Path directory, int port) {
+    var options =
+        """
+        options {
+          directory "%1$s"; pid-file none; session-keyfile none;
+          listen-on port %2$d { 127.0.0.1; }; listen-on-v6 { none; };
+          recursion no; dnssec-validation no; notify-delay 0;
+        """
+            .formatted(directory, port);
+    return "controls { };\n"
+        + (generated.contains("options {")
+            ? generated.replace("options {", options)
+            : options + "};\n" + generated);
+  }
+
+  /// Commands, which are run beside the configuration.
+  private String powerDns(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    Files.writeString(
+        directory.resolve("pdns.conf"),
+        """
+        launch=gsqlite3
+        gsqlite3-database=%1$s/pdns.db
+        gsqlite3-dnssec=yes
+        socket-dir=%1$s
+        local-address=127.0.0.1
+        local-port=%2$d
+        primary=yes
+        secondary=yes
+        xfr-cycle-interval=1
+        security-poll-suffix=
+        """
+            .formatted(directory, port));
+    var commands = new StringBuilder();
+    commands.append("sqlite3 %s/pdns.db < %s\n".formatted(directory, POWERDNS_SCHEMA));
+    commands.append(
+        "pdnsutil() { command pdnsutil --config-dir=%s \"$@\"; }\n".formatted(directory));
+    for (var zone : zones) {
+      commands.append("pdnsutil load-zone %s %s\n".formatted(zone.origin(), zone.file()));
+    }
+    return commands + generated;
+  }
+}

@@ -1,0 +1,132 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The private keys of signed zones lie in no file of any node in clear: neither where nodes keep
+/// their log and settings, nor in what they log, nor in backups.
+final class KeyEncryptionIT {
+  private static final List<String> ALGORITHMS = List.of("rsasha256", "ecdsap256sha256", "ed25519");
+
+  /// Of BIND's files: what nobody must know. PKCS #8 has the same bytes in it.
+  private static final Pattern SECRET =
+      Pattern.compile("(?m)^(?:PrivateKey|PrivateExponent|Prime[12]|Coefficient): (.*)$");
+
+  private static final Pattern PUBLIC_KEY = Pattern.compile("DNSKEY \\d+ \\d+ \\d+ (.*)");
+
+  @TempDir private Path directory;
+
+  @Test
+  @Tag("long")
+  void noFileOfAnyNodeHasAPrivateKeyInClear() throws Exception {
+    try (var cluster = new TestCluster()) {
+      var first = cluster.found("n1");
+      var second = cluster.join(first, "n2");
+      var witness = cluster.join(first, "w", "--role", "witness");
+      var backup = cluster.join(first, "b", "--role", "backup");
+      var all = List.of(first, second, witness, backup);
+      cluster.await("all are ready", () -> all.stream().allMatch(TestNode::isReady));
+      var operator = directory.resolve("operator");
+      first.ctl("backup", "keygen", operator.toString()).mustSucceed();
+      first.ctl("backup", "recipients", "add", "operator", operator + ".pub").mustSucceed();
+      Files.createDirectory(first.sharedVault());
+      for (var algorithm : ALGORITHMS) {
+        sign(first, algorithm);
+      }
+      for (var algorithm : ALGORITHMS) {
+        cluster.await(
+            algorithm + " signs",
+            () ->
+                second.ctl("dnssec", "export", algorithm + ".test", keys().toString()).code() == 0);
+      }
+      first.ctl("backup", "now", "--wait", "60s").mustSucceed();
+      second.stop(); // what it had only in memory is on disk
+      second.start();
+      cluster.await("it is ready again", second::isReady);
+
+      var files = files(first.configuration().resolve("../..").normalize());
+      var shown = values(".key", PUBLIC_KEY);
+      var hidden = values(".private", SECRET);
+      assertEquals(ALGORITHMS.size(), shown.size());
+      assertEquals(6, hidden.size());
+      for (byte[] key : shown) {
+        assertTrue(files.stream().anyMatch(file -> has(file, key)), "a public key is found");
+      }
+      for (byte[] key : hidden) {
+        assertEquals(List.of(), files.stream().filter(file -> has(file, key)).toList());
+      }
+    }
+  }
+
+  private Path keys() {
+    return directory.resolve("keys");
+  }
+
+  private static void sign(TestNode node, String algorithm) throws Exception {
+    var zone = algorithm + ".test";
+    node.ctl("dnssec", "policy", algorithm, "--algorithm", algorithm).mustSucceed();
+    node.ctl("zone", "create", zone, "--ns", "ns.example.net.").mustSucceed();
+    node.ctl("zone", "sign", zone, "--policy", algorithm).mustSucceed();
+  }
+
+  /// What the pattern finds in the exported files, as bytes.
+  private List<byte[]> values(String ending, Pattern pattern) throws IOException {
+    var values = new ArrayList<byte[]>();
+    for (var file : files(keys())) {
+      if (file.toString().endsWith(ending)) {
+        pattern
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(found -> values.add(Base64.getDecoder().decode(found.group(1).strip())));
+      }
+    }
+    return values;
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (var all = Files.walk(directory)) {
+      return all.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  /// Whether the bytes are in a file: as they are, in hexadecimal, or somewhere in base 64.
+  private static boolean has(Path file, byte[] bytes) {
+    try {
+      var content = Files.readString(file, StandardCharsets.ISO_8859_1);
+      var hex = HexFormat.of().formatHex(bytes);
+      return content.contains(new String(bytes, StandardCharsets.ISO_8859_1))
+          || content.contains(hex)
+          || content.contains(hex.toUpperCase(Locale.ROOT))
+          || inBase64(bytes).stream().anyMatch(content::contains);
+    } catch (IOException e) {
+      return false; // deleted meanwhile
+    }
+  }
+
+  /// What base 64 makes of them behind 0 to 2 other bytes, less the characters that others are in.
+  private static List<String> inBase64(byte[] bytes) {
+    var forms = new ArrayList<String>();
+    for (int before = 0; before < 3; before++) {
+      byte[] moved = new byte[before + bytes.length];
+      System.arraycopy(bytes, 0, moved, before, bytes.length);
+      byte[] whole = Arrays.copyOf(moved, moved.length / 3 * 3);
+      forms.add(Base64.getEncoder().encodeToString(whole).substring(before == 0 ? 0 : 4));
+    }
+    return forms;
+  }
+}

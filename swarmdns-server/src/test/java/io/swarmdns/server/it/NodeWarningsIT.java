@@ -1,0 +1,52 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Rcode;
+
+/// What is wrong at one node is told at another. `scripts/soak oncall` has many more faults.
+final class NodeWarningsIT {
+  @Test
+  void aNodeReportsAnotherNodesWarningsAndOutage() throws Exception {
+    try (var cluster = new TestCluster().inProcessExcept("n2");
+        var thread = Executors.newSingleThreadExecutor()) {
+      var asked = cluster.found("n1");
+      var other = cluster.join(asked, "n2");
+      cluster.awaitReady(List.of(asked, other));
+      asked
+          .ctl("zone", "create", "here.example", "--ns", "ns.example.net.", "--wait", "live")
+          .mustSucceed();
+      var busiest = thread.submit(() -> other.httpGet("/busiest"));
+      cluster.await(
+          "refusals are told",
+          () -> {
+            for (int i = 0; i < 20; i++) {
+              assertEquals(Rcode.REFUSED, other.rcode("www.Gone.example."));
+              assertEquals(Rcode.NXDOMAIN, other.rcode(i + ".HERE.example."));
+            }
+            return asked
+                .httpGet("/ready")
+                .matches("(?s).*at n2 since [^ ]+: queries are answered with REFUSED.*");
+          });
+      var rates = busiest.get().replaceAll("\\s|(?<=:)[1-9]\\d*", "").replace('"', '\'');
+      assertEquals(
+          "{'zones':{'here.example.':},'not_served':{'gone.example.':},'clients':{'127.0.0.1':}}",
+          rates);
+      assertEquals(0, asked.metric("swarmdns_swarm_clock_offset_seconds{node=\"n1\"}"));
+
+      other.kill();
+      asked.stop();
+      asked.start();
+      cluster.await("it is back", asked::isReady);
+      var status = asked.ctl("status").mustSucceed();
+      assertTrue(
+          status.matches("(?s)zones can be changed; n2 has been silent for \\d+ m?s at least.*"),
+          status);
+      assertEquals(0, asked.metric("swarmdns_swarm_node_up{node=\"n2\"}"));
+    }
+  }
+}

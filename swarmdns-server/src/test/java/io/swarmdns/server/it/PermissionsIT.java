@@ -1,0 +1,510 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.grpc.Channel;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.swarmdns.authority.placement.PeerIds;
+import io.swarmdns.authority.state.Settings;
+import io.swarmdns.gossip.channel.PeerChannels;
+import io.swarmdns.gossip.identity.HostPort;
+import io.swarmdns.gossip.identity.Identity;
+import io.swarmdns.gossip.identity.IdentityDirectory;
+import io.swarmdns.gossip.identity.CertificateRequest;
+import io.swarmdns.gossip.identity.ClusterTrust;
+import io.swarmdns.proto.AdminGrpc;
+import io.swarmdns.proto.AdminPolicy.Level;
+import io.swarmdns.proto.Changeset;
+import io.swarmdns.proto.CreateAdminRequest;
+import io.swarmdns.proto.EditRequest;
+import io.swarmdns.proto.EnrolmentGrpc;
+import io.swarmdns.proto.ImportHeader;
+import io.swarmdns.proto.ImportRequest;
+import io.swarmdns.proto.NodeRequest;
+import io.swarmdns.proto.PeerGrpc;
+import io.swarmdns.proto.SavedGroup;
+import io.swarmdns.proto.Setting;
+import io.swarmdns.proto.SettingKey.Kind;
+import io.swarmdns.proto.SettingsChange;
+import io.swarmdns.proto.Sockets;
+import io.swarmdns.proto.StandingRequest;
+import io.swarmdns.proto.StatusRequest;
+import io.swarmdns.proto.ZoneEdit;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Tries who may do what, and holds that the manual's tables say it.
+class PermissionsIT {
+  private static final Path MANUAL = Path.of("../docs/cluster.md");
+  private static final String OWN_ZONE = "own.example.";
+  private static final String OTHER_ZONE = "other.example.";
+  private static final String YES = "yes";
+  private static final String NO = "no";
+
+  /// Each call of the admin service is in a group, all of whose calls are for the same people. A
+  /// new call fails the test until somebody has decided.
+  private static final Map<String, Set<String>> GROUPS = new LinkedHashMap<>();
+
+  static {
+    GROUPS.put("`status`", Set.of("GetStatus", "WatchStatus"));
+    GROUPS.put(
+        "read",
+        Set.of(
+            "ListZones",
+            "GetZone",
+            "ExportZone",
+            "ReadZone",
+            "Batch", // what changes something in it: ManyZonesIT
+            "Search",
+            "GetHistory",
+            "GetDiff",
+            "ListDeletedZones",
+            "GetAudit",
+            "ListGroups",
+            "ListAdmins",
+            "GetSockets",
+            "GetZoneDefaults",
+            "ShowIssuer",
+            "ListSecondaries",
+            "GetZoneAtSecondaries",
+            "GetBackups",
+            "GetBackupHistory",
+            "ListObjects",
+            "GetObject",
+            "ListKeys",
+            "ListGrants",
+            "DecideRight",
+            "GetPrimaries",
+            "ListCatalogs",
+            "GetSigning",
+            "ListSigning",
+            "ListSigningPolicies"));
+    GROUPS.put(
+        "edit zones",
+        Set.of(
+            "Edit",
+            "PlanEdit",
+            "Import",
+            "PlanImport",
+            "MoveZone",
+            "ReleaseZone",
+            "FollowZone",
+            "NotifyZone",
+            "ChangeMetadata",
+            "RefreshZone"));
+    GROUPS.put("`web`", Set.of("CreateLink"));
+    GROUPS.put("open backups", Set.of("GetSavedZoneEpochs", "ExportSavedZone"));
+    GROUPS.put("drain that node", Set.of("DrainNode", "UndrainNode"));
+    GROUPS.put(
+        "all else",
+        Set.of(
+            "RemoveNode",
+            "SpreadZones",
+            "RecoverGroup",
+            "CreateToken",
+            "ListTokens",
+            "RevokeToken",
+            "CreateAdmin",
+            "RevokeAdmin",
+            "SetSockets",
+            "SetZoneDefaults",
+            "FollowPrimaries",
+            "FollowCatalog",
+            "OfferCatalog",
+            "ForgetCatalog",
+            "AllowCatalogRemovals",
+            "SetCatalogTemplate",
+            "SignZone",
+            "EndSigning",
+            "RollKeys",
+            "RequestSignatures",
+            "TakeSignatures",
+            "ChangeForeignKeys",
+            "ConfirmDelegation",
+            "ExportZoneKeys",
+            "SetSigningPolicy",
+            "ReplaceIssuer",
+            "AddSecondary",
+            "RemoveSecondary",
+            "AddRecipient",
+            "RemoveRecipient",
+            "BackUpNow",
+            "DrillBackups",
+            "PutKeys",
+            "ChangeAutoPrimary",
+            "CreateApiKey",
+            "ListApiKeys",
+            "RevokeApiKey",
+            "ShowKey",
+            "DeleteKey",
+            "AddGrant",
+            "RemoveGrants"));
+  }
+
+  private final EventLoopGroup loops =
+      new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+  private final List<AutoCloseable> open = new ArrayList<>();
+
+  @Test
+  void everyCallBelongsToAGroup() {
+    var known = new TreeSet<String>();
+    GROUPS.values().forEach(known::addAll);
+    var there =
+        AdminGrpc.getServiceDescriptor().getMethods().stream()
+            .map(MethodDescriptor::getBareMethodName)
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertEquals(there, known, "say in GROUPS who may make a new call");
+  }
+
+  @Test
+  void permissionsMatchTheManual() throws Exception {
+    try (var cluster = new TestCluster().inProcess()) {
+      var primary = cluster.found("p");
+      var backup = cluster.join(primary, "b", "--role", "backup");
+      var witness = cluster.join(primary, "w", "--role", "witness");
+      cluster.await("the backup node is ready", backup::isReady);
+      cluster.await("the witness is ready", witness::isReady);
+      var tables = commands(primary, backup, witness) + "\n" + ports(primary, backup, witness);
+      assertFalse(
+          tables.contains("not all the same"), "calls in one group that differ:\n" + tables);
+      assertTrue(
+          Files.readString(MANUAL).contains(tables),
+          () -> "in the manual these tables should stand:\n\n" + tables);
+    } finally {
+      for (var closing : open) {
+        closing.close();
+      }
+      var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  // Commands.
+
+  private String commands(TestNode primary, TestNode backup, TestNode witness) throws Exception {
+    var socket = socket(primary);
+    var owner = administrator(socket, "olga", Level.OWNER);
+    var people = new LinkedHashMap<String, Target>();
+    people.put("an owner", at(primary, owner));
+    people.put("an editor", at(primary, administrator(socket, "edith", Level.EDITOR)));
+    people.put(
+        "an editor of some zones",
+        at(primary, administrator(socket, "emil", Level.EDITOR, OWN_ZONE)));
+    people.put("a reader", at(primary, administrator(socket, "rita", Level.READER)));
+    people.put("an owner, asking a backup node", at(backup, owner));
+    people.put("an owner, asking a witness", at(witness, owner));
+    people.put("the socket of a primary", new Target(primary.name(), socket));
+    people.put("the socket of a backup node", new Target(backup.name(), socket(backup)));
+    people.put("the socket of a witness", new Target(witness.name(), socket(witness)));
+    people.put("the certificate of a primary", at(primary, identity(primary)));
+    people.put("the certificate of a backup node", at(primary, identity(backup)));
+    people.put("the certificate of a witness", at(primary, identity(witness)));
+    people.put("nobody known", new Target(primary.name(), anonymousChannel(primary, 0)));
+    var table = new Table("who", GROUPS.keySet());
+    for (var person : people.entrySet()) {
+      var cells = new ArrayList<String>();
+      for (var group : GROUPS.entrySet()) {
+        cells.add(permission(person.getValue(), group.getValue()));
+      }
+      table.row(person.getKey(), cells);
+    }
+    return table.text();
+  }
+
+  /// A node, and a connection to it.
+  private record Target(String node, Channel channel) {}
+
+  private Target at(TestNode node, Identity identity) throws Exception {
+    return new Target(node.name(), channels(identity).toAnyNode(port(node, 0)));
+  }
+
+  private static HostPort port(TestNode node, int next) {
+    var control = HostPort.parse(node.control()).orElseThrow();
+    return new HostPort(control.host(), control.port() + next);
+  }
+
+  private PeerChannels channels(Identity identity) throws Exception {
+    var trust = new ClusterTrust(identity, _ -> false, InstantSource.system());
+    var channels = new PeerChannels(trust);
+    open.add(channels);
+    return channels;
+  }
+
+  private static Identity identity(TestNode node) throws Exception {
+    return new IdentityDirectory(node.data().resolve("identity")).load();
+  }
+
+  private ManagedChannel opened(NettyChannelBuilder builder) {
+    var channel = builder.eventLoopGroup(loops).build();
+    open.add(channel::shutdownNow);
+    return channel;
+  }
+
+  private Channel socket(TestNode node) {
+    return opened(
+        NettyChannelBuilder.forAddress(
+                UnixDomainSocketAddress.of(node.data().resolve("admin.sock")))
+            .channelType(NioDomainSocketChannel.class)
+            .overrideAuthority("localhost")
+            .usePlaintext());
+  }
+
+  /// A connection without a certificate.
+  private Channel anonymousChannel(TestNode node, int next) throws Exception {
+    var tls =
+        GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
+            .trustManager(InsecureTrustManagerFactory.INSTANCE)
+            .protocols("TLSv1.3")
+            .build();
+    var address = port(node, next);
+    return opened(
+        NettyChannelBuilder.forAddress(address.host(), address.port())
+            .channelType(NioSocketChannel.class)
+            .overrideAuthority(ClusterTrust.ANY_NODE)
+            .sslContext(tls));
+  }
+
+  private static Identity administrator(Channel owner, String name, Level level, String... zones)
+      throws Exception {
+    var keys = CertificateRequest.newKey();
+    var reply =
+        AdminGrpc.newBlockingStub(owner)
+            .createAdmin(
+                CreateAdminRequest.newBuilder()
+                    .setName(name)
+                    .setLevel(level)
+                    .addAllZones(List.of(zones))
+                    .setSigningRequest(ByteString.copyFrom(CertificateRequest.of(keys)))
+                    .build());
+    var chain = new ArrayList<X509Certificate>();
+    for (var certificate : reply.getCertificateChainList()) {
+      chain.add(
+          (X509Certificate)
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificate(new ByteArrayInputStream(certificate.toByteArray())));
+    }
+    return new Identity(keys.getPrivate(), chain, Optional.empty());
+  }
+
+  private static String permission(Target asked, Set<String> calls) throws Exception {
+    var rights = new LinkedHashMap<String, String>();
+    for (var method : AdminGrpc.getServiceDescriptor().getMethods()) {
+      if (calls.contains(method.getBareMethodName())) {
+        rights.put(method.getBareMethodName(), permission(asked, method));
+      }
+    }
+    var different = new LinkedHashSet<>(rights.values());
+    return different.size() == 1 ? different.getFirst() : "not all the same: " + rights;
+  }
+
+  private static String permission(Target asked, MethodDescriptor<?, ?> method) throws Exception {
+    if (!isAllowed(asked, method, OWN_ZONE)) {
+      return NO;
+    }
+    return isAllowed(asked, method, OTHER_ZONE) ? YES : "their own";
+  }
+
+  @SuppressWarnings("unchecked") // a message of the method's own type is sent
+  private static boolean isAllowed(Target asked, MethodDescriptor<?, ?> method, String zone)
+      throws Exception {
+    var requests = (PrototypeMarshaller<?>) method.getRequestMarshaller();
+    var empty = (Message) Objects.requireNonNull(requests.getMessagePrototype());
+    return AccessProbe.call(
+            asked.channel(),
+            (MethodDescriptor<Object, Object>) method,
+            request(empty, asked.node(), zone))
+        .isAllowed();
+  }
+
+  /// Asks for something that is about the zone, or the node, if the call is about any, and does no
+  /// harm.
+  private static Message request(Message empty, String node, String zone) {
+    return switch (empty) {
+      case NodeRequest _ -> NodeRequest.newBuilder().setNode(node).build();
+      case Sockets _ -> Sockets.newBuilder().setGuarded(true).build();
+      case EditRequest _ ->
+          EditRequest.newBuilder()
+              .setChangeset(
+                  Changeset.newBuilder()
+                      .setRequestId(requestId())
+                      .addZones(ZoneEdit.newBuilder().setOrigin(zone).setRemove(true)))
+              .build();
+      case ImportRequest _ ->
+          ImportRequest.newBuilder()
+              .setHeader(ImportHeader.newBuilder().setOrigin(zone).setRequestId(requestId()))
+              .build();
+      default -> {
+        var origin = empty.getDescriptorForType().findFieldByName("origin");
+        yield origin == null ? empty : empty.toBuilder().setField(origin, zone).build();
+      }
+    };
+  }
+
+  private static ByteString requestId() {
+    var id = UUID.randomUUID();
+    return ByteString.copyFrom(
+        ByteBuffer.allocate(16)
+            .putLong(id.getMostSignificantBits())
+            .putLong(id.getLeastSignificantBits())
+            .flip());
+  }
+
+  // Ports.
+
+  private String ports(TestNode primary, TestNode backup, TestNode witness) throws Exception {
+    // These two ask nobody who they are.
+    assertTrue(primary.rcode(OWN_ZONE) >= 0, "DNS");
+    assertTrue(primary.isReady(), "metrics and health");
+    var table =
+        new Table(
+            "who connects",
+            List.of("swarmctl, 7530", "edits, 7531", "log, 7532", "DNS", "metrics"));
+    var administrator = administrator(socket(primary), "otto", Level.OWNER);
+    table.row("an administrator", cells(primary, administrator));
+    table.row("a primary", cells(primary, identity(primary)));
+    table.row("a backup node", cells(primary, identity(backup)));
+    table.row("a witness", cells(primary, identity(witness)));
+    table.row(
+        "nobody known",
+        List.of(
+            control(anonymousChannel(primary, 0)),
+            edits(anonymousChannel(primary, 1), "x"),
+            log(anonymousChannel(primary, 2), "x"),
+            YES,
+            YES));
+    return table.text();
+  }
+
+  private List<String> cells(TestNode at, Identity identity) throws Exception {
+    var channels = channels(identity);
+    var name = identity.subject().name();
+    return List.of(
+        control(channels.toAnyNode(port(at, 0))),
+        edits(channels.toAnyNode(port(at, 1)), name),
+        log(channels.toAnyNode(port(at, 2)), name),
+        YES,
+        YES);
+  }
+
+  private static String control(Channel channel) throws Exception {
+    if (AccessProbe.call(channel, AdminGrpc.getGetStatusMethod(), StatusRequest.getDefaultInstance())
+        .isAllowed()) {
+      return YES;
+    }
+    var question = StandingRequest.getDefaultInstance();
+    return AccessProbe.call(channel, EnrolmentGrpc.getStandingMethod(), question).isAllowed()
+        ? "to join"
+        : NO;
+  }
+
+  private static String edits(Channel channel, String name) throws Exception {
+    var change = SettingsChange.newBuilder().setAuthor("node " + name).setRequestId(requestId());
+    var token = change.clone().addRemove(Settings.key(Kind.TOKEN, "none"));
+    var others = AccessProbe.call(channel, PeerGrpc.getChangeSettingsMethod(), token.build());
+    if (others.isConnectionRejected()) {
+      return NO;
+    }
+    var files =
+        Setting.newBuilder()
+            .setKey(Settings.key(Kind.SAVED_FILES, name))
+            .setSavedGroup(SavedGroup.getDefaultInstance());
+    var own = change.setRequestId(requestId()).addSet(files).build();
+    assertTrue(AccessProbe.call(channel, PeerGrpc.getChangeSettingsMethod(), own).isAllowed());
+    return others.isAllowed() ? YES : "about itself";
+  }
+
+  /// A vote is asked for in a log that is not there.
+  private static String log(Channel channel, String name) throws Exception {
+    if (vote(channel, PeerIds.of("somebody", 1)).isAllowed()) {
+      return YES;
+    }
+    return vote(channel, PeerIds.of(name, 1)).isAllowed() ? "as itself" : NO;
+  }
+
+  private static AccessProbe vote(Channel channel, String peer) throws Exception {
+    var method =
+        MethodDescriptor.newBuilder(new Bytes(), new Bytes())
+            .setType(MethodDescriptor.MethodType.UNARY)
+            .setFullMethodName("ratis.grpc.RaftServerProtocolService/requestVote")
+            .build();
+    byte[] name = peer.getBytes(StandardCharsets.US_ASCII);
+    // Field 1 of the request is who asks, field 1 of that is their id.
+    var request = new ByteArrayOutputStream();
+    request.writeBytes(new byte[] {10, (byte) (name.length + 2), 10, (byte) name.length});
+    request.writeBytes(name);
+    return AccessProbe.call(channel, method, request.toByteArray());
+  }
+
+  /// Messages as they are.
+  private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
+    @Override
+    public InputStream stream(byte[] value) {
+      return new ByteArrayInputStream(value);
+    }
+
+    @Override
+    public byte[] parse(InputStream stream) {
+      return new byte[0];
+    }
+  }
+
+  /// A table as the manual has it.
+  private static final class Table {
+    private final List<String> lines = new ArrayList<>();
+
+    Table(String corner, Iterable<String> columns) {
+      var head = new ArrayList<String>();
+      columns.forEach(head::add);
+      row(corner, head);
+      row("---", head.stream().map(_ -> "---").toList());
+    }
+
+    void row(String first, List<String> cells) {
+      lines.add(
+          Stream.concat(Stream.of(first), cells.stream())
+              .collect(Collectors.joining(" | ", "| ", " |")));
+    }
+
+    String text() {
+      return String.join("\n", lines) + "\n";
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.swarmdns.server.it;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.TSIG;
+
+/// An update by DNS, signed once: a client that has no answer sends the same bytes to another node.
+final class SignedUpdate {
+  private static final int TIMEOUT_MILLIS = 12_000;
+
+  private final byte[] message;
+
+  SignedUpdate(Message update, TSIG key) {
+    key.apply(update, null);
+    message = update.toWire();
+  }
+
+  /// The response code that a node answers with.
+  int send(InetSocketAddress node) throws IOException {
+    try (var socket = new Socket()) {
+      socket.connect(node, TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket
+          .getOutputStream()
+          .write(
+              ByteBuffer.allocate(2 + message.length)
+                  .putShort((short) message.length)
+                  .put(message)
+                  .array());
+      var in = new DataInputStream(socket.getInputStream());
+      byte[] answer = new byte[in.readUnsignedShort()];
+      in.readFully(answer);
+      return answer[3] & 0xf;
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.swarmdns.server.it;
+
+import io.swarmdns.server.it.JavaProgram.Result;
+import io.swarmdns.testkit.time.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// A cluster of real nodes on this machine. Addresses are of a random network of the loopback's, so
+/// that several runs at once do not meet.
+final class TestCluster implements AutoCloseable {
+  /// How long anything may take on a slow machine.
+  static final Duration TIMEOUT = Poll.TIMEOUT;
+
+  private static final Pattern TOKEN = Pattern.compile("swarm1-[A-Za-z0-9_.=-]+");
+  private static final Pattern LEADER = Pattern.compile("\"leader\": *\"([^\"]+)\"");
+
+  /// Where nodes bring backups when it is there: [TestNode#sharedVault].
+  static final String SHARED_VAULT = "../shared";
+
+  private final UnaryOperator<String> regions;
+  private final List<String> vaults;
+  private final Path directory;
+  private int moves;
+  private String extraConfig = "";
+  private Predicate<String> inProcess = _ -> false;
+  private final String network;
+  private final List<TestNode> all = new ArrayList<>();
+
+  TestCluster() throws Exception {
+    this(_ -> "default");
+  }
+
+  /// @param regions of the nodes, by their names
+  TestCluster(UnaryOperator<String> regions) throws Exception {
+    this(regions, List.of(SHARED_VAULT));
+  }
+
+  /// @param vaults that are no nodes'
+  TestCluster(UnaryOperator<String> regions, List<String> vaults) throws Exception {
+    ClusterAotCache.createOnce();
+    this.regions = regions;
+    this.vaults = vaults;
+    directory = Files.createTempDirectory("swarm");
+    var random = ThreadLocalRandom.current();
+    network = "127." + random.nextInt(1, 255) + "." + random.nextInt(1, 255) + ".";
+  }
+
+  /// Has nodes that are added from now on get these sections, as by [TestNode#configure].
+  void configure(String sections) {
+    extraConfig = sections;
+  }
+
+  /// Runs the nodes that are added from now on as [InProcessNode]s, except those with these names.
+  /// A node needs a process if the test kills it or sets its environment.
+  TestCluster inProcessExcept(String... names) {
+    inProcess = Predicate.not(List.of(names)::contains);
+    return this;
+  }
+
+  /// Runs all nodes that are added from now on as [InProcessNode]s.
+  TestCluster inProcess() {
+    return inProcessExcept();
+  }
+
+  /// A node that is none of the swarm yet.
+  TestNode add(String name) throws IOException {
+    var daemon =
+        new TestNode(
+            name, regions.apply(name), network + (all.size() + 1), directory.resolve(name), vaults);
+    daemon.configure(extraConfig);
+    if (inProcess.test(name)) {
+      daemon.runInProcess();
+    }
+    all.add(daemon);
+    return daemon;
+  }
+
+  /// Founds a swarm, whose first node runs then.
+  TestNode found(String name) throws Exception {
+    var first = add(name);
+    first.init();
+    first.start();
+    await(name + " is ready", first::isReady);
+    return first;
+  }
+
+  /// Has a new machine join, with a token made at the given node.
+  ///
+  /// @param options of `swarmctl token create`
+  TestNode join(TestNode at, String name, String... options) throws Exception {
+    var daemon = add(name);
+    daemon.join(token(at, options)).mustSucceed();
+    daemon.start();
+    return daemon;
+  }
+
+  /// Kills a node and starts it again with another address.
+  TestNode move(TestNode node) throws Exception {
+    node.kill();
+    all.remove(node);
+    moves++;
+    String address = network + (100 + moves);
+    var moved =
+        new TestNode(
+            node.name(),
+            regions.apply(node.name()),
+            address,
+            directory.resolve(node.name()),
+            vaults);
+    all.add(moved);
+    moved.start();
+    return moved;
+  }
+
+  /// Makes a token.
+  String token(TestNode at, String... options) {
+    var arguments = new ArrayList<>(List.of("token", "create"));
+    arguments.addAll(List.of(options));
+    String text = at.ctl(arguments.toArray(new String[0])).mustSucceed();
+    var matcher = TOKEN.matcher(text);
+    if (!matcher.find()) {
+      throw new AssertionError("no token in: " + text);
+    }
+    return matcher.group();
+  }
+
+  /// Who leads, as the given node knows; empty when nobody does.
+  String leader(TestNode at) {
+    Result ran = at.ctl("status", "-o", "json");
+    var matcher = LEADER.matcher(ran.text());
+    return ran.code() == 0 && matcher.find() ? matcher.group(1) : "";
+  }
+
+  TestNode named(String name) {
+    return all.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  /// Waits for a condition, and tells with all logs when it does not come.
+  void await(String what, Callable<Boolean> condition) throws Exception {
+    Poll.until(() -> what + "\n" + logs(), TIMEOUT, condition::call);
+  }
+
+  /// Waits until the nodes are ready and have all learned that from each other. `--wait live` does
+  /// not wait for a node that gossip still reports as starting.
+  void awaitReady(List<TestNode> nodes) throws Exception {
+    await("all nodes are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+    for (var node : nodes) {
+      await(node.name() + " sees all nodes as ready", () -> seesReady(node, nodes));
+    }
+  }
+
+  private static boolean seesReady(TestNode at, List<TestNode> nodes) {
+    var rows =
+        at.ctl("node", "list").text().lines().map(row -> List.of(row.split("\\s+"))).toList();
+    return nodes.stream()
+        .allMatch(node ->
+            rows.stream()
+                .anyMatch(row ->
+                    row.getFirst().equals(node.name())
+                        && row.containsAll(List.of("ready", "yes"))));
+  }
+
+  String logs() {
+    return all.stream().map(TestNode::logTail).collect(Collectors.joining("\n"));
+  }
+
+  @Override
+  public void close() throws IOException {
+    all.reversed().forEach(TestNode::close);
+    try (var files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,359 @@
+package io.swarmdns.server.it;
+
+import io.swarmdns.server.InProcessDaemonCommand;
+import io.swarmdns.server.config.ConfigurationException;
+import io.swarmdns.server.it.JavaProgram.Result;
+import io.swarmdns.testkit.peer.SoftToken;
+import io.swarmdns.testkit.time.Poll;
+import io.swarmdns.testkit.wire.UdpClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/// A node with its own directory and loopback address, on which it uses the default ports. It runs
+/// as a `swarmdnsd` process, or as an [InProcessNode].
+final class TestNode implements AutoCloseable {
+  private static final int DNS_PORT = 5300;
+  private static final int CLUSTER_PORT = 7530;
+  private static final int STATUS_PORT = 5380;
+  private static final int LOG_TAIL_CHARACTERS = 6000;
+  private static final Duration STOP_TIMEOUT = Poll.TIMEOUT;
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private final String name;
+  private final String address;
+  private final Path directory;
+
+  private @Nullable Process process;
+  private boolean isInProcess;
+  private @Nullable InProcessNode inProcess;
+
+  /// @param address of 127.0.0.0/8
+  /// @param directory made when missing; its path must be short, because a socket lies there
+  /// @param vaults that are no nodes'
+  TestNode(String name, String region, String address, Path directory, List<String> vaults)
+      throws IOException {
+    this.name = name;
+    this.address = address;
+    this.directory = Files.createDirectories(directory);
+    Files.writeString(
+        configuration(),
+        """
+        node: {name: %1$s, data-directory: data}
+        listen: {addresses: ["%2$s:%3$d"], event-loops: 1}
+        metrics: {address: "%2$s:%4$d"}
+        swarm: {address: %2$s, port: %5$d, region: %6$s}
+        backup: {vaults: ["%7$s"]}
+        transfers: {source-addresses: [%2$s]}
+        """
+            .formatted(
+                name,
+                address,
+                DNS_PORT,
+                STATUS_PORT,
+                CLUSTER_PORT,
+                region,
+                String.join("\", \"", vaults)));
+  }
+
+  String name() {
+    return name;
+  }
+
+  /// Where it answers queries.
+  InetSocketAddress dns() {
+    return new InetSocketAddress(address, DNS_PORT);
+  }
+
+  /// Of swarmctl's port.
+  String control() {
+    return address + ":" + CLUSTER_PORT;
+  }
+
+  /// Where it answers queries.
+  InetSocketAddress nameServer() {
+    return new InetSocketAddress(address, DNS_PORT);
+  }
+
+  /// Adds sections to its configuration, in which `ADDRESS` stands for its own.
+  void configure(String more) throws IOException {
+    Files.writeString(configuration(), more.replace("ADDRESS", address), StandardOpenOption.APPEND);
+  }
+
+  String address() {
+    return address;
+  }
+
+  /// Where it keeps what it has.
+  Path data() {
+    return directory.resolve("data");
+  }
+
+  /// Where backups lie that it keeps.
+  Path vault() {
+    return data().resolve("backup");
+  }
+
+  /// Where all nodes that lie beside each other bring backups, once it is there.
+  Path sharedVault() {
+    return directory.resolveSibling("shared");
+  }
+
+  /// Where SoftHSM is told which files are its device.
+  Path softHsmConfig() {
+    return directory.resolve("softhsm2.conf");
+  }
+
+  /// Its configuration file.
+  Path configuration() {
+    return directory.resolve("swarmdns.yaml");
+  }
+
+  /// Who administers the swarm that this node has founded.
+  Path administrator() {
+    return directory.resolve("admin.pem");
+  }
+
+  /// The root key of the swarm that this node has founded.
+  Path rootKey() {
+    return directory.resolve("swarm-root.key");
+  }
+
+  void init() {
+    runInThisJvm(command("init")).mustSucceed();
+  }
+
+  Result join(String token) {
+    return runInThisJvm(command("join", token));
+  }
+
+  private static Result runInThisJvm(List<String> command) {
+    var ran = InProcessDaemonCommand.run(command);
+    InProcessNode.reattachLogs();
+    return ran;
+  }
+
+  /// Founds a swarm with what a vault holds.
+  ///
+  /// @param vault a directory or a bucket
+  Result restore(String vault, Path key, String... more) throws IOException, InterruptedException {
+    var arguments = new ArrayList<>(List.of("--from", vault, "--key", key.toString()));
+    arguments.addAll(List.of(more));
+    return JavaProgram.SWARMDNSD.run(command("restore", arguments.toArray(new String[0])));
+  }
+
+  /// `swarmdnsd recover`, on a node that is stopped.
+  Result recover() {
+    return runInThisJvm(command("recover", "--i-know-that-edits-may-be-lost"));
+  }
+
+  /// `swarmdnsd run` as a process, for a node that is expected to end by itself.
+  Result runUntilExit() throws IOException, InterruptedException {
+    return JavaProgram.SWARMDNSD.run(command("run"));
+  }
+
+  /// Writes out what a node had saved of its own files.
+  Result restoreFiles(Path vault, Path key, String node, Path into)
+      throws IOException, InterruptedException {
+    return restore(vault.toString(), key, "--files", into.toString(), "--node", node);
+  }
+
+  private List<String> command(String command, String... more) {
+    return Stream.concat(
+            Stream.of(command, "--config", configuration().toString()), Stream.of(more))
+        .toList();
+  }
+
+  /// Makes [#start] run the node in the JVM of the test.
+  void runInProcess() {
+    isInProcess = true;
+  }
+
+  /// Starts it and does not wait.
+  void start() throws IOException {
+    if (!isInProcess) {
+      start(Map.of(SoftToken.VARIABLE, softHsmConfig().toString()));
+      return;
+    }
+    try {
+      inProcess = new InProcessNode(configuration(), log());
+    } catch (ConfigurationException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  void start(Map<String, String> environment) throws IOException {
+    process = JavaProgram.SWARMDNSD.start(log(), command("run"), environment);
+  }
+
+  /// SIGKILL.
+  void kill() throws InterruptedException {
+    awaitExit(running().destroyForcibly());
+  }
+
+  /// SIGTERM.
+  void stop() throws InterruptedException {
+    if (inProcess != null) {
+      close();
+      return;
+    }
+    var ending = running();
+    ending.destroy();
+    awaitExit(ending);
+  }
+
+  private void awaitExit(Process ending) throws InterruptedException {
+    if (!ending.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new AssertionError(name + " has not ended after " + STOP_TIMEOUT + "\n" + logTail());
+    }
+    process = null;
+  }
+
+  private Process running() {
+    var now = process;
+    if (now == null) {
+      throw new IllegalStateException(name + " does not run as a process");
+    }
+    return now;
+  }
+
+  long pid() {
+    return running().pid();
+  }
+
+  boolean isAlive() {
+    var now = process;
+    return inProcess != null || (now != null && now.isAlive());
+  }
+
+  /// swarmctl over this node's socket.
+  Result ctl(String... arguments) {
+    return Swarmctl.run(
+        Stream.concat(
+                Stream.of(arguments),
+                Stream.of("--socket", directory.resolve("data").resolve("admin.sock").toString()))
+            .toList());
+  }
+
+  /// Whether the node's health endpoint says READY.
+  boolean isReady() {
+    var uri = URI.create("http://" + address + ":" + STATUS_PORT + "/ready");
+    try {
+      var request = HttpRequest.newBuilder(uri).timeout(QUERY_TIMEOUT).build();
+      return HTTP.send(request, BodyHandlers.discarding()).statusCode() == 200;
+    } catch (IOException e) {
+      return false; // not listening yet
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /// What the node answers at its address for metrics.
+  String httpGet(String path) throws IOException, InterruptedException {
+    var uri = URI.create("http://" + address + ":" + STATUS_PORT + path);
+    return HTTP.send(HttpRequest.newBuilder(uri).timeout(STOP_TIMEOUT).build(), BodyHandlers.ofString())
+        .body();
+  }
+
+  /// What the node counts under a name, labels included.
+  double metric(String name) throws IOException, InterruptedException {
+    return httpGet("/metrics")
+        .lines()
+        .filter(line -> line.startsWith(name + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("there is no " + name));
+  }
+
+  /// The data of the records with which the node answers; empty when it does not, or with an error.
+  Optional<List<String>> query(String owner, int type) throws IOException {
+    var query = Message.newQuery(Record.newRecord(Name.fromString(owner), type, DClass.IN));
+    try (var client = new UdpClient(dns(), QUERY_TIMEOUT, 1)) {
+      var bytes = client.ask(query.toWire());
+      if (bytes.isEmpty()) {
+        return Optional.empty();
+      }
+      var answer = new Message(bytes.get());
+      return answer.getRcode() == Rcode.NOERROR
+          ? Optional.of(
+              answer.getSection(Section.ANSWER).stream().map(Record::rdataToString).toList())
+          : Optional.empty();
+    } catch (PortUnreachableException e) {
+      return Optional.empty(); // not listening yet
+    }
+  }
+
+  /// The response code of the node's answer; -1 without one.
+  int rcode(String owner) throws IOException {
+    var query = Message.newQuery(Record.newRecord(Name.fromString(owner), Type.SOA, DClass.IN));
+    try (var client = new UdpClient(dns(), QUERY_TIMEOUT, 1)) {
+      var bytes = client.ask(query.toWire());
+      return bytes.isEmpty() ? -1 : new Message(bytes.get()).getRcode();
+    } catch (PortUnreachableException e) {
+      return -1; // not listening yet
+    }
+  }
+
+  /// Whether the node answers with exactly this address.
+  boolean answers(String owner, String expected) {
+    try {
+      return query(owner, Type.A).equals(Optional.of(List.of(expected)));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  Path log() {
+    return directory.resolve("log");
+  }
+
+  /// The end of what the node has logged.
+  String logTail() {
+    try {
+      String text = Files.exists(log()) ? Files.readString(log()) : "";
+      return name + ":\n" + text.substring(Math.max(0, text.length() - LOG_TAIL_CHARACTERS));
+    } catch (IOException e) {
+      return name + ": " + e;
+    }
+  }
+
+  @Override
+  public void close() {
+    var now = process;
+    if (now != null) {
+      now.destroyForcibly().onExit().join(); // its files can be deleted only then
+    }
+    try (var _ = inProcess) {
+      inProcess = null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.RunningServer;
+import io.swarmdns.testkit.peer.ZoneFile;
+import java.io.IOException;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+
+/// Three nodes beside a BIND, which gives them a zone and takes another one.
+final class TransferScenario implements AutoCloseable {
+  /// The leader dies within so long of a change.
+  private static final int KILL_WITHIN_MILLIS = 150;
+
+  /// Between two looks at whole zones, which the servers need time for, too.
+  private static final int POLL_MILLIS = 400;
+
+  private final TransferredZone incoming =
+      new TransferredZone(new VersionedZone("given.example."), BindTransferPeer.TSIG_KEY);
+  private final TransferredZone outgoing =
+      new TransferredZone(new VersionedZone("taken.example."), BindTransferPeer.TSIG_KEY);
+  private final Path directory;
+  private final Random random;
+  private final TestCluster cluster;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final List<TestNode> nodes;
+  private final RunningServer bind;
+  private int version;
+
+  /// How long it took until all had what was new when a leader died, and until that was back.
+  record RecoveryTimes(Duration secondary, Duration cluster, Duration restart) {}
+
+  /// @param cluster that is to have these nodes
+  TransferScenario(TestCluster cluster, Path directory, long seed) throws Exception {
+    this.cluster = cluster;
+    this.directory = directory;
+    random = new Random(seed);
+    var first = cluster.found("n1");
+    nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
+    cluster.await("all are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+    var file = Files.writeString(directory.resolve("given.zone"), incoming.content.text(0));
+    bind =
+        RunningServer.start(
+            new BindTransferPeer(nodes.stream().map(TestNode::dns).toList(), outgoing.content.origin()),
+            directory.resolve("bind"),
+            FreePort.choose(),
+            List.of(new ZoneFile(incoming.content.origin(), file)));
+  }
+
+  /// Has each take a zone from the other.
+  void connect() throws Exception {
+    var at = nodes.getFirst();
+    String peer = "127.0.0.1:" + bind.address().getPort();
+    String key = BindTransferPeer.KEY;
+    var keys = directory.resolve("bind").resolve(BindTransferPeer.CONFIGURATION);
+    at.ctl("key", "import", keys.toString()).mustSucceed();
+    at.ctl("grant", "transfer", "--all-zones", "--key", key).mustSucceed();
+    at.ctl("secondary", "add", peer, "--key", key, "--zone", outgoing.content.origin()).mustSucceed();
+    at.ctl("zone", "create", incoming.content.origin(), "--from", peer, "--key", key).mustSucceed();
+    edit(at);
+    cluster.await("BIND has the zone", () -> outgoing.hasVersion(bind.address(), version));
+  }
+
+  private String edit(TestNode at) throws IOException, InterruptedException {
+    var file = directory.resolve("taken.zone");
+    Files.writeString(file, outgoing.content.text(version));
+    return at.ctl("apply", file.toString(), "--yes").mustSucceed();
+  }
+
+  /// Changes both zones, and kills the leader while that goes round.
+  RecoveryTimes round() throws Exception {
+    version++;
+    cluster.await("somebody leads", () -> leader().isPresent());
+    var leader = leader().orElseThrow();
+    var others = nodes.stream().filter(node -> node != leader).toList();
+    var edit = threads.submit(() -> edit(others.getFirst()));
+    cluster.await("the leader has the edit", () -> hasEdit(leader));
+    update();
+    Thread.sleep(random.nextInt(KILL_WITHIN_MILLIS));
+    leader.kill();
+    var secondary = time("the secondary has followed", () -> outgoing.hasVersion(bind.address(), version));
+    var rest = time("the others have followed", () -> areNewest(others));
+    secondary.get();
+    rest.get();
+    edit.get(); // it succeeds though the leader died
+    leader.start();
+    var back = time("it is back", () -> areNewest(List.of(leader)) && leader.isReady());
+    return new RecoveryTimes(secondary.get(), rest.get(), back.get());
+  }
+
+  /// Empty, too, while a busy machine keeps a node from saying whether it leads.
+  private Optional<TestNode> leader() throws IOException, InterruptedException {
+    try {
+      for (var node : nodes) {
+        if (node.isReady() && node.metric("swarmdns_swarm_leader") == 1) {
+          return Optional.of(node);
+        }
+      }
+    } catch (HttpTimeoutException e) {
+      return Optional.empty();
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasEdit(TestNode node) {
+    return node.answers(outgoing.content.changed(version), outgoing.content.changedTo(version));
+  }
+
+  private void update() throws IOException {
+    var resolver = new SimpleResolver(bind.address());
+    resolver.setTSIGKey(BindTransferPeer.TSIG_KEY);
+    resolver.setTCP(true);
+    assertEquals(Rcode.NOERROR, resolver.send(incoming.content.update(version)).getRcode());
+  }
+
+  private boolean areNewest(List<TestNode> some) throws IOException {
+    boolean all = true;
+    for (var node : some) {
+      for (var zone : List.of(incoming, outgoing)) {
+        all &= zone.hasVersion(node.dns(), version);
+      }
+    }
+    return all;
+  }
+
+  private Future<Duration> time(String what, Callable<Boolean> condition) {
+    long begin = System.nanoTime();
+    return threads.submit(() -> {
+      cluster.await(
+          what,
+          () -> {
+            Thread.sleep(POLL_MILLIS);
+            return condition.call();
+          });
+      return Duration.ofNanos(System.nanoTime() - begin);
+    });
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    bind.close();
+  }
+}

@@ -1,0 +1,149 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.TSIG;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
+
+/// Three nodes, and clients that go on sending updates to all of them.
+final class UpdateScenario implements AutoCloseable {
+  private static final String ZONE = "updated.example.";
+  private static final String KEY = "client.example.";
+  private static final String SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0MDA=";
+  private static final String ADDRESS = "192.0.2.7";
+  private static final int CLIENTS = 3;
+  private static final int TRIES_MAX = 40;
+  private static final int PAUSE_MILLIS = 300;
+
+  /// Without a pause the clients would take the processors from the node that restarts.
+  private static final int BETWEEN_UPDATES_MILLIS = 100;
+
+  private final TestCluster cluster;
+  private final List<TestNode> nodes;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final List<Future<?>> clients = new ArrayList<>();
+  private final AtomicInteger sent = new AtomicInteger();
+  private final ConcurrentLinkedQueue<Name> acknowledged = new ConcurrentLinkedQueue<>();
+  private final int serialBefore;
+  private volatile boolean isStopped;
+
+  UpdateScenario(TestCluster cluster) throws Exception {
+    this.cluster = cluster;
+    var first = cluster.found("n1");
+    nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
+    cluster.await("all are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+    var key = first.configuration().resolveSibling("client.key");
+    Files.writeString(
+        key, "key \"" + KEY + "\" { algorithm hmac-sha256; secret \"" + SECRET + "\"; };");
+    first.ctl("key", "import", key.toString()).mustSucceed();
+    first.ctl("zone", "create", ZONE, "--ns", "ns.example.net.").mustSucceed();
+    first.ctl("grant", "update", ZONE, "--key", KEY).mustSucceed();
+    cluster.await("all have the zone", () -> nodes.stream().allMatch(node -> serial(node) > 0));
+    serialBefore = serial(first);
+    for (int i = 0; i < CLIENTS; i++) {
+      int number = i;
+      clients.add(
+          threads.submit(() -> {
+            while (!isStopped) {
+              send(number);
+              Thread.sleep(BETWEEN_UPDATES_MILLIS);
+            }
+            return null;
+          }));
+    }
+  }
+
+  private static int serial(TestNode node) {
+    try {
+      return node.query(ZONE, Type.SOA).stream()
+          .flatMap(List::stream)
+          .mapToInt(soa -> Integer.parseUnsignedInt(soa.split(" ", -1)[2]))
+          .findFirst()
+          .orElse(0);
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  /// Sends an update that can be made once, until it is acknowledged. Then every node that lives
+  /// must answer with it.
+  private void send(int client) throws Exception {
+    int number = sent.incrementAndGet();
+    var owner = new Name("u" + number, Name.fromString(ZONE));
+    var update = new Update(Name.fromString(ZONE));
+    update.absent(owner);
+    update.add(owner, Type.A, 60, ADDRESS);
+    var message = new SignedUpdate(update, new TSIG(TSIG.HMAC_SHA256, KEY, SECRET));
+    int rcode = Rcode.SERVFAIL;
+    for (int i = 0; i < TRIES_MAX && rcode == Rcode.SERVFAIL; i++) {
+      try {
+        rcode = message.send(nodes.get((client + i) % nodes.size()).dns());
+      } catch (IOException e) {
+        Thread.sleep(PAUSE_MILLIS); // that node is dead, or was when it should have answered
+      }
+    }
+    assertEquals(Rcode.string(Rcode.NOERROR), Rcode.string(rcode), owner.toString());
+    acknowledged.add(owner);
+    for (var node : nodes) {
+      if (node.isAlive() && node.isReady()) {
+        assertTrue(
+            node.answers(owner.toString(), ADDRESS) || !node.isReady(),
+            () -> node.name() + " lacks " + owner + ", which was acknowledged");
+      }
+    }
+  }
+
+  /// Kills the leader, and starts it again.
+  void round() throws Exception {
+    cluster.await("somebody leads", () -> nodes.stream().anyMatch(UpdateScenario::isLeader));
+    var leader = nodes.stream().filter(UpdateScenario::isLeader).findFirst().orElseThrow();
+    int before = acknowledged.size();
+    leader.kill();
+    cluster.await("updates go on", () -> acknowledged.size() > before + CLIENTS || hasFailed());
+    leader.start();
+    cluster.await("it is back", () -> leader.isReady() || hasFailed());
+  }
+
+  private boolean hasFailed() {
+    return clients.stream().anyMatch(Future::isDone);
+  }
+
+  private static boolean isLeader(TestNode node) {
+    try {
+      return node.isReady() && node.metric("swarmdns_swarm_leader") == 1;
+    } catch (IOException | InterruptedException e) {
+      return false;
+    }
+  }
+
+  /// Ends the clients, and compares what they were told with what there is.
+  String stopAndVerify() throws Exception {
+    isStopped = true;
+    for (var client : clients) {
+      client.get();
+    }
+    for (var node : nodes) {
+      cluster.await(node.name() + " has each once", () -> serial(node) - serialBefore == acknowledged.size());
+    }
+    return acknowledged.size() + " updates";
+  }
+
+  @Override
+  public void close() {
+    isStopped = true;
+    threads.shutdownNow();
+  }
+}

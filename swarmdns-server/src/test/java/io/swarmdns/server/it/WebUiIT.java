@@ -1,0 +1,51 @@
+package io.swarmdns.server.it;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.swarmdns.testkit.peer.FreePort;
+import io.swarmdns.testkit.peer.Program;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The page in Chromium, at a swarm of three. The journeys are in swarmdns-admin, and their
+/// screenshots come to target/page.
+final class WebUiIT {
+
+  @Test
+  void userJourneysPassInABrowser(@TempDir Path home) throws Exception {
+    new Program("chromium", "chromium").assumeInstalled();
+    new Program("npm", "npm").assumeInstalled();
+    try (var cluster =
+        new TestCluster(name -> name.equals("n3") ? "america" : "europe").inProcessExcept("n3")) {
+      int provider = FreePort.choose();
+      cluster.configure(
+          ApiClient.CONFIGURATION
+              + "openid: {issuer: \"http://127.0.0.1:%d\", readers: [\"group:ops\"], owners: [boss@example.org]}\n"
+                  .formatted(provider));
+      var first = cluster.found("n1");
+      var nodes = List.of(first, cluster.join(first, "n2"), cluster.join(first, "n3"));
+      cluster.await("all are ready", () -> nodes.stream().allMatch(TestNode::isReady));
+      var api = ApiClient.of(cluster, first, "deploy", "--level", "owner");
+      var alice = home.resolve("alice").toString();
+      first.ctl("backup", "keygen", alice).mustSucceed();
+      first.ctl("backup", "recipients", "add", "alice", alice + ".pub").mustSucceed();
+      var link = first.ctl("web").mustSucceed().strip();
+      api.run(Path.of("."), "sh", "-c", "npm ls --silent || npm ci --no-audit --no-fund");
+      System.out.println(
+          api.run(
+              Path.of("."),
+              "LINK=" + link,
+              "PROVIDER_PORT=" + provider,
+              "VICTIM=" + nodes.getLast().pid(),
+              "CHROMIUM=" + new Program("chromium", "chromium").path(),
+              "node",
+              "--test-reporter=spec",
+              "../swarmdns-admin/src/test/page/journeys.js"));
+      assertTrue(first.answers("www.example.org.", "192.0.2.80"));
+      assertFalse(nodes.getLast().isAlive());
+    }
+  }
+}
