@@ -44,8 +44,8 @@ public final class Logging {
     queue.setMaxFlushTime(FLUSH_MILLIS_MAX);
     queue.addAppender(console);
     if (level != LogSection.Level.DEBUG) {
-      queue.addFilter(new RaftWords());
-      queue.addFilter(new RepeatedFailures(System::nanoTime));
+      queue.addFilter(new RatisLogFilter());
+      queue.addFilter(new RepeatedFailureFilter(System::nanoTime));
     }
     queue.start();
     Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);

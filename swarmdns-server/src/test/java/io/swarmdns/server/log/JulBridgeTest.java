@@ -26,7 +26,7 @@ class JulBridgeTest {
   }
 
   @Test
-  void whatALibraryTellsTheJdkIsInOurLog() {
+  void julRecordsReachTheLog() {
     var logger = Logger.getLogger("some.library");
     logger.log(java.util.logging.Level.SEVERE, "no {0}", new Object[] {"connection"});
     logger.log(java.util.logging.Level.WARNING, "why", new IllegalStateException("this"));
@@ -40,7 +40,7 @@ class JulBridgeTest {
   }
 
   @Test
-  void ourLevelsApply() {
+  void theConfiguredLevelApplies() {
     Logger.getLogger("io.grpc.internal.Something").info("in passing");
     Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.Something").warning("no epoll metrics");
     Logger.getLogger("elsewhere").fine("a frame");
@@ -50,7 +50,7 @@ class JulBridgeTest {
   }
 
   @Test
-  void nobodyElseWritesThem() {
+  void theBridgeIsTheOnlyHandler() {
     Logging.configure(LogSection.Level.INFO, LogSection.Format.TEXT);
     var handlers = Logger.getLogger("").getHandlers();
     assertEquals(1, handlers.length);

@@ -10,20 +10,20 @@ import org.slf4j.LoggerFactory;
 /// Keeps the Raft engine's own lines out of the log: they name its classes and ids, and what
 /// follows from them the node says itself. What the machine has done to it is passed on in a plain
 /// line.
-final class RaftWords extends Filter<ILoggingEvent> {
-  private static final Logger LOG = LoggerFactory.getLogger(RaftWords.class);
-  private static final String ENGINE = "org.apache.ratis";
+final class RatisLogFilter extends Filter<ILoggingEvent> {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisLogFilter.class);
+  private static final String RATIS_PACKAGE = "org.apache.ratis";
 
   @Override
   public FilterReply decide(ILoggingEvent event) {
-    if (!event.getLoggerName().startsWith(ENGINE)) {
+    if (!event.getLoggerName().startsWith(RATIS_PACKAGE)) {
       return FilterReply.NEUTRAL;
     }
     var cause = event.getThrowableProxy();
     while (cause != null && cause.getCause() != null) {
       cause = cause.getCause();
     }
-    if (cause != null && !cause.getClassName().startsWith(ENGINE)) {
+    if (cause != null && !cause.getClassName().startsWith(RATIS_PACKAGE)) {
       // Without its numbers it is the same line each time, and is counted.
       var why =
           Objects.requireNonNullElse(cause.getMessage(), cause.getClassName())

@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-final class RepeatedFailuresTest {
+final class RepeatedFailureFilterTest {
   private static final int MANY = 10_000;
 
   private final LoggerContext context = new LoggerContext();
   private final AtomicLong nanos = new AtomicLong();
-  private final RepeatedFailures filter = new RepeatedFailures(nanos::get);
+  private final RepeatedFailureFilter filter = new RepeatedFailureFilter(nanos::get);
 
   private int admitted(String logger, String message, @Nullable Throwable cause) {
     return admitted(logger, Level.ERROR, message, cause);
@@ -35,22 +35,22 @@ final class RepeatedFailuresTest {
   }
 
   @Test
-  void ofEachKindOfFailureAFewLinesGetThrough() {
+  void aFewLinesOfEachFailureKindAreLogged() {
     var full = new IOException("No space left on device");
-    assertEquals(RepeatedFailures.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
-    assertEquals(RepeatedFailures.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", null));
-    assertEquals(RepeatedFailures.LINES_MAX, admitted("io.swarmdns.A", "entry {}", full));
-    assertEquals(RepeatedFailures.LINES_MAX, admitted("io.swarmdns.A", "another {}", full));
-    nanos.addAndGet(RepeatedFailures.INTERVAL.toNanos());
-    assertEquals(RepeatedFailures.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
+    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
+    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", null));
+    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("io.swarmdns.A", "entry {}", full));
+    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("io.swarmdns.A", "another {}", full));
+    nanos.addAndGet(RepeatedFailureFilter.INTERVAL.toNanos());
+    assertEquals(RepeatedFailureFilter.LINES_MAX, admitted("org.apache.ratis.Log", "entry {}", full));
   }
 
   @Test
-  void ofOurOtherWarningsThoseAreCountedThatSayTheSame() {
+  void identicalWarningsAreSuppressedAndCounted() {
     assertEquals(MANY, admitted("io.swarmdns.A", "a line {}", null));
-    assertEquals(RepeatedFailures.SAME_MAX, admitted("io.swarmdns.A", "the disk is full", null));
+    assertEquals(RepeatedFailureFilter.IDENTICAL_MAX, admitted("io.swarmdns.A", "the disk is full", null));
     assertEquals(MANY, admitted("io.swarmdns.A", Level.INFO, "example.org changed", null));
-    nanos.addAndGet(RepeatedFailures.SAME_INTERVAL.toNanos());
-    assertEquals(RepeatedFailures.SAME_MAX, admitted("io.swarmdns.A", "the disk is full", null));
+    nanos.addAndGet(RepeatedFailureFilter.IDENTICAL_INTERVAL.toNanos());
+    assertEquals(RepeatedFailureFilter.IDENTICAL_MAX, admitted("io.swarmdns.A", "the disk is full", null));
   }
 }

@@ -18,39 +18,39 @@ import org.slf4j.LoggerFactory;
 /// a stack trace, some come through every ten seconds. Of our other warnings those are counted that
 /// say the very same, because something is tried every few seconds for days. What outsiders can
 /// cause at will goes through [RateLimitedLogger]. Thread-safe.
-final class RepeatedFailures extends Filter<ILoggingEvent> {
+final class RepeatedFailureFilter extends Filter<ILoggingEvent> {
   static final int LINES_MAX = 5;
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /// Equal warnings in [#SAME_INTERVAL]: what comes and goes is told each time.
-  static final int SAME_MAX = 3;
+  /// Equal warnings in [#IDENTICAL_INTERVAL]: what comes and goes is told each time.
+  static final int IDENTICAL_MAX = 3;
 
-  static final Duration SAME_INTERVAL = Duration.ofHours(1);
+  static final Duration IDENTICAL_INTERVAL = Duration.ofHours(1);
 
   private static final int KINDS_MAX = 1000;
-  private static final String OURS = "io.swarmdns.";
-  private static final Logger LOG = LoggerFactory.getLogger(RepeatedFailures.class);
+  private static final String OWN_PACKAGE = "io.swarmdns.";
+  private static final Logger LOG = LoggerFactory.getLogger(RepeatedFailureFilter.class);
 
-  private final Map<Kind, Account> accounts = new ConcurrentHashMap<>();
+  private final Map<Kind, Window> windows = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
 
   /// @param message before its arguments are put in; libraries often put them in themselves
   private record Kind(String logger, String cause, String message) {}
 
-  RepeatedFailures(LongSupplier nanoTime) {
+  RepeatedFailureFilter(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
   @Override
   public FilterReply decide(ILoggingEvent event) {
-    boolean ours = event.getLoggerName().startsWith(OURS);
+    boolean ours = event.getLoggerName().startsWith(OWN_PACKAGE);
     var cause = event.getThrowableProxy();
     boolean isPlain = ours && cause == null;
     if (isPlain && !event.getLevel().isGreaterOrEqual(Level.WARN)) {
       return FilterReply.NEUTRAL;
     }
-    if (accounts.size() > KINDS_MAX) {
-      accounts.clear();
+    if (windows.size() > KINDS_MAX) {
+      windows.clear();
     }
     var kind =
         new Kind(
@@ -58,34 +58,34 @@ final class RepeatedFailures extends Filter<ILoggingEvent> {
             cause == null ? "" : cause.getClassName(),
             isPlain ? event.getFormattedMessage() : ours ? event.getMessage() : "");
     var account =
-        accounts.computeIfAbsent(
+        windows.computeIfAbsent(
             kind,
-            _ -> isPlain ? new Account(SAME_INTERVAL, SAME_MAX) : new Account(INTERVAL, LINES_MAX));
-    return account.admits() ? FilterReply.NEUTRAL : FilterReply.DENY;
+            _ -> isPlain ? new Window(IDENTICAL_INTERVAL, IDENTICAL_MAX) : new Window(INTERVAL, LINES_MAX));
+    return account.tryAcquire() ? FilterReply.NEUTRAL : FilterReply.DENY;
   }
 
   /// What came of one kind lately.
-  private final class Account {
+  private final class Window {
     private final long intervalNanos;
     private final int linesMax;
-    private long beganNanos = nanoTime.getAsLong();
+    private long startNanos = nanoTime.getAsLong();
     private int lines;
 
-    Account(Duration interval, int linesMax) {
+    Window(Duration interval, int linesMax) {
       intervalNanos = interval.toNanos();
       this.linesMax = linesMax;
     }
 
-    boolean admits() {
+    boolean tryAcquire() {
       int leftOut;
       synchronized (this) {
         long now = nanoTime.getAsLong();
-        if (now - beganNanos < intervalNanos) {
+        if (now - startNanos < intervalNanos) {
           lines++;
           return lines <= linesMax;
         }
         leftOut = Math.max(0, lines - linesMax);
-        beganNanos = now;
+        startNanos = now;
         lines = 1;
       }
       if (leftOut > 0) {

@@ -13,16 +13,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class RaftWordsTest {
+class RatisLogFilterTest {
   private static FilterReply decide(String logger, Throwable cause) {
     var from = (Logger) LoggerFactory.getLogger(logger);
-    return new RaftWords()
+    return new RatisLogFilter()
         .decide(new LoggingEvent("", from, Level.ERROR, "n1.1@group-4711", cause, null));
   }
 
   @Test
-  void ofTheEnginesLineOnlyItsCauseIsLeft() {
-    var logger = (Logger) LoggerFactory.getLogger(RaftWords.class);
+  void onlyTheCauseOfARatisErrorIsLogged() {
+    var logger = (Logger) LoggerFactory.getLogger(RatisLogFilter.class);
     var lines = new ListAppender<ILoggingEvent>();
     lines.start();
     logger.addAppender(lines);
