@@ -11,7 +11,7 @@ import io.swarmdns.gossip.identity.NodeName;
 import io.swarmdns.gossip.identity.PeerState;
 import io.swarmdns.gossip.identity.PrivateFiles;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.server.observe.Busiest;
+import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.cluster.status.NodeState;
@@ -137,7 +137,7 @@ public final class Bootstrap {
     return StatusServer.start(
         configuration.metrics().address(),
         metrics,
-        new Busiest(noZones),
+        new TopQueries(noZones),
         () -> new NodeStatus(NodeState.SETUP, 0, 0, List.of()));
   }
 

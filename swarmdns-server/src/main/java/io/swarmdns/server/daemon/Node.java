@@ -13,14 +13,14 @@ import io.swarmdns.cluster.status.MetricSource;
 import io.swarmdns.server.observe.Metrics;
 import io.swarmdns.server.observe.NodeMetrics;
 import io.swarmdns.cluster.status.NodeState;
-import io.swarmdns.server.observe.OutlookMetrics;
-import io.swarmdns.server.observe.PrimaryMetrics;
+import io.swarmdns.server.observe.HealthMetrics;
+import io.swarmdns.server.observe.ZoneRefreshMetrics;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.server.observe.SecondaryMetrics;
 import io.swarmdns.server.observe.SigningMetrics;
 import io.swarmdns.server.observe.StatusServer;
-import io.swarmdns.server.observe.SwarmMetrics;
-import io.swarmdns.server.observe.SwarmReadiness;
+import io.swarmdns.server.observe.ClusterMetrics;
+import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.server.observe.ZoneMetrics;
 import io.swarmdns.server.observe.ZoneTotals;
 import io.swarmdns.cluster.relay.RelayEndpoints;
@@ -118,13 +118,13 @@ public final class Node implements AutoCloseable {
     var sources = new ArrayList<>(queries.metrics());
     sources.add(new ZoneMetrics(totals));
     sources.add(apiCounts);
-    sources.add(new OutlookMetrics(health::snapshot));
+    sources.add(new HealthMetrics(health::snapshot));
     sources.add(new NodeMetrics(ServerVersion.current(), new NodeOptions(startupConfig).nodeName(), () -> state));
     sources.add(new RelayMetrics(() -> mode.relaying().map(RelayEndpoints::counters)));
     sources.add(
         new JournalMetrics(() -> mode.tasks().flatMap(ClusterTasks::backups).map(BackupScheduler::journals)));
     sources.add(
-        new SwarmMetrics(
+        new ClusterMetrics(
             () -> mode.cluster().flatMap(ClusterNode::summary),
             () -> mode.cluster().flatMap(ClusterNode::edits)));
     sources.add(new BackupMetrics(() -> mode.tasks().flatMap(ClusterTasks::backupSummary)));
@@ -132,7 +132,7 @@ public final class Node implements AutoCloseable {
         new SecondaryMetrics(
             () -> mode.tasks().flatMap(tasks -> tasks.servers().secondarySummary())));
     sources.add(
-        new PrimaryMetrics(() ->
+        new ZoneRefreshMetrics(() ->
             mode.tasks()
                 .flatMap(tasks -> tasks.servers().refreshScheduler())
                 .map(RefreshScheduler::counts)));
@@ -193,10 +193,10 @@ public final class Node implements AutoCloseable {
     return mode.cluster().orElseThrow(() -> new IllegalStateException("this node is alone")).leader();
   }
 
-  private Optional<SwarmReadiness> readiness() {
+  private Optional<ClusterReadiness> readiness() {
     return mode.cluster()
         .flatMap(member ->
-            member.summary().map(summary -> new SwarmReadiness(summary, member.warnings())));
+            member.summary().map(summary -> new ClusterReadiness(summary, member.warnings())));
   }
 
   /// Gets the zones, and begins to answer.

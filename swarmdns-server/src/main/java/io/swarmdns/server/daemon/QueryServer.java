@@ -4,7 +4,7 @@ import io.swarmdns.server.config.Configuration;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.Frontends;
 import io.swarmdns.transport.core.Relay;
-import io.swarmdns.server.observe.Busiest;
+import io.swarmdns.server.observe.TopQueries;
 import io.swarmdns.server.observe.EngineCounters;
 import io.swarmdns.server.observe.EngineMetrics;
 import io.swarmdns.server.observe.FrontendMetrics;
@@ -39,7 +39,7 @@ final class QueryServer implements AutoCloseable {
   private final EngineCounters counters = new EngineCounters();
   private final ResponderSettingsFactory settingsFactory;
   private final Responders responders;
-  private final Busiest topQueries;
+  private final TopQueries topQueries;
   private Configuration configuration;
   private final RequestMetrics requestCounts = new RequestMetrics();
   private volatile @Nullable Frontends frontends;
@@ -50,7 +50,7 @@ final class QueryServer implements AutoCloseable {
   QueryServer(Configuration configuration, ServedZones served) throws IOException {
     this.configuration = configuration;
     settingsFactory = new ResponderSettingsFactory(configuration);
-    topQueries = new Busiest(served);
+    topQueries = new TopQueries(served);
     responders =
         new Responders(
             served, settingsFactory.create(configuration), counters, () -> queryLog.tap().and(topQueries.tap()));
@@ -73,7 +73,7 @@ final class QueryServer implements AutoCloseable {
     return counters.queries();
   }
 
-  Busiest topQueries() {
+  TopQueries topQueries() {
     return topQueries;
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.server.observe.NodeStatus;
-import io.swarmdns.server.observe.SwarmReadiness;
+import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.cluster.status.NodeWarning;
 import io.swarmdns.server.warning.Troubles;
 import io.swarmdns.server.zones.LoadReport;
@@ -34,7 +34,7 @@ final class ZoneLoadStatus {
     return failedCount;
   }
 
-  NodeStatus status(NodeState state, Optional<SwarmReadiness> cluster) {
+  NodeStatus status(NodeState state, Optional<ClusterReadiness> cluster) {
     return new NodeStatus(state, store.current().size(), failedCount, failed, cluster);
   }
 

@@ -9,13 +9,13 @@ import java.util.Optional;
 /// @param zonesServed zones that are answered for
 /// @param zonesFailed zones whose newest content was refused
 /// @param failed the first [#FAILED_MAX] of them
-/// @param swarm empty on a node that is alone, or has not joined yet
+/// @param cluster empty on a node that is alone, or has not joined yet
 public record NodeStatus(
     NodeState state,
     int zonesServed,
     int zonesFailed,
     List<FailedZone> failed,
-    Optional<SwarmReadiness> swarm) {
+    Optional<ClusterReadiness> cluster) {
   /// Failed zones that are named.
   public static final int FAILED_MAX = 100;
 
@@ -37,7 +37,7 @@ public record NodeStatus(
   /// Whether there is something to send queries for: not before the node is READY, nor once all of
   /// its zones have expired.
   boolean isReady() {
-    int expired = swarm.map(each -> each.summary().zonesExpired()).orElse(0);
+    int expired = cluster.map(each -> each.summary().zonesExpired()).orElse(0);
     return state == NodeState.READY && (expired == 0 || expired < zonesServed);
   }
 
@@ -56,8 +56,8 @@ public record NodeStatus(
       separator = ",";
     }
     json.append(']');
-    if (swarm.isPresent()) {
-      swarm.get().append(json.append(",\"swarm\":"), state);
+    if (cluster.isPresent()) {
+      cluster.get().append(json.append(",\"swarm\":"), state);
     }
     return json.append("}\n").toString();
   }

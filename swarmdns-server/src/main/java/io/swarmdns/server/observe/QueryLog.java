@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// they see. Switched on, off and over while queries are answered; off from the start. Thread-safe.
 public final class QueryLog implements MetricSource, AutoCloseable {
   private final List<QueryLogTap> taps = new ArrayList<>();
-  private final List<QueryRing> rings = new CopyOnWriteArrayList<>();
+  private final List<QueryLogRing> rings = new CopyOnWriteArrayList<>();
   private final QueryLogCounts counts = new QueryLogCounts();
-  private @Nullable QueryFilter filter;
+  private @Nullable QueryLogFilter filter;
   private @Nullable QueryLogWriter writer;
   private @Nullable Thread thread;
 
@@ -24,7 +24,7 @@ public final class QueryLog implements MetricSource, AutoCloseable {
   public synchronized QueryTap tap() {
     var tap = new QueryLogTap();
     taps.add(tap);
-    direct();
+    updateTaps();
     return tap;
   }
 
@@ -32,10 +32,10 @@ public final class QueryLog implements MetricSource, AutoCloseable {
   public synchronized void apply(QueryLogSection settings) {
     stop();
     if (settings.enabled()) {
-      filter = new QueryFilter(settings.clients(), settings.zones());
+      filter = new QueryLogFilter(settings.clients(), settings.zones());
       writer = new QueryLogWriter(settings, rings, counts);
       thread = Thread.ofPlatform().daemon().name("query-log").start(writer);
-      direct();
+      updateTaps();
     }
   }
 
@@ -47,17 +47,17 @@ public final class QueryLog implements MetricSource, AutoCloseable {
 
   private void stop() {
     filter = null;
-    direct();
+    updateTaps();
     if (writer != null && thread != null) {
       writer.stop();
-      awaitEnd(thread);
+      joinUninterruptibly(thread);
     }
     writer = null;
     thread = null;
   }
 
   /// Two writers at one ring would tear records, so this waits whatever happens.
-  private static void awaitEnd(Thread thread) {
+  private static void joinUninterruptibly(Thread thread) {
     boolean interrupted = false;
     while (thread.isAlive()) {
       try {
@@ -73,17 +73,17 @@ public final class QueryLog implements MetricSource, AutoCloseable {
 
   /// Directs all taps to where they should now hand their queries. Rings are made when they are
   /// needed first: a node that never logs queries has none.
-  private void direct() {
+  private void updateTaps() {
     var wanted = filter;
     for (int i = 0; i < taps.size(); i++) {
       if (wanted == null) {
-        taps.get(i).direct(null);
+        taps.get(i).setTarget(null);
         continue;
       }
       if (i == rings.size()) {
-        rings.add(new QueryRing());
+        rings.add(new QueryLogRing());
       }
-      taps.get(i).direct(new QueryLogTap.Target(wanted, rings.get(i)));
+      taps.get(i).setTarget(new QueryLogTap.Target(wanted, rings.get(i)));
     }
   }
 
@@ -92,7 +92,7 @@ public final class QueryLog implements MetricSource, AutoCloseable {
     samples.add(Metric.QUERY_LOG, counts.written().sum(), "written");
     samples.add(Metric.QUERY_LOG, counts.limited().sum(), "rate_limited");
     samples.add(Metric.QUERY_LOG, counts.failed().sum(), "failed");
-    long dropped = rings.stream().mapToLong(QueryRing::dropped).sum();
+    long dropped = rings.stream().mapToLong(QueryLogRing::dropped).sum();
     samples.add(Metric.QUERY_LOG, dropped, "ring_full");
   }
 }

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// a few comparisons.
 final class QueryLogTap implements QueryTap {
   /// A filter, and where to put what passes it.
-  record Target(QueryFilter filter, QueryRing ring) {}
+  record Target(QueryLogFilter filter, QueryLogRing ring) {}
 
-  private final byte[] name = new byte[QueryRecord.NAME_BYTES_MAX];
+  private final byte[] name = new byte[QueryLogRecord.NAME_BYTES_MAX];
   private volatile @Nullable Target target;
 
   /// Directs the tap; null switches it off. For any thread.
-  void direct(@Nullable Target newTarget) {
+  void setTarget(@Nullable Target newTarget) {
     target = newTarget;
   }
 
@@ -25,19 +25,19 @@ final class QueryLogTap implements QueryTap {
   public void answered(Batch batch) {
     var now = target;
     if (now != null) {
-      look(batch, now);
+      capture(batch, now);
     }
   }
 
-  private void look(Batch batch, Target now) {
+  private void capture(Batch batch, Target now) {
     long timeMillis = 0;
     for (int slot = 0; slot < batch.size(); slot++) {
-      if (!now.filter.wantsClient(batch.clientHigh(slot), batch.clientLow(slot))) {
+      if (!now.filter.matchesClient(batch.clientHigh(slot), batch.clientLow(slot))) {
         continue;
       }
       int nameLength =
-          QueryRecord.questionNameLength(batch.queryAddress(slot), batch.queryLength(slot));
-      if (!wantsName(now.filter, batch.queryAddress(slot), nameLength)) {
+          QueryLogRecord.questionNameLength(batch.queryAddress(slot), batch.queryLength(slot));
+      if (!matchesName(now.filter, batch.queryAddress(slot), nameLength)) {
         continue;
       }
       long record = now.ring.claim();
@@ -47,22 +47,22 @@ final class QueryLogTap implements QueryTap {
       if (timeMillis == 0) {
         timeMillis = System.currentTimeMillis();
       }
-      QueryRecord.write(record, batch, slot, nameLength, timeMillis);
+      QueryLogRecord.write(record, batch, slot, nameLength, timeMillis);
       now.ring.publish();
     }
   }
 
-  private boolean wantsName(QueryFilter filter, long query, int length) {
-    if (filter.wantsAllNames()) {
+  private boolean matchesName(QueryLogFilter filter, long query, int length) {
+    if (filter.matchesAllNames()) {
       return true;
     }
     if (length == 0) {
       return false;
     }
     for (int i = 0; i < length; i++) {
-      int c = Memory.getByte(query + QueryRecord.HEADER_BYTES + i);
+      int c = Memory.getByte(query + QueryLogRecord.HEADER_BYTES + i);
       name[i] = (byte) (c >= 'A' && c <= 'Z' ? c + 32 : c);
     }
-    return filter.wantsName(name, length);
+    return filter.matchesName(name, length);
   }
 }

@@ -13,23 +13,23 @@ import org.slf4j.LoggerFactory;
 /// Takes records out of the rings and writes lines, in a thread of its own, until it is stopped.
 final class QueryLogWriter implements Runnable {
   private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final long COMPLAIN_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long WARN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int CHUNK_CHARS = 32 << 10;
   private static final Logger LOG = LoggerFactory.getLogger(QueryLogWriter.class);
 
   private final QueryLogSection settings;
-  private final List<QueryRing> rings;
+  private final List<QueryLogRing> rings;
   private final QueryLogCounts counts;
   private final RotatingFile file;
   private final StringBuilder lines = new StringBuilder(2 * CHUNK_CHARS);
-  private long linesHeld;
+  private long bufferedLines;
   private long second;
   private int linesThisSecond;
-  private long complainedNanos = System.nanoTime() - COMPLAIN_NANOS;
+  private long warnedNanos = System.nanoTime() - WARN_INTERVAL_NANOS;
   private volatile boolean stopped;
 
   /// @param rings may grow meanwhile
-  QueryLogWriter(QueryLogSection settings, List<QueryRing> rings, QueryLogCounts counts) {
+  QueryLogWriter(QueryLogSection settings, List<QueryLogRing> rings, QueryLogCounts counts) {
     this.settings = settings;
     this.rings = rings;
     this.counts = counts;
@@ -61,14 +61,14 @@ final class QueryLogWriter implements Runnable {
     boolean any = false;
     for (var ring : rings) {
       // Not for ever at one ring: a busy loop must not starve the others.
-      for (int i = 0; i < QueryRing.CAPACITY; i++) {
+      for (int i = 0; i < QueryLogRing.CAPACITY; i++) {
         long record = ring.peek();
         if (record == 0) {
           break;
         }
         any = true;
         if (isWithinLimit()) {
-          append(QueryRecord.read(record));
+          append(QueryLogRecord.read(record));
         } else {
           counts.limited().increment();
         }
@@ -99,7 +99,7 @@ final class QueryLogWriter implements Runnable {
     } else {
       query.appendText(lines);
     }
-    linesHeld++;
+    bufferedLines++;
     if (lines.length() >= CHUNK_CHARS) {
       flush();
     }
@@ -111,18 +111,18 @@ final class QueryLogWriter implements Runnable {
     }
     try {
       file.write(lines.toString().getBytes(StandardCharsets.UTF_8));
-      counts.written().add(linesHeld);
+      counts.written().add(bufferedLines);
     } catch (IOException e) {
-      counts.failed().add(linesHeld);
-      complain(e);
+      counts.failed().add(bufferedLines);
+      warn(e);
     }
     lines.setLength(0);
-    linesHeld = 0;
+    bufferedLines = 0;
   }
 
-  private void complain(IOException e) {
-    if (System.nanoTime() - complainedNanos >= COMPLAIN_NANOS) {
-      complainedNanos = System.nanoTime();
+  private void warn(IOException e) {
+    if (System.nanoTime() - warnedNanos >= WARN_INTERVAL_NANOS) {
+      warnedNanos = System.nanoTime();
       LOG.warn("cannot write the query log {}, lines are lost: {}", settings.file(), e.toString());
     }
   }

@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 /// Shows for how long signed zones stay valid; nothing on a node that keeps none signed.
 ///
 /// @param secondsValid until the first signature ends
-/// @param device whether this node can use its device for keys; empty: it has none
+/// @param hsm whether this node can use its device for keys; empty: it has none
 public record SigningMetrics(
-    Supplier<OptionalLong> secondsValid, Supplier<Optional<Boolean>> device)
+    Supplier<OptionalLong> secondsValid, Supplier<Optional<Boolean>> hsm)
     implements MetricSource {
   @Override
   public void collect(MetricSamples samples) {
     secondsValid.get().ifPresent(seconds -> samples.add(Metric.SIGNATURES_VALID, seconds));
-    device.get().ifPresent(works -> samples.add(Metric.SIGNING_DEVICE, works ? 1 : 0));
+    hsm.get().ifPresent(works -> samples.add(Metric.SIGNING_DEVICE, works ? 1 : 0));
   }
 }

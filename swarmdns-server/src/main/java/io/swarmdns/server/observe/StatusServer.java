@@ -44,14 +44,14 @@ public final class StatusServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads;
   private final Metrics metrics;
-  private final Busiest busiest;
+  private final TopQueries topQueries;
   private final Supplier<NodeStatus> status;
 
   private StatusServer(
-      HttpServer server, Metrics metrics, Busiest busiest, Supplier<NodeStatus> status) {
+      HttpServer server, Metrics metrics, TopQueries topQueries, Supplier<NodeStatus> status) {
     this.server = server;
     this.metrics = metrics;
-    this.busiest = busiest;
+    this.topQueries = topQueries;
     this.status = status;
     // As many as there are connections, which are bounded: a slow client holds up nobody else.
     this.threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -67,7 +67,7 @@ public final class StatusServer implements AutoCloseable {
   ///
   /// @throws IOException when the address cannot be had
   public static StatusServer start(
-      InetSocketAddress address, Metrics metrics, Busiest busiest, Supplier<NodeStatus> status)
+      InetSocketAddress address, Metrics metrics, TopQueries busiest, Supplier<NodeStatus> status)
       throws IOException {
     var started = new StatusServer(listen(address), metrics, busiest, status);
     started.server.createContext("/", started::handle);
@@ -114,7 +114,7 @@ public final class StatusServer implements AutoCloseable {
     return switch (path) {
       case "/metrics" -> new Answer(200, METRICS_TEXT, metrics.text());
       case "/health" -> new Answer(200, JSON, "{\"status\":\"live\"}\n");
-      case "/busiest" -> new Answer(200, JSON, busiest.json());
+      case "/busiest" -> new Answer(200, JSON, topQueries.json());
       case "/ready" -> ready(status.get());
       default -> new Answer(404, TEXT, "there are /metrics, /health, /ready and /busiest\n");
     };

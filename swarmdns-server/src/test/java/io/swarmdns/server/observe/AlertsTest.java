@@ -18,7 +18,7 @@ class AlertsTest {
   @TempDir private Path directory;
 
   @Test
-  void whatHappensIsToldAndNothingElse() throws Exception {
+  void exactlyTheExpectedAlertsFire() throws Exception {
     TOOL.assumeInstalled();
     Files.copy(Path.of("..", "config", "alerts.yaml"), directory.resolve("alerts.yaml"));
     try (var cases = Objects.requireNonNull(AlertsTest.class.getResourceAsStream(CASES))) {

@@ -51,7 +51,7 @@ class MetricsTest {
   private final ApiMetrics requests = new ApiMetrics();
   private final ZoneSummary zones =
       new ZoneSummary(3, 2, 1, 4711, Map.of(DomainName.parse("example.org"), 4294967295L));
-  private final ClusterSummary swarm =
+  private final ClusterSummary cluster =
       new ClusterSummary(
           "n1",
           "n1",
@@ -82,7 +82,7 @@ class MetricsTest {
           OptionalLong.of(86_400),
           1,
           0);
-  private final HealthSnapshot outlook =
+  private final HealthSnapshot health =
       new HealthSnapshot(
           Map.of("tls", Duration.ofDays(1)),
           Map.of("primary", Duration.ofSeconds(-5)),
@@ -97,7 +97,7 @@ class MetricsTest {
                   List.of(new HealthSnapshot.LeaderlessGroup(2, "n1,n2", "7534")))));
   private final RelayMetrics.Counters relaying =
       new RelayMetrics.Counters(
-          new RelayCounters(), new RelayServiceCounters(), List.of(trail("n2", false), trail("n3", true)));
+          new RelayCounters(), new RelayServiceCounters(), List.of(pheromone("n2", false), pheromone("n3", true)));
   private final Metrics metrics =
       new Metrics(
           List.of(
@@ -108,16 +108,16 @@ class MetricsTest {
               new NodeMetrics("1.2.3", "ns1", () -> NodeState.READY),
               new RelayMetrics(() -> Optional.of(relaying)),
               new JournalMetrics(() -> Optional.of(new JournalSummary(2_500, 4711, 1))),
-              new SwarmMetrics(() -> Optional.of(swarm), () -> Optional.of(new EditCounts())),
+              new ClusterMetrics(() -> Optional.of(cluster), () -> Optional.of(new EditCounts())),
               new BackupMetrics(() -> Optional.of(backups)),
               new RequestMetrics(),
-              new OutlookMetrics(() -> outlook),
-              new PrimaryMetrics(() -> Optional.of(Map.of())),
+              new HealthMetrics(() -> health),
+              new ZoneRefreshMetrics(() -> Optional.of(Map.of())),
               new SecondaryMetrics(() -> Optional.of(new SecondarySummary(1, 17, 100, 3))),
               new SigningMetrics(() -> OptionalLong.of(700_000), () -> Optional.of(false)),
               new QueryLog()));
 
-  private static PeerPheromone trail(String node, boolean ejected) {
+  private static PeerPheromone pheromone(String node, boolean ejected) {
     return new PeerPheromone(
         node, true, 812.4, 500, 300, 0.5, 3, 0.01, ejected, false, 100, 1, Set.of(1, 2));
   }
@@ -186,7 +186,7 @@ class MetricsTest {
   }
 
   @Test
-  void theNodesPartInTheSwarmIsShown() {
+  void clusterMetricsAreShown() {
     var text = metrics.text();
     assertShows(text, "swarmdns_swarm_role{role=\"leader\"} 1.0");
     assertShows(text, "swarmdns_swarm_leader 1.0");
@@ -214,7 +214,7 @@ class MetricsTest {
   }
 
   @Test
-  void trailsAreShown() {
+  void pheromonesAreShown() {
     relaying.relayed().answered().add(7);
     var text = metrics.text();
     assertShows(text, "swarmdns_relay_queries_total{outcome=\"answered\"} 7.0");
@@ -225,14 +225,14 @@ class MetricsTest {
   }
 
   @Test
-  void readinessTellsOfTheSwarmBesideWhatItToldBefore() {
+  void readinessAddsClusterFieldsToTheExistingOnes() {
     var json =
         new NodeStatus(
                 NodeState.READY,
                 2,
                 0,
                 List.of(),
-                Optional.of(new SwarmReadiness(swarm, List.of("look at \"n2\""))))
+                Optional.of(new ClusterReadiness(cluster, List.of("look at \"n2\""))))
             .json();
     assertEquals(
         "{\"state\":\"READY\",\"zones_served\":2,\"zones_failed\":0,\"failed\":[],\"swarm\":"
@@ -256,7 +256,7 @@ class MetricsTest {
   }
 
   @Test
-  void itIsShownForHowLongZonesStayValid() {
+  void signatureValidityIsShown() {
     assertShows(metrics.text(), "swarmdns_signatures_valid_seconds 700000.0");
     assertShows(metrics.text(), "swarmdns_signing_device_up 0.0");
   }
@@ -271,7 +271,7 @@ class MetricsTest {
   }
 
   @Test
-  void theDocumentListsTheMetricsThatThereAre() throws IOException {
+  void theManualListsAllMetrics() throws IOException {
     var _ = requests.counting("api", _ -> {});
     var only = counters.add();
     only.answered(Transport.UDP, 1, 0, AnswerKind.POSITIVE, ZoneClass.UNSIGNED);
@@ -282,7 +282,7 @@ class MetricsTest {
   }
 
   @Test
-  void theDocumentListsTheEventsThatThereAre() throws IOException {
+  void theManualListsAllEvents() throws IOException {
     var document = document();
     for (var event : QueryEvent.values()) {
       assertTrue(document.contains("| `" + EngineMetrics.label(event) + "` |"), event.name());
@@ -297,7 +297,7 @@ class MetricsTest {
   }
 
   @Test
-  void alertsAreOfMetricsThatThereAre() throws IOException {
+  void alertsUseExistingMetrics() throws IOException {
     var alerts = Files.readString(ALERTS);
     var used = names("(swarmdns_\\w+?)(?:_bucket|_count)?\\b", alerts);
     assertFalse(used.isEmpty());
@@ -306,7 +306,7 @@ class MetricsTest {
   }
 
   @Test
-  void theDashboardIsOfMetricsThatThereAre() throws IOException {
+  void theDashboardUsesExistingMetrics() throws IOException {
     var used = names("(swarmdns_\\w+?)(?:_bucket)?\\b", Files.readString(DASHBOARD));
     assertFalse(used.isEmpty());
     used.removeAll(declared());

@@ -89,7 +89,7 @@ class QueryLogTest {
   }
 
   @Test
-  void aLineTellsTheQueryAndItsAnswer() throws IOException {
+  void aLineShowsTheQueryAndItsAnswer() throws IOException {
     log.apply(settings(List.of(), List.of()));
     log.tap().answered(batch(CLIENT_1, "www.Example.org"));
     var line = lines().getFirst();
@@ -98,7 +98,7 @@ class QueryLogTest {
   }
 
   @Test
-  void onlyTheClientsThatAreWantedAreLogged() throws IOException {
+  void theClientFilterIsApplied() throws IOException {
     var tap = log.tap();
     log.apply(settings(List.of("192.0.2.0/24", "2001:db8::/32"), List.of()));
     tap.answered(batch(CLIENT_1, "a.test", "b.test"));
@@ -107,7 +107,7 @@ class QueryLogTest {
   }
 
   @Test
-  void onlyTheZonesThatAreWantedAreLogged() throws IOException {
+  void theZoneFilterIsApplied() throws IOException {
     var tap = log.tap();
     log.apply(settings(List.of(), List.of("example.org", "test")));
     tap.answered(
@@ -117,13 +117,13 @@ class QueryLogTest {
 
   @Test
   void ipv6NetworksAreCompared() {
-    var filter = new QueryFilter(List.of(Prefix.parse("2001:db8:0:1::/64")), List.of());
-    assertTrue(filter.wantsClient(0x20010db800000001L, 5));
-    assertFalse(filter.wantsClient(0x20010db800000002L, 5));
-    var all4 = new QueryFilter(List.of(Prefix.parse("0.0.0.0/0")), List.of());
-    assertTrue(all4.wantsClient(0, MAPPED));
-    assertFalse(all4.wantsClient(0x20010db800000001L, 5));
-    assertTrue(new QueryFilter(List.of(Prefix.parse("::/0")), List.of()).wantsClient(-1, -1));
+    var filter = new QueryLogFilter(List.of(Prefix.parse("2001:db8:0:1::/64")), List.of());
+    assertTrue(filter.matchesClient(0x20010db800000001L, 5));
+    assertFalse(filter.matchesClient(0x20010db800000002L, 5));
+    var all4 = new QueryLogFilter(List.of(Prefix.parse("0.0.0.0/0")), List.of());
+    assertTrue(all4.matchesClient(0, MAPPED));
+    assertFalse(all4.matchesClient(0x20010db800000001L, 5));
+    assertTrue(new QueryLogFilter(List.of(Prefix.parse("::/0")), List.of()).matchesClient(-1, -1));
   }
 
   @Test
@@ -143,7 +143,7 @@ class QueryLogTest {
   }
 
   @Test
-  void aQueryThatIsLeftToOtherNodesIsLoggedAsRelayed() throws IOException {
+  void aRelayedQueryIsLoggedAsRelayed() throws IOException {
     log.apply(settings(List.of(), List.of()));
     var zones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
     zones.placed(Map.of(DomainName.parse("test"), 1));
@@ -172,7 +172,7 @@ class QueryLogTest {
   }
 
   @Test
-  void itGoesOnAndOffWhileQueriesAreAnswered() throws IOException {
+  void loggingCanBeToggledWhileQueriesAreAnswered() throws IOException {
     var tap = log.tap();
     tap.answered(batch(CLIENT_1, "before.test"));
     log.apply(settings(List.of(), List.of()));
@@ -249,7 +249,7 @@ class QueryLogTest {
   }
 
   @Test
-  void aFullFileIsRenamedAndTheOldestGoes() throws IOException {
+  void aFullFileIsRotatedAndTheOldestDeleted() throws IOException {
     try (var rotating = new RotatingFile(file(), 10, 2)) {
       for (int i = 0; i < 5; i++) {
         rotating.write(("line" + i + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -262,7 +262,7 @@ class QueryLogTest {
   }
 
   @Test
-  void handingOverAllocatesNothing() {
+  void theTapAllocatesNothing() {
     log.apply(settings(List.of("192.0.2.0/24"), List.of("test")));
     var tap = log.tap();
     var batch = batch(CLIENT_1, "a.test", "b.test", "other");

@@ -31,8 +31,8 @@ class StatusServerTest {
   private final Metrics metrics = new Metrics(List.of());
   private final HttpClient client = HttpClient.newHttpClient();
   private volatile NodeStatus status = new NodeStatus(NodeState.INITIALIZE, 0, 0, List.of());
-  private final Busiest busiest =
-      new Busiest(new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE)));
+  private final TopQueries topQueries =
+      new TopQueries(new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE)));
   private StatusServer server;
 
   @BeforeEach
@@ -41,7 +41,7 @@ class StatusServerTest {
         StatusServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             metrics,
-            busiest,
+            topQueries,
             () -> status);
   }
 
@@ -101,7 +101,7 @@ class StatusServerTest {
   }
 
   @Test
-  void whoHasBeenAnsweredMakesRoomForTheNext() throws Exception {
+  void connectionsAreClosedAfterTheResponse() throws Exception {
     try (var socket = new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
       socket.setSoTimeout(10_000);
       socket.getOutputStream().write("GET /health HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
@@ -111,17 +111,17 @@ class StatusServerTest {
   }
 
   @Test
-  void anAddressThatIsTakenIsNamed() {
+  void anAddressInUseIsReported() {
     var e =
         assertThrows(
             IOException.class,
-            () -> StatusServer.start(server.address(), metrics, busiest, () -> status));
+            () -> StatusServer.start(server.address(), metrics, topQueries, () -> status));
     var taken = "metrics.address: cannot listen on 127.0.0.1 port " + server.address().getPort();
     assertTrue(e.toString().contains(taken), e.toString());
   }
 
   @Test
-  void connectionsThatSaySlowlyOrNothingDoNotHoldUpOthers() throws Exception {
+  void slowOrIdleConnectionsDoNotBlockOthers() throws Exception {
     var silent = new ArrayList<Socket>();
     try {
       for (int i = 0; i < StatusServer.CONNECTIONS_MAX / 2; i++) {

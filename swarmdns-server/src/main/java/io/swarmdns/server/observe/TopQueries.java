@@ -13,23 +13,23 @@ import java.util.stream.Collectors;
 
 /// Which zones are asked for most, and by whom: found by listening for a moment when somebody wants
 /// to know. At other times it costs nothing, and there is no series for each zone. Thread-safe.
-public final class Busiest {
-  private static final int LOOKS = 20;
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+public final class TopQueries {
+  private static final int POLLS = 20;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final int SHOWN_MAX = 20;
 
   /// Of each event loop at each look; what is more is estimated.
   private static final int SAMPLES_MAX = 250;
 
   /// Of a name that is in no zone here, from its end.
-  private static final int FOREIGN_LABELS = 2;
+  private static final int NOT_SERVED_LABELS = 2;
 
   private final ServedZones zones;
   private final List<QueryLogTap> taps = new CopyOnWriteArrayList<>();
   private String last = "";
   private long lastNanos = System.nanoTime();
 
-  public Busiest(ServedZones zones) {
+  public TopQueries(ServedZones zones) {
     this.zones = zones;
   }
 
@@ -42,48 +42,48 @@ public final class Busiest {
 
   /// Listens for two seconds, and tells as JSON. Who asks meanwhile is told the same.
   public String json() throws InterruptedException {
-    long askedNanos = System.nanoTime();
+    long requestNanos = System.nanoTime();
     synchronized (this) {
-      if (lastNanos - askedNanos <= 0) {
-        last = listen();
+      if (lastNanos - requestNanos <= 0) {
+        last = sample();
         lastNanos = System.nanoTime();
       }
       return last;
     }
   }
 
-  private String listen() throws InterruptedException {
+  private String sample() throws InterruptedException {
     var tally = new Tally();
-    var rings = new ArrayList<QueryRing>();
+    var rings = new ArrayList<QueryLogRing>();
     try {
       for (var tap : taps) {
-        rings.add(new QueryRing());
-        tap.direct(new QueryLogTap.Target(new QueryFilter(List.of(), List.of()), rings.getLast()));
+        rings.add(new QueryLogRing());
+        tap.setTarget(new QueryLogTap.Target(new QueryLogFilter(List.of(), List.of()), rings.getLast()));
       }
-      for (int i = 0; i < LOOKS; i++) {
-        Thread.sleep(BETWEEN_LOOKS);
-        rings.forEach(tally::take);
+      for (int i = 0; i < POLLS; i++) {
+        Thread.sleep(POLL_INTERVAL);
+        rings.forEach(tally::drain);
       }
     } finally {
-      taps.forEach(tap -> tap.direct(null));
+      taps.forEach(tap -> tap.setTarget(null));
     }
     return tally.json();
   }
 
   /// Queries that were heard.
   private final class Tally {
-    private final long begunNanos = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final Map<String, Double> served = new HashMap<>();
-    private final Map<String, Double> foreign = new HashMap<>();
+    private final Map<String, Double> notServed = new HashMap<>();
     private final Map<String, Double> clients = new HashMap<>();
-    private final Map<QueryRing, Long> dropped = new HashMap<>();
+    private final Map<QueryLogRing, Long> dropped = new HashMap<>();
 
-    void take(QueryRing ring) {
+    void drain(QueryLogRing ring) {
       var samples = new ArrayList<LoggedQuery>();
       long count = 0;
-      for (; count < QueryRing.CAPACITY && ring.peek() != 0; count++) {
+      for (; count < QueryLogRing.CAPACITY && ring.peek() != 0; count++) {
         if (count < SAMPLES_MAX) {
-          samples.add(QueryRecord.read(ring.peek()));
+          samples.add(QueryLogRecord.read(ring.peek()));
         }
         ring.release();
       }
@@ -101,14 +101,14 @@ public final class Busiest {
       }
       var above = DomainName.ofWire(query.name(), 0, query.name().length).upwards().toList();
       var zone = above.stream().filter(name -> zones.current().get(name) != null).findFirst();
-      var shown = zone.orElse(above.get(Math.max(0, above.size() - 1 - FOREIGN_LABELS)));
-      (zone.isPresent() ? served : foreign).merge(shown.toString(), weight, Double::sum);
+      var shown = zone.orElse(above.get(Math.max(0, above.size() - 1 - NOT_SERVED_LABELS)));
+      (zone.isPresent() ? served : notServed).merge(shown.toString(), weight, Double::sum);
     }
 
     String json() {
-      double seconds = (double) (System.nanoTime() - begunNanos) / 1e9;
+      double seconds = (double) (System.nanoTime() - startNanos) / 1e9;
       return "{\"zones\":%s,\n \"not_served\":%s,\n \"clients\":%s}\n"
-          .formatted(rates(served, seconds), rates(foreign, seconds), rates(clients, seconds));
+          .formatted(rates(served, seconds), rates(notServed, seconds), rates(clients, seconds));
     }
 
     private static String rates(Map<String, Double> counts, double seconds) {

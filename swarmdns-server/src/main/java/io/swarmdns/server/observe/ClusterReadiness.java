@@ -9,8 +9,8 @@ import java.util.Locale;
 ///
 /// @param summary how it is now
 /// @param warnings what needs somebody's attention
-public record SwarmReadiness(ClusterSummary summary, List<String> warnings) {
-  public SwarmReadiness {
+public record ClusterReadiness(ClusterSummary summary, List<String> warnings) {
+  public ClusterReadiness {
     warnings = List.copyOf(warnings);
   }
 

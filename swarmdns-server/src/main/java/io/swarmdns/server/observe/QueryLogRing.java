@@ -11,7 +11,7 @@ import java.lang.invoke.VarHandle;
 /// One thread claims and publishes, one other takes. Off the heap and allocated once: handing over
 /// a record neither allocates nor waits. (The queues of JCTools hold objects, which would have to
 /// be pooled to get as far.) When it is full, records are dropped and counted.
-final class QueryRing {
+final class QueryLogRing {
   /// Bytes of a record.
   static final int SLOT_BYTES = 384;
 
@@ -38,7 +38,7 @@ final class QueryRing {
 
   private static VarHandle handle(String field) {
     try {
-      return MethodHandles.lookup().findVarHandle(QueryRing.class, field, long.class);
+      return MethodHandles.lookup().findVarHandle(QueryLogRing.class, field, long.class);
     } catch (ReflectiveOperationException e) {
       throw new ExceptionInInitializerError(e);
     }

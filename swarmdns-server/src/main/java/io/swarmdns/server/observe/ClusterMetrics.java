@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 ///
 /// @param summary how it is now
 /// @param edits that came by this node
-public record SwarmMetrics(
+public record ClusterMetrics(
     Supplier<Optional<ClusterSummary>> summary, Supplier<Optional<EditCounts>> edits)
     implements MetricSource {
   private static final double NANOS = 1e-9;

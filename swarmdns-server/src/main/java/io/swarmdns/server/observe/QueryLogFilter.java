@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Which queries the query log wants: those of some clients, for names in some zones. Immutable;
 /// asked by event loops, so it allocates nothing.
-final class QueryFilter {
+final class QueryLogFilter {
   private static final long MAPPED = 0xffffL << 32; // ::ffff:0:0/96 (RFC 4291 §2.5.5.2)
   private static final int LABELS_MAX = 128;
 
@@ -18,7 +18,7 @@ final class QueryFilter {
 
   /// @param clients networks that are wanted; empty: all
   /// @param zones names that are wanted, with all below; empty: all
-  QueryFilter(List<Prefix> clients, List<DomainName> zones) {
+  QueryLogFilter(List<Prefix> clients, List<DomainName> zones) {
     int count = clients.size();
     maskHigh = new long[count];
     maskLow = new long[count];
@@ -54,7 +54,7 @@ final class QueryFilter {
 
   /// Whether queries of this client are wanted; the address as [io.swarmdns.zone.answer.Batch] has
   /// it.
-  boolean wantsClient(long high, long low) {
+  boolean matchesClient(long high, long low) {
     for (int i = 0; i < maskHigh.length; i++) {
       if ((high & maskHigh[i]) == networkHigh[i] && (low & maskLow[i]) == networkLow[i]) {
         return true;
@@ -64,7 +64,7 @@ final class QueryFilter {
   }
 
   /// Whether names matter at all.
-  boolean wantsAllNames() {
+  boolean matchesAllNames() {
     return zones.length == 0;
   }
 
@@ -72,7 +72,7 @@ final class QueryFilter {
   ///
   /// @param name wire format in lower case
   /// @param length the name's bytes, 1 to 255, the root's length byte included
-  boolean wantsName(byte[] name, int length) {
+  boolean matchesName(byte[] name, int length) {
     for (byte[] zone : zones) {
       int at = length - zone.length;
       if (at >= 0 && isLabelStart(name, at) && endsWith(name, at, zone)) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Shows what comes of asking primaries; nothing on a node that has no log.
-public record PrimaryMetrics(Supplier<Optional<Map<RefreshResult, Long>>> counts)
+public record ZoneRefreshMetrics(Supplier<Optional<Map<RefreshResult, Long>>> counts)
     implements MetricSource {
   @Override
   public void collect(MetricSamples samples) {

@@ -5,11 +5,11 @@ import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.memory.Memory;
 import java.nio.ByteBuffer;
 
-/// The layout of a record in a [QueryRing]: what is known of a query and its answer.
+/// The layout of a record in a [QueryLogRing]: what is known of a query and its answer.
 ///
 /// Written by event loops, so writing allocates nothing.
 @SuppressWarnings("EnumOrdinal") // written and read back by this class
-final class QueryRecord {
+final class QueryLogRecord {
   static final int HEADER_BYTES = 12; // RFC 1035 §4.1.1
   static final int NAME_BYTES_MAX = 255;
 
@@ -30,7 +30,7 @@ final class QueryRecord {
   private static final int OPT = 41;
   private static final Transport[] TRANSPORTS = Transport.values();
 
-  private QueryRecord() {}
+  private QueryLogRecord() {}
 
   /// The length of the question's name, or 0 when the query has no whole question.
   static int questionNameLength(long query, int queryLength) {

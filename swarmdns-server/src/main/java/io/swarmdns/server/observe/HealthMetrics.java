@@ -7,10 +7,10 @@ import io.swarmdns.cluster.status.MetricSamples;
 import java.util.function.Supplier;
 
 /// Shows what a node sees coming.
-public record OutlookMetrics(Supplier<HealthSnapshot> outlook) implements MetricSource {
+public record HealthMetrics(Supplier<HealthSnapshot> snapshot) implements MetricSource {
   @Override
   public void collect(MetricSamples samples) {
-    var now = outlook.get();
+    var now = snapshot.get();
     now.certificates()
         .forEach((use, left) -> samples.add(Metric.CERTIFICATE_EXPIRY, left.toSeconds(), use));
     now.zoneExpiries()
@@ -18,19 +18,19 @@ public record OutlookMetrics(Supplier<HealthSnapshot> outlook) implements Metric
     samples.add(Metric.ZONES_UNCONFIRMED, now.zonesUnconfirmed());
     samples.add(Metric.SWARM_DISK_WARNING, now.diskWarningBytes());
     samples.add(Metric.SWARM_EDITORS_STALLED, now.editorsStalled());
-    now.cluster().ifPresent(swarm -> collect(samples, swarm));
+    now.cluster().ifPresent(cluster -> collect(samples, cluster));
   }
 
-  private static void collect(MetricSamples samples, HealthSnapshot.Cluster swarm) {
-    swarm
+  private static void collect(MetricSamples samples, HealthSnapshot.Cluster cluster) {
+    cluster
         .alive()
-        .forEach((node, isHeard) -> samples.add(Metric.SWARM_NODE_UP, isHeard ? 1 : 0, node));
-    swarm
+        .forEach((node, isAlive) -> samples.add(Metric.SWARM_NODE_UP, isAlive ? 1 : 0, node));
+    cluster
         .clockOffsets()
         .forEach((node, ahead) -> samples.addSeconds(Metric.CLOCK_OFFSET, ahead, node));
-    samples.add(Metric.SWARM_VOTERS_WANTED, swarm.votersWanted());
-    samples.add(Metric.SWARM_GROUPS_WITHOUT_LEADER, swarm.groupsWithoutLeader().size());
-    for (var group : swarm.groupsWithoutLeader()) {
+    samples.add(Metric.SWARM_VOTERS_WANTED, cluster.votersWanted());
+    samples.add(Metric.SWARM_GROUPS_WITHOUT_LEADER, cluster.groupsWithoutLeader().size());
+    for (var group : cluster.groupsWithoutLeader()) {
       samples.add(
           Metric.SWARM_GROUP_LEADERLESS,
           1,
