@@ -48,130 +48,130 @@ final class SignedZonesIT {
   private static final int ROUNDS = 8;
 
   /// Zones that a server has at a time.
-  private static final int TOGETHER = 250;
+  private static final int ZONES_PER_SERVER = 250;
 
-  private static final int FAULTS_SHOWN = 20;
+  private static final int FAILURES_SHOWN = 20;
 
   @TempDir private Path directory;
-  private final KeyStock keys = new KeyStock();
+  private final KeyPool keys = new KeyPool();
   private final NameHash hasher = NameHash.random();
-  private final Queue<String> faults = new ConcurrentLinkedQueue<>();
+  private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
   /// How many zones each program has taken, and how many answers each resolver.
-  private final Map<String, Integer> looks = new ConcurrentHashMap<>();
+  private final Map<String, Integer> checkCounts = new ConcurrentHashMap<>();
 
-  private record Proven(ZoneFile file, TestZone zone) {
-    Proven withoutHidden() {
-      return new Proven(new ZoneFile(file.origin(), Path.of(file.file() + ".plain")), zone);
+  private record VerifiedZone(ZoneFile file, TestZone zone) {
+    VerifiedZone withoutHidden() {
+      return new VerifiedZone(new ZoneFile(file.origin(), Path.of(file.file() + ".plain")), zone);
     }
   }
 
   @Test
-  void othersTakeZonesThatAreSignedHere() throws Exception {
-    Stream.of(Verifier.values()).forEach(verifier -> verifier.program().assumeInstalled());
+  void externalToolsValidateSignedZones() throws Exception {
+    Stream.of(ExternalVerifier.values()).forEach(verifier -> verifier.program().assumeInstalled());
     Stream.of(ValidatingResolver.Kind.values()).forEach(kind -> kind.program().assumeInstalled());
-    for (int done = 0; done < ZONES; done += TOGETHER) {
+    for (int done = 0; done < ZONES; done += ZONES_PER_SERVER) {
       var home = Files.createDirectory(directory.resolve("" + done));
-      var zones = zones(SEED + done, Math.min(TOGETHER, ZONES - done), home);
-      answers(zones, home);
+      var zones = zones(SEED + done, Math.min(ZONES_PER_SERVER, ZONES - done), home);
+      validateAnswers(zones, home);
     }
     assertTrue(
-        faults.isEmpty(),
+        failures.isEmpty(),
         () ->
-            faults.size()
+            failures.size()
                 + " faults\n"
-                + String.join("\n", faults.stream().limit(FAULTS_SHOWN).toList()));
-    System.out.println(ZONES + " zones, looked at by " + looks);
+                + String.join("\n", failures.stream().limit(FAILURES_SHOWN).toList()));
+    System.out.println(ZONES + " zones, looked at by " + checkCounts);
   }
 
-  private List<Proven> zones(long firstSeed, int count, Path home) throws Exception {
-    var made = new ArrayList<Future<Proven>>();
+  private List<VerifiedZone> zones(long firstSeed, int count, Path home) throws Exception {
+    var made = new ArrayList<Future<VerifiedZone>>();
     try (var workers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
       for (long seed = firstSeed; seed < firstSeed + count; seed++) {
         long each = seed;
         made.add(workers.submit(() -> zone(each, home)));
       }
     }
-    var zones = new ArrayList<Proven>();
+    var zones = new ArrayList<VerifiedZone>();
     for (var zone : made) {
       zones.add(zone.get());
     }
     return zones;
   }
 
-  private Proven zone(long seed, Path home) throws Exception {
+  private VerifiedZone zone(long seed, Path home) throws Exception {
     var origin = "z" + seed + ".test.";
-    var zone = new EditedZone(seed, DomainName.parse(origin), keys, hasher);
+    var zone = new RandomSignedZone(seed, DomainName.parse(origin), keys, hasher);
     for (int batch = 0; batch < BATCHES; batch++) {
-      look(zone, home.resolve(origin + batch));
+      verify(zone, home.resolve(origin + batch));
       zone.edit(EDITS);
     }
     var file = home.resolve(origin + "text");
-    look(zone, file);
+    verify(zone, file);
     compare(zone, Files.createDirectory(home.resolve(origin + "others")));
-    var records = Chain.records(Files.readString(file), origin);
+    var records = NsecChain.records(Files.readString(file), origin);
     var content = new TestZone(seed, Labels.name(origin), Signing.NSEC, records);
-    EditedAnswers.differences(
-            zone.store(), zone.loadedAnew(), content, ROUNDS, new SplittableRandom(seed))
-        .forEach(each -> faults.add(zone + ": edited and loaded, answers differ\n" + each));
-    return new Proven(new ZoneFile(origin, file), content);
+    AnswerComparison.differences(
+            zone.store(), zone.reloaded(), content, ROUNDS, new SplittableRandom(seed))
+        .forEach(each -> failures.add(zone + ": edited and loaded, answers differ\n" + each));
+    return new VerifiedZone(new ZoneFile(origin, file), content);
   }
 
   /// Has the zone looked at, and signed anew as a whole.
-  private void look(EditedZone zone, Path file) throws Exception {
+  private void verify(RandomSignedZone zone, Path file) throws Exception {
     var content = zone.content();
-    var atOnce = zone.contentSignedAtOnce();
-    if (!new ZoneContent(zone.origin(), content.chain())
+    var atOnce = zone.fullyResignedContent();
+    if (!new ZoneRRsets(zone.origin(), content.chain())
         .text()
-        .equals(new ZoneContent(zone.origin(), atOnce.chain()).text())) {
-      faults.add(zone + ": edits make another chain than signing at once");
+        .equals(new ZoneRRsets(zone.origin(), atOnce.chain()).text())) {
+      failures.add(zone + ": edits make another chain than signing at once");
     }
     var text = content.text();
     Files.writeString(file, text);
-    var plain = Files.writeString(Path.of(file + ".plain"), content.withoutHidden().text());
-    for (var verifier : Verifier.values()) {
+    var plain = Files.writeString(Path.of(file + ".plain"), content.withoutOccluded().text());
+    for (var verifier : ExternalVerifier.values()) {
       if (verifier.canRead(text)) {
-        looks.merge(verifier.program().name(), 1, Integer::sum);
+        checkCounts.merge(verifier.program().name(), 1, Integer::sum);
         verifier
-            .refusal(zone.origin().toString(), verifier == Verifier.KNOT ? plain : file)
-            .ifPresent(refusal -> faults.add(zone + ": " + refusal));
+            .rejection(zone.origin().toString(), verifier == ExternalVerifier.KNOT ? plain : file)
+            .ifPresent(refusal -> failures.add(zone + ": " + refusal));
       }
     }
   }
 
   /// Has others sign the same data.
-  private void compare(EditedZone zone, Path home) throws Exception {
+  private void compare(RandomSignedZone zone, Path home) throws Exception {
     var origin = zone.origin().toString();
-    var content = zone.content().withoutHidden();
+    var content = zone.content().withoutOccluded();
     var denial = zone.plan().denial();
     var ours = chain(content.text(), origin, denial);
     var data = Files.writeString(home.resolve("data"), content.unsigned().text());
-    for (var signer : OtherSigner.values()) {
-      if (signer != OtherSigner.KNOT || Verifier.KNOT.canRead(content.text())) {
-        looks.merge(signer.program().name(), 1, Integer::sum);
+    for (var signer : ExternalSigner.values()) {
+      if (signer != ExternalSigner.KNOT || ExternalVerifier.KNOT.canRead(content.text())) {
+        checkCounts.merge(signer.program().name(), 1, Integer::sum);
         var theirs = chain(signer.sign(origin, data, denial, home), origin, denial);
         var differences = ours.differences(theirs);
         if (!differences.isEmpty()) {
-          faults.add(zone + ": " + signer + " makes another chain:\n" + differences);
+          failures.add(zone + ": " + signer + " makes another chain:\n" + differences);
         }
       }
     }
   }
 
-  private static Chain chain(String text, String origin, Denial denial) throws IOException {
-    var chain = Chain.of(text, origin);
-    return denial == Denial.NSEC3_OPT_OUT ? chain.withoutEmpty() : chain;
+  private static NsecChain chain(String text, String origin, Denial denial) throws IOException {
+    var chain = NsecChain.of(text, origin);
+    return denial == Denial.NSEC3_OPT_OUT ? chain.withoutEmptyNonTerminals() : chain;
   }
 
-  private void answers(List<Proven> zones, Path home) throws Exception {
-    try (var server = start(new OurServer(), zones, home)) {
+  private void validateAnswers(List<VerifiedZone> zones, Path home) throws Exception {
+    try (var server = start(new SwarmDnsServer(), zones, home)) {
       assertEquals(zones.size(), server.served().size(), server::name);
       for (var kind : ValidatingResolver.Kind.values()) {
 
-        var proof = prove(kind, server, zones, home);
-        looks.merge(kind.program().name(), proof.secure(), Integer::sum);
+        var proof = validate(kind, server, zones, home);
+        checkCounts.merge(kind.program().name(), proof.secure(), Integer::sum);
         assertTrue(proof.secure() > 10 * zones.size() && proof.referrals() > 0, proof::toString);
-        faults.addAll(ourOwn(proof.faults(), kind, zones, home));
+        failures.addAll(excludeResolverBugs(proof.failures(), kind, zones, home));
       }
     }
   }
@@ -179,8 +179,8 @@ final class SignedZonesIT {
   /// Unbound fails at some uses of `*`, such as in an empty name (RFC 4592 §2.2.2). That is no
   /// fault of ours where it fails alike when NSD serves the zone. BIND's resolver has no such
   /// excuse.
-  private List<String> ourOwn(
-      List<String> found, ValidatingResolver.Kind kind, List<Proven> zones, Path home)
+  private List<String> excludeResolverBugs(
+      List<String> found, ValidatingResolver.Kind kind, List<VerifiedZone> zones, Path home)
       throws Exception {
     if (found.isEmpty() || kind != ValidatingResolver.Kind.UNBOUND) {
       return found;
@@ -188,13 +188,13 @@ final class SignedZonesIT {
     var doubted =
         zones.stream()
             .filter(zone -> found.stream().anyMatch(fault -> fault.contains(zone.file().origin())))
-            .map(Proven::withoutHidden)
+            .map(VerifiedZone::withoutHidden)
             .toList();
     try (var nsd = start(new Nsd(), doubted, home)) {
       var alike =
-          prove(kind, nsd, doubted, home).faults().stream().map(SignedZonesIT::verdict).toList();
+          validate(kind, nsd, doubted, home).failures().stream().map(SignedZonesIT::verdict).toList();
       var own = found.stream().filter(fault -> !alike.contains(verdict(fault))).toList();
-      looks.merge("refused by unbound from NSD, too", found.size() - own.size(), Integer::sum);
+      checkCounts.merge("refused by unbound from NSD, too", found.size() - own.size(), Integer::sum);
       return own;
     }
   }
@@ -203,34 +203,34 @@ final class SignedZonesIT {
     return fault.lines().findFirst().orElseThrow();
   }
 
-  private static AnswerProof prove(
-      ValidatingResolver.Kind kind, RunningServer server, List<Proven> zones, Path home)
+  private static AnswerValidator validate(
+      ValidatingResolver.Kind kind, RunningServer server, List<VerifiedZone> zones, Path home)
       throws Exception {
-    var trusted = zones.stream().flatMap(zone -> entryPoints(zone.zone())).toList();
+    var trusted = zones.stream().flatMap(zone -> sepKeys(zone.zone())).toList();
     var resolver = new ValidatingResolver(kind, server.address().getPort(), trusted);
     try (var running = start(resolver, zones, home);
-        var proof = new AnswerProof(server.address(), running.address())) {
+        var proof = new AnswerValidator(server.address(), running.address())) {
       for (var zone : zones) {
-        proof.ask(kind, zone.zone(), QUESTIONS, new SplittableRandom(zone.zone().seed()));
+        proof.query(kind, zone.zone(), QUESTIONS, new SplittableRandom(zone.zone().seed()));
       }
       return proof;
     }
   }
 
-  private static RunningServer start(ServerKind kind, List<Proven> zones, Path home)
+  private static RunningServer start(ServerKind kind, List<VerifiedZone> zones, Path home)
       throws Exception {
-    var files = zones.stream().map(Proven::file).toList();
+    var files = zones.stream().map(VerifiedZone::file).toList();
     return RunningServer.start(
         kind, Files.createTempDirectory(home, "s"), FreePort.choose(), files);
   }
 
-  private static Stream<DNSKEYRecord> entryPoints(TestZone zone) {
+  private static Stream<DNSKEYRecord> sepKeys(TestZone zone) {
     return zone.records().stream()
-        .filter(record -> isEntryPoint(record, zone))
+        .filter(record -> isSepKey(record, zone))
         .map(DNSKEYRecord.class::cast);
   }
 
-  private static boolean isEntryPoint(Record record, TestZone zone) {
+  private static boolean isSepKey(Record record, TestZone zone) {
     return record instanceof DNSKEYRecord key
         && key.getName().equals(zone.origin())
         && (key.getFlags() & DNSKEYRecord.Flags.SEP_KEY) != 0;

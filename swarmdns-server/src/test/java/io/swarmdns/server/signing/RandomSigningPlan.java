@@ -17,20 +17,20 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /// How a zone is signed: by one key or by two, of any algorithm, with any chain.
-final class RandomPlan {
+final class RandomSigningPlan {
   private static final int KEY_TTL_SECONDS = 3600;
 
-  private RandomPlan() {}
+  private RandomSigningPlan() {}
 
-  static SigningPlan make(DomainName origin, KeyStock stock, RandomGenerator random) {
-    return make(origin, stock, KeyStock.algorithm(random), random);
+  static SigningPlan make(DomainName origin, KeyPool pool, RandomGenerator random) {
+    return make(origin, pool, KeyPool.algorithm(random), random);
   }
 
   private static SigningPlan make(
-      DomainName origin, KeyStock stock, SigningAlgorithm algorithm, RandomGenerator random) {
+      DomainName origin, KeyPool pool, SigningAlgorithm algorithm, RandomGenerator random) {
     int number = random.nextInt(4);
-    var entry = stock.key(algorithm, KeyData.ZONE_KEY | KeyData.ENTRY_POINT, number);
-    var zone = random.nextBoolean() ? entry : stock.key(algorithm, KeyData.ZONE_KEY, number + 1);
+    var entry = pool.key(algorithm, KeyData.ZONE_KEY | KeyData.ENTRY_POINT, number);
+    var zone = random.nextBoolean() ? entry : pool.key(algorithm, KeyData.ZONE_KEY, number + 1);
     return new SigningPlan(
         apex(origin, entry, zone, random.nextBoolean()),
         List.of(entry),

@@ -20,14 +20,14 @@ import org.xbill.DNS.utils.base32;
 
 /// What a signed zone's NSEC or NSEC3 records say, by owner. Whoever else signs the zone has keys
 /// of its own, so what tells of these is left out.
-record Chain(String origin, SortedMap<String, Link> links) {
-  private static final List<Integer> OF_KEYS = List.of(Type.DNSKEY, Type.CDS, Type.CDNSKEY);
+record NsecChain(String origin, SortedMap<String, Link> links) {
+  private static final List<Integer> KEY_TYPES = List.of(Type.DNSKEY, Type.CDS, Type.CDNSKEY);
   private static final base32 BASE32HEX = new base32(base32.Alphabet.BASE32HEX, false, true);
 
   /// @param next owner
   private record Link(String next, int flags, List<Integer> types) {}
 
-  static Chain of(String zoneFile, String origin) throws IOException {
+  static NsecChain of(String zoneFile, String origin) throws IOException {
     var links = new TreeMap<String, Link>();
     for (var record : records(zoneFile, origin)) {
       var owner = record.getName().canonicalize().toString();
@@ -39,7 +39,7 @@ record Chain(String origin, SortedMap<String, Link> links) {
         links.put(owner, new Link(next, nsec3.getFlags(), types(nsec3.getTypes())));
       }
     }
-    return new Chain(origin, links);
+    return new NsecChain(origin, links);
   }
 
   /// All records of a zone file.
@@ -55,12 +55,12 @@ record Chain(String origin, SortedMap<String, Link> links) {
   }
 
   private static List<Integer> types(int[] types) {
-    return Arrays.stream(types).boxed().filter(type -> !OF_KEYS.contains(type)).sorted().toList();
+    return Arrays.stream(types).boxed().filter(type -> !KEY_TYPES.contains(type)).sorted().toList();
   }
 
   /// Without links of names that have nothing themselves. RFC 5155 §7.1 leaves it to signers, with
   /// opt-out, whether those that only lead to unsigned delegations have any: ours do.
-  Chain withoutEmpty() {
+  NsecChain withoutEmptyNonTerminals() {
     var kept = new TreeMap<String, Link>();
     links.forEach((owner, link) -> {
       if (!link.types().isEmpty()) {
@@ -71,11 +71,11 @@ record Chain(String origin, SortedMap<String, Link> links) {
         kept.put(owner, new Link(next, link.flags(), link.types()));
       }
     });
-    return new Chain(origin, kept);
+    return new NsecChain(origin, kept);
   }
 
   /// Where another chain is not the same.
-  String differences(Chain other) {
+  String differences(NsecChain other) {
     var owners = new TreeSet<>(links.keySet());
     owners.addAll(other.links.keySet());
     return owners.stream()

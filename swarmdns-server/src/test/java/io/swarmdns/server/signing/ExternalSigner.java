@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Another project's program that signs zone files, with keys of its own.
-enum OtherSigner {
+enum ExternalSigner {
   BIND("dnssec-signzone", "bind9-utils") {
     @Override
     String sign(String origin, Path file, Denial denial, Path directory) throws Exception {
       var key =
-          KEY_MAKER
+          KEYGEN
               .run(directory, List.of("-q", "-a", "ED25519", "-f", "KSK", origin))
               .mustSucceed();
       var signed = directory.resolve(origin + "signed");
@@ -73,12 +73,12 @@ enum OtherSigner {
     }
   };
 
-  private static final Program KEY_MAKER = new Program("dnssec-keygen", "bind9-utils");
+  private static final Program KEYGEN = new Program("dnssec-keygen", "bind9-utils");
 
   @SuppressWarnings("ImmutableEnumChecker") // strings
   private final Program program;
 
-  OtherSigner(String name, String debianPackage) {
+  ExternalSigner(String name, String debianPackage) {
     program = new Program(name, debianPackage);
   }
 

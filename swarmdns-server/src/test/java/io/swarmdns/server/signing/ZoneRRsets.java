@@ -15,9 +15,9 @@ import java.util.HashSet;
 import java.util.List;
 
 /// All RRsets of a zone, in the order of its names, as edits would set them.
-record ZoneContent(DomainName origin, List<RRsetEdit> rrsets) {
+record ZoneRRsets(DomainName origin, List<RRsetEdit> rrsets) {
 
-  static ZoneContent of(ZoneVersion zone) {
+  static ZoneRRsets of(ZoneVersion zone) {
     var all = new ArrayList<RRsetEdit>();
     var read = new NodeRRsets(zone.origin());
     var nodes = zone.nodes();
@@ -28,12 +28,12 @@ record ZoneContent(DomainName origin, List<RRsetEdit> rrsets) {
         all.add(new RRsetEdit(owner, read.type(i), read.ttlSeconds(i), read.data(i).records()));
       }
     }
-    return new ZoneContent(zone.origin(), all);
+    return new ZoneRRsets(zone.origin(), all);
   }
 
   /// Without what is there because the zone is signed.
-  ZoneContent unsigned() {
-    return new ZoneContent(
+  ZoneRRsets unsigned() {
+    return new ZoneRRsets(
         origin,
         rrsets.stream()
             .filter(each -> !SigningPlan.isOurs(each.type(), each.owner().equals(origin)))
@@ -41,12 +41,12 @@ record ZoneContent(DomainName origin, List<RRsetEdit> rrsets) {
   }
 
   /// Without what lies below a DNAME: some refuse zones with that (RFC 6672 §2.4).
-  ZoneContent withoutHidden() {
+  ZoneRRsets withoutOccluded() {
     var above =
         rrsets.stream().filter(each -> each.type() == RrType.DNAME).map(RRsetEdit::owner).toList();
     var proofs = new HashSet<DomainName>();
     chain().forEach(each -> proofs.add(each.owner()));
-    return new ZoneContent(
+    return new ZoneRRsets(
         origin,
         rrsets.stream()
             .filter(each ->

@@ -31,28 +31,28 @@ import org.xbill.DNS.Type;
 /// A random zone that is signed and edited at random, the same from the same seed.
 ///
 /// What edits bring comes from other random zones of the same name.
-final class EditedZone {
+final class RandomSignedZone {
   private static final int DUE_MAX = 50;
 
   private final DomainName origin;
   private final long seed;
   private final SplittableRandom random;
-  private final KeyStock keys;
+  private final KeyPool keys;
   private final ZoneStore store;
   private SigningPlan plan;
-  private int made;
+  private int committed;
   private int refused;
 
-  EditedZone(long seed, DomainName origin, KeyStock keys, NameHash hasher) {
+  RandomSignedZone(long seed, DomainName origin, KeyPool keys, NameHash hasher) {
     this.origin = origin;
     this.seed = seed;
     this.keys = keys;
     random = new SplittableRandom(seed);
-    plan = RandomPlan.make(origin, keys, random);
+    plan = RandomSigningPlan.make(origin, keys, random);
     store = new ZoneStore(hasher, new ZoneChecks(hasher));
     commit(new ZoneChange.Replace(random(seed)));
     store.signBy(_ -> Optional.of(new EditSigner(plan, hasher)));
-    begin();
+    signInitially();
   }
 
   DomainName origin() {
@@ -69,7 +69,7 @@ final class EditedZone {
 
   /// How many edits were made, and how many refused.
   String edits() {
-    return made + " edits, " + refused + " refused";
+    return committed + " edits, " + refused + " refused";
   }
 
   @Override
@@ -98,7 +98,7 @@ final class EditedZone {
   }
 
   /// A store that has the zone as it is, from its text.
-  ZoneStore loadedAnew() {
+  ZoneStore reloaded() {
     var other = new ZoneStore(store.hasher(), ZoneValidator.NONE);
     other.commit(List.of(new ZoneChange.Replace(loaded(content().text()))));
     return other;
@@ -108,39 +108,39 @@ final class EditedZone {
     return store.commit(List.of(change));
   }
 
-  private void must(ZoneChange change) {
+  private void commitOrFail(ZoneChange change) {
     if (commit(change) instanceof Commit.Refused(var refusal)) {
       throw new AssertionError(this + ": " + refusal);
     }
   }
 
   /// As small zones are signed, or as large ones are.
-  private void begin() {
+  private void signInitially() {
     if (random.nextBoolean()) {
-      must(new ZoneChange.Sign(origin, List.of(), /* isAnew= */ true));
+      commitOrFail(new ZoneChange.Sign(origin, List.of(), /* isAnew= */ true));
     } else {
-      must(new ZoneChange.Replace(signedAtOnce()));
+      commitOrFail(new ZoneChange.Replace(fullyResigned()));
     }
   }
 
   /// The zone with all signatures made anew, as an image.
-  private ZoneVersion signedAtOnce() {
+  private ZoneVersion fullyResigned() {
     try (var zone = store.lease(origin).orElseThrow()) {
       var version = zone.get();
       return WholeSigner.sign(version, version.serial(), plan, store.hasher(), Runnable::run);
     }
   }
 
-  ZoneContent content() {
+  ZoneRRsets content() {
     try (var zone = store.lease(origin).orElseThrow()) {
-      return ZoneContent.of(zone.get());
+      return ZoneRRsets.of(zone.get());
     }
   }
 
-  ZoneContent contentSignedAtOnce() {
-    var zone = signedAtOnce();
+  ZoneRRsets fullyResignedContent() {
+    var zone = fullyResigned();
     try {
-      return ZoneContent.of(zone);
+      return ZoneRRsets.of(zone);
     } finally {
       zone.release();
     }
@@ -149,17 +149,17 @@ final class EditedZone {
   /// Some edits one after the other, and what else happens to a zone.
   void edit(int edits) {
     var other = random(random.nextLong());
-    var donor = ZoneContent.of(other).unsigned().rrsets();
+    var donor = ZoneRRsets.of(other).unsigned().rrsets();
     other.release();
     for (int i = 0; i < edits; i++) {
       switch (random.nextInt(40)) {
         case 0 -> store.fold(origin);
-        case 1 -> replaceKeys();
+        case 1 -> rollKeys();
         case 2 -> replaceChain();
         default -> editOnce(donor);
       }
     }
-    signWhatIsDue();
+    resignDue();
   }
 
   private void editOnce(List<RRsetEdit> donor) {
@@ -167,20 +167,20 @@ final class EditedZone {
     var edits = new HashMap<String, RRsetEdit>();
     int count = 1 + random.nextInt(random.nextInt(10) == 0 ? 40 : 3);
     for (int i = 0; i < count; i++) {
-      for (var edit : some(present, donor)) {
+      for (var edit : randomEdits(present, donor)) {
         edits.put(edit.owner() + " " + edit.type(), edit);
       }
     }
-    removeStrayDelegations(present, edits);
+    removeOrphanDs(present, edits);
     if (commit(new ZoneChange.Edit(origin, List.copyOf(edits.values()))) instanceof Commit.Done) {
-      made++;
+      committed++;
     } else {
       refused++;
     }
   }
 
   /// BIND's signer refuses zones with a DS record where there is no delegation.
-  private static void removeStrayDelegations(
+  private static void removeOrphanDs(
       List<RRsetEdit> present, Map<String, RRsetEdit> edits) {
     var next = new HashMap<String, RRsetEdit>();
     present.forEach(each -> next.put(each.owner() + " " + each.type(), each));
@@ -193,7 +193,7 @@ final class EditedZone {
     });
   }
 
-  private List<RRsetEdit> some(List<RRsetEdit> present, List<RRsetEdit> donor) {
+  private List<RRsetEdit> randomEdits(List<RRsetEdit> present, List<RRsetEdit> donor) {
     var there = present.get(random.nextInt(present.size()));
     return switch (random.nextInt(20)) {
       case 0, 1, 2, 3 -> removed(there);
@@ -204,7 +204,7 @@ final class EditedZone {
               .toList();
       case 6 -> List.of(withTtl(there, random.nextInt(3) * 300));
       case 7 -> List.of(withMinimum(present, random.nextInt(3) * 300));
-      default -> brought(donor.get(random.nextInt(donor.size())));
+      default -> added(donor.get(random.nextInt(donor.size())));
     };
   }
 
@@ -216,40 +216,40 @@ final class EditedZone {
     return isSoa(rrset) ? List.of() : List.of(RRsetEdit.delete(rrset.owner(), rrset.type()));
   }
 
-  private static List<RRsetEdit> brought(RRsetEdit rrset) {
+  private static List<RRsetEdit> added(RRsetEdit rrset) {
     return isSoa(rrset) ? List.of() : List.of(rrset);
   }
 
   private static RRsetEdit withTtl(RRsetEdit rrset, int seconds) {
-    var records = isSoa(rrset) ? List.of(raised(rrset)) : rrset.records();
+    var records = isSoa(rrset) ? List.of(incrementedSoa(rrset)) : rrset.records();
     return new RRsetEdit(rrset.owner(), rrset.type(), seconds, records);
   }
 
   /// An SOA that says something else about names that are not there (RFC 2308 §4).
   private static RRsetEdit withMinimum(List<RRsetEdit> present, int seconds) {
-    var soa = present.stream().filter(EditedZone::isSoa).findFirst().orElseThrow();
-    byte[] data = raised(soa);
+    var soa = present.stream().filter(RandomSignedZone::isSoa).findFirst().orElseThrow();
+    byte[] data = incrementedSoa(soa);
     ByteBuffer.wrap(data).putInt(data.length - 4, seconds);
     return new RRsetEdit(soa.owner(), soa.type(), soa.ttlSeconds(), List.of(data));
   }
 
-  private static byte[] raised(RRsetEdit soa) {
+  private static byte[] incrementedSoa(RRsetEdit soa) {
     byte[] data = soa.records().getFirst().clone();
     var numbers = ByteBuffer.wrap(data);
     return numbers.putInt(data.length - 20, numbers.getInt(data.length - 20) + 1).array();
   }
 
   /// Other keys, perhaps of another algorithm.
-  private void replaceKeys() {
-    plan = RandomPlan.with(plan.denial(), RandomPlan.make(origin, keys, random));
-    signWhatIsDue();
+  private void rollKeys() {
+    plan = RandomSigningPlan.with(plan.denial(), RandomSigningPlan.make(origin, keys, random));
+    resignDue();
   }
 
   /// Some names at a time, as a node does now and then.
-  private void signWhatIsDue() {
+  private void resignDue() {
     var due = due();
     while (!due.isEmpty()) {
-      must(new ZoneChange.Sign(origin, due, /* isAnew= */ false));
+      commitOrFail(new ZoneChange.Sign(origin, due, /* isAnew= */ false));
       due = due();
     }
   }
@@ -261,7 +261,7 @@ final class EditedZone {
   }
 
   private void replaceChain() {
-    plan = RandomPlan.with(RandomPlan.denial(random), plan);
-    begin();
+    plan = RandomSigningPlan.with(RandomSigningPlan.denial(random), plan);
+    signInitially();
   }
 }

@@ -33,38 +33,38 @@ import org.xbill.DNS.Type;
 ///
 /// A referral cannot be shown to it alone, without the zone below. So that has to bring the very
 /// proof that is in the answer to a question for its DS record, and the resolver is asked for this.
-final class AnswerProof implements AutoCloseable {
+final class AnswerValidator implements AutoCloseable {
   private static final int SIZE_MAX = 65_535;
 
   /// The first label of names that have nothing but NSEC3: BIND does not tell these two apart.
   private static final int HASH_CHARACTERS = 32;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /// What a resolver does not ask for, or answers by itself.
   private static final Set<Integer> OTHER_TYPES = Set.of(Type.ANY, Type.RRSIG, Type.NSEC3, 0);
 
-  private static final Set<Integer> OF_ALIASES = Set.of(Type.CNAME, Type.DNAME, Type.DS, Type.NSEC);
+  private static final Set<Integer> ALIAS_SENSITIVE_TYPES = Set.of(Type.CNAME, Type.DNAME, Type.DS, Type.NSEC);
 
   private final Peer server;
   private final Peer resolver;
-  private final List<String> faults = new ArrayList<>();
+  private final List<String> failures = new ArrayList<>();
   private int secure;
   private int insecure;
   private int referrals;
 
-  AnswerProof(InetSocketAddress server, InetSocketAddress resolver) throws IOException {
+  AnswerValidator(InetSocketAddress server, InetSocketAddress resolver) throws IOException {
     this.server = new Peer(server);
     this.resolver = new Peer(resolver);
   }
 
   /// A question and what the server says to it.
-  private record Said(Record question, Message answer) {}
+  private record Exchange(Record question, Message answer) {}
 
   /// Asks questions that aim at the zone.
   ///
   /// @param kind of the resolver
-  void ask(ValidatingResolver.Kind kind, TestZone zone, int count, RandomGenerator random)
+  void query(ValidatingResolver.Kind kind, TestZone zone, int count, RandomGenerator random)
       throws IOException {
     var generator = new QueryGenerator(List.of(zone), random);
     var questions = new HashSet<Record>();
@@ -78,24 +78,24 @@ final class AnswerProof implements AutoCloseable {
         questions.add(Record.newRecord(query.name(), query.type(), DClass.IN));
       }
     }
-    var provable = new ArrayList<Said>();
-    for (var said : ask(server, List.copyOf(questions))) {
-      if (isReferral(said.answer())) {
-        provable.add(referral(said));
-      } else if (isWhole(said, zone.origin())) {
-        provable.add(said);
+    var provable = new ArrayList<Exchange>();
+    for (var exchange : query(server, List.copyOf(questions))) {
+      if (isReferral(exchange.answer())) {
+        provable.add(referral(exchange));
+      } else if (isSelfContained(exchange, zone.origin())) {
+        provable.add(exchange);
       }
     }
-    var validated = ask(resolver, provable.stream().map(Said::question).toList());
+    var validated = query(resolver, provable.stream().map(Exchange::question).toList());
     for (int i = 0; i < validated.size(); i++) {
-      judge(kind + ", " + zone.origin(), provable.get(i), validated.get(i).answer());
+      compare(kind + ", " + zone.origin(), provable.get(i), validated.get(i).answer());
     }
   }
 
   /// A server, by UDP, and by TCP where that is not enough.
   private record Peer(UdpClient udp, TcpClient tcp) {
     Peer(InetSocketAddress address) throws IOException {
-      this(new UdpClient(address, PATIENCE, 2), new TcpClient(address, PATIENCE));
+      this(new UdpClient(address, TIMEOUT, 2), new TcpClient(address, TIMEOUT));
     }
 
     Message answer(byte[] query, Optional<byte[]> byUdp) throws IOException {
@@ -111,7 +111,7 @@ final class AnswerProof implements AutoCloseable {
     }
   }
 
-  private static List<Said> ask(Peer peer, List<Record> questions) throws IOException {
+  private static List<Exchange> query(Peer peer, List<Record> questions) throws IOException {
     var queries = new ArrayList<byte[]>();
     for (var question : questions) {
       var query = Message.newQuery(question);
@@ -119,12 +119,12 @@ final class AnswerProof implements AutoCloseable {
           new OPTRecord(SIZE_MAX, 0, 0, ExtendedFlags.DO, List.of()), Section.ADDITIONAL);
       queries.add(query.toWire());
     }
-    var said = new ArrayList<Said>();
+    var exchange = new ArrayList<Exchange>();
     var answers = peer.udp().ask(queries);
     for (int i = 0; i < answers.size(); i++) {
-      said.add(new Said(questions.get(i), peer.answer(queries.get(i), answers.get(i))));
+      exchange.add(new Exchange(questions.get(i), peer.answer(queries.get(i), answers.get(i))));
     }
-    return said;
+    return exchange;
   }
 
   private static boolean isAliasAbove(Record record, Record question) {
@@ -143,17 +143,17 @@ final class AnswerProof implements AutoCloseable {
   }
 
   /// The answer about the DS record of the delegation that the server refers to.
-  private Said referral(Said said) throws IOException {
+  private Exchange referral(Exchange exchange) throws IOException {
     referrals++;
-    var authority = said.answer().getSection(Section.AUTHORITY);
+    var authority = exchange.answer().getSection(Section.AUTHORITY);
     var cut = authority.stream().filter(is(Type.NS)).findFirst().orElseThrow().getName();
-    var delegation = ask(server, List.of(Record.newRecord(cut, Type.DS, DClass.IN))).getFirst();
+    var delegation = query(server, List.of(Record.newRecord(cut, Type.DS, DClass.IN))).getFirst();
     var proof = new ArrayList<>(delegation.answer().getSection(Section.ANSWER));
     proof.addAll(delegation.answer().getSection(Section.AUTHORITY));
     if (!proofs(authority).equals(proofs(proof))) {
-      faults.add(
+      failures.add(
           "a referral has another proof than the answer about its DS\n"
-              + said.answer()
+              + exchange.answer()
               + delegation.answer());
     }
     return delegation;
@@ -175,17 +175,17 @@ final class AnswerProof implements AutoCloseable {
   ///
   /// Resolvers differ in what an alias means to who asks for one, for a delegation or for an NSEC
   /// record.
-  private static boolean isWhole(Said said, Name origin) {
-    int rcode = said.answer().getRcode();
+  private static boolean isSelfContained(Exchange exchange, Name origin) {
+    int rcode = exchange.answer().getRcode();
     if (rcode != Rcode.NOERROR && rcode != Rcode.NXDOMAIN) {
       return false;
     }
-    var answer = said.answer().getSection(Section.ANSWER);
-    if (OF_ALIASES.contains(said.question().getType())
-        && answer.stream().anyMatch(record -> isAliasAbove(record, said.question()))) {
+    var answer = exchange.answer().getSection(Section.ANSWER);
+    if (ALIAS_SENSITIVE_TYPES.contains(exchange.question().getType())
+        && answer.stream().anyMatch(record -> isAliasAbove(record, exchange.question()))) {
       return false;
     }
-    var name = said.question().getName();
+    var name = exchange.question().getName();
     var seen = new HashSet<Name>();
     while (seen.add(name)) {
       var at = name;
@@ -193,10 +193,10 @@ final class AnswerProof implements AutoCloseable {
           answer.stream()
               .filter(record -> record instanceof CNAMERecord && record.getName().equals(at))
               .findFirst();
-      if (alias.isEmpty() || said.question().getType() == Type.CNAME) {
+      if (alias.isEmpty() || exchange.question().getType() == Type.CNAME) {
         boolean isThere =
-            answer.stream().anyMatch(is(said.question().getType()))
-                || said.answer().getSection(Section.AUTHORITY).stream().anyMatch(is(Type.SOA));
+            answer.stream().anyMatch(is(exchange.question().getType()))
+                || exchange.answer().getSection(Section.AUTHORITY).stream().anyMatch(is(Type.SOA));
         return name.subdomain(origin) && isThere;
       }
       name = ((CNAMERecord) alias.get()).getTarget();
@@ -204,22 +204,22 @@ final class AnswerProof implements AutoCloseable {
     return false;
   }
 
-  private void judge(String who, Said said, Message validated) {
+  private void compare(String who, Exchange exchange, Message validated) {
     boolean isSecure = validated.getHeader().getFlag(Flags.AD);
     boolean mayBeInsecure =
-        said.answer().getSection(Section.AUTHORITY).stream()
+        exchange.answer().getSection(Section.AUTHORITY).stream()
             .anyMatch(record -> record instanceof NSEC3Record link && link.getFlags() == 1);
-    if (validated.getRcode() != said.answer().getRcode() || !isSecure && !mayBeInsecure) {
-      faults.add(
+    if (validated.getRcode() != exchange.answer().getRcode() || !isSecure && !mayBeInsecure) {
+      failures.add(
           who
               + ": "
-              + said.question()
+              + exchange.question()
               + " is "
-              + Rcode.string(said.answer().getRcode())
+              + Rcode.string(exchange.answer().getRcode())
               + ", for the resolver "
               + Rcode.string(validated.getRcode())
               + (isSecure ? "\n" : " and not secure\n")
-              + said.answer());
+              + exchange.answer());
     } else if (isSecure) {
       secure++;
     } else {
@@ -227,8 +227,8 @@ final class AnswerProof implements AutoCloseable {
     }
   }
 
-  List<String> faults() {
-    return faults;
+  List<String> failures() {
+    return failures;
   }
 
   int secure() {

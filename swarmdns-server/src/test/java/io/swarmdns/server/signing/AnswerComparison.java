@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Whether a zone is answered for after its edits as it is when it comes as a text.
-final class EditedAnswers {
+final class AnswerComparison {
   private static final int QUERIES = 32;
 
-  private EditedAnswers() {}
+  private AnswerComparison() {}
 
   /// What matters of an answer: RRsets are sets (RFC 2181 §5).
   private record Answer(

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// A `swarmdnsd` that has its zones from files.
-record OurServer() implements ServerKind {
+record SwarmDnsServer() implements ServerKind {
   @Override
   public String name() {
     return "swarmdns";

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Another project's program that checks signed zone files.
-enum Verifier {
+enum ExternalVerifier {
   BIND("dnssec-verify", "bind9-utils", "-z", "-o", "ORIGIN", "FILE"),
   KNOT("kzonecheck", "knot", "-d", "on", "-o", "ORIGIN", "FILE"),
   LDNS("ldns-verify-zone", "ldnsutils", "FILE");
@@ -17,7 +17,7 @@ enum Verifier {
   private static final Pattern AT_FIRST = Pattern.compile(" \\\\@\\.");
 
   /// What Knot says of data, and not of how it is signed.
-  private static final Pattern OF_DATA =
+  private static final Pattern DATA_FINDING =
       Pattern.compile(
           "missing glue record|missing CDS|missing CDNSKEY|NS record exists beside DNAME");
 
@@ -29,7 +29,7 @@ enum Verifier {
   @SuppressWarnings("ImmutableEnumChecker") // never written
   private final String[] arguments;
 
-  Verifier(String name, String debianPackage, String... arguments) {
+  ExternalVerifier(String name, String debianPackage, String... arguments) {
     program = new Program(name, debianPackage);
     this.arguments = arguments;
   }
@@ -48,20 +48,20 @@ enum Verifier {
   }
 
   /// What it has against the zone; empty when it takes it.
-  Optional<String> refusal(String origin, Path file) throws IOException, InterruptedException {
+  Optional<String> rejection(String origin, Path file) throws IOException, InterruptedException {
     var given =
         Stream.of(arguments)
             .map(each -> each.replace("ORIGIN", origin).replace("FILE", file.toString()))
             .toList();
     var ran = program.run(file.resolveSibling("."), given);
-    return ran.code() == 0 || isOfData(ran.text())
+    return ran.code() == 0 || isDataFinding(ran.text())
         ? Optional.empty()
         : Optional.of(this + " " + given + "\n" + ran.text());
   }
 
-  private static boolean isOfData(String said) {
+  private static boolean isDataFinding(String said) {
     var findings = FINDING.matcher(said).results().map(each -> each.group(1).strip()).toList();
     return !findings.isEmpty()
-        && findings.stream().allMatch(each -> OF_DATA.matcher(each).matches());
+        && findings.stream().allMatch(each -> DATA_FINDING.matcher(each).matches());
   }
 }

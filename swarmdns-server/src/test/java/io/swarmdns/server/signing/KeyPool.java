@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /// Keys that many zones share: it takes longer to make one of RSA than to sign a zone. Thread-safe.
-final class KeyStock {
-  private static final int EACH = 4;
+final class KeyPool {
+  private static final int KEYS_PER_ALGORITHM = 4;
 
   /// Most zones are signed by the two that are recommended.
-  private static final List<SigningAlgorithm> USUAL =
+  private static final List<SigningAlgorithm> COMMON_ALGORITHMS =
       List.of(SigningAlgorithm.ECDSAP256SHA256, SigningAlgorithm.ED25519);
 
   private final Map<SigningAlgorithm, List<KeyPair>> pairs = new EnumMap<>(SigningAlgorithm.class);
@@ -24,17 +24,17 @@ final class KeyStock {
   static SigningAlgorithm algorithm(RandomGenerator random) {
     var all = SigningAlgorithm.values();
     return random.nextInt(10) < 7
-        ? USUAL.get(random.nextInt(USUAL.size()))
+        ? COMMON_ALGORITHMS.get(random.nextInt(COMMON_ALGORITHMS.size()))
         : all[random.nextInt(all.length)];
   }
 
   /// @param number of the keys with this algorithm
   synchronized ZoneKey key(SigningAlgorithm algorithm, int flags, int number) {
     var made = pairs.computeIfAbsent(algorithm, _ -> new ArrayList<>());
-    while (made.size() < EACH) {
+    while (made.size() < KEYS_PER_ALGORITHM) {
       made.add(algorithm.generate());
     }
-    var pair = made.get(number % EACH);
+    var pair = made.get(number % KEYS_PER_ALGORITHM);
     byte[] shown = KeyData.of(flags, algorithm.number(), algorithm.publicKeyData(pair.getPublic()));
     return new ZoneKey(shown, ZoneKeys.privateSigner(algorithm, pair.getPrivate()));
   }
