@@ -6,11 +6,11 @@ import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.cluster.status.HealthSnapshot;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.cluster.node.ClusterHealth;
-import io.swarmdns.server.warning.RecoveryTroubles;
-import io.swarmdns.server.warning.TrafficTroubles;
+import io.swarmdns.server.warning.RecoveryWarnings;
+import io.swarmdns.server.warning.TrafficWarnings;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.server.warning.TroubleBook;
-import io.swarmdns.server.warning.Troubles;
+import io.swarmdns.server.warning.WarningTracker;
+import io.swarmdns.server.warning.NodeWarnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,8 +41,8 @@ final class HealthMonitor implements AutoCloseable {
           Thread.ofPlatform().name("health").daemon().factory());
 
   // These belong to the timer.
-  private final TroubleBook tracker = new TroubleBook();
-  private final TrafficTroubles traffic;
+  private final WarningTracker tracker = new WarningTracker();
+  private final TrafficWarnings traffic;
   private final long[] heapBytes = new long[HEAP_SAMPLES];
   private int nextHeapSample;
 
@@ -71,25 +71,25 @@ final class HealthMonitor implements AutoCloseable {
     var all = new ArrayList<NodeWarning>();
     var tasks = mode.tasks();
     view()
-        .flatMap(cluster -> Troubles.ofLog(cluster.context().log().status().health()))
+        .flatMap(cluster -> NodeWarnings.ofLog(cluster.context().log().status().health()))
         .ifPresent(all::add);
     view().map(ClusterHealth::stalledEditors).ifPresent(all::addAll);
     mode.cluster()
         .flatMap(ClusterNode::recentDuplicate)
-        .map(RecoveryTroubles::ofDuplicate)
+        .map(RecoveryWarnings::ofDuplicate)
         .ifPresent(all::add);
     mode.cluster()
         .map(ClusterNode::lostChanges)
-        .flatMap(RecoveryTroubles::ofLostChanges)
+        .flatMap(RecoveryWarnings::ofLostChanges)
         .ifPresent(all::add);
-    Troubles.ofPrimaries(unconfirmedZones(), now).ifPresent(all::add);
-    all.addAll(traffic.look());
-    all.addAll(Troubles.ofCertificates(certificateExpiries(), now));
+    NodeWarnings.ofPrimaries(unconfirmedZones(), now).ifPresent(all::add);
+    all.addAll(traffic.check());
+    all.addAll(NodeWarnings.ofCertificates(certificateExpiries(), now));
     heapWarning().ifPresent(all::add);
     mode.cluster()
         .flatMap(ClusterNode::summary)
         .flatMap(cluster ->
-            Troubles.ofDisk(
+            NodeWarnings.ofDisk(
                 context.files().dataDirectory(),
                 cluster.diskFreeBytes().orElse(Long.MAX_VALUE),
                 context.diskReserveBytes()))
@@ -97,14 +97,14 @@ final class HealthMonitor implements AutoCloseable {
     context.loadStatus().warning().ifPresent(all::add);
     tasks
         .flatMap(each -> each.servers().secondarySummary())
-        .flatMap(Troubles::ofSecondaries)
+        .flatMap(NodeWarnings::ofSecondaries)
         .ifPresent(all::add);
     tasks
         .flatMap(ClusterTasks::backups)
         .map(BackupScheduler::journals)
-        .flatMap(Troubles::ofJournal)
+        .flatMap(NodeWarnings::ofJournal)
         .ifPresent(all::add);
-    tasks.flatMap(ClusterTasks::backupSummary).flatMap(Troubles::ofBackups).ifPresent(all::add);
+    tasks.flatMap(ClusterTasks::backupSummary).flatMap(NodeWarnings::ofBackups).ifPresent(all::add);
     return all;
   }
 
@@ -112,7 +112,7 @@ final class HealthMonitor implements AutoCloseable {
     var jvm = Runtime.getRuntime();
     heapBytes[nextHeapSample] = jvm.totalMemory() - jvm.freeMemory();
     nextHeapSample = (nextHeapSample + 1) % HEAP_SAMPLES;
-    return Troubles.ofHeap(LongStream.of(heapBytes).min().orElseThrow(), jvm.maxMemory());
+    return NodeWarnings.ofHeap(LongStream.of(heapBytes).min().orElseThrow(), jvm.maxMemory());
   }
 
   /// For metrics.
@@ -131,7 +131,7 @@ final class HealthMonitor implements AutoCloseable {
         certificates,
         expiries,
         unconfirmed.size(),
-        Troubles.diskWarningBytes(context.diskReserveBytes()),
+        NodeWarnings.diskWarningBytes(context.diskReserveBytes()),
         view().map(cluster -> cluster.stalledEditors().size()).orElse(0),
         view().flatMap(ClusterHealth::snapshot));
   }

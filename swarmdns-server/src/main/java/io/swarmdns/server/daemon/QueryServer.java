@@ -13,7 +13,7 @@ import io.swarmdns.server.observe.QueryLog;
 import io.swarmdns.cluster.request.RequestMetrics;
 import io.swarmdns.cluster.request.RequestDispatcher;
 import io.swarmdns.cluster.request.RequestDispatcher.Handlers;
-import io.swarmdns.server.warning.TrafficTroubles;
+import io.swarmdns.server.warning.TrafficWarnings;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.cookie.CookieSecrets;
 import io.swarmdns.zone.store.ServedZones;
@@ -64,8 +64,8 @@ final class QueryServer implements AutoCloseable {
         requestCounts);
   }
 
-  TrafficTroubles warnings() {
-    return new TrafficTroubles(counters, new FrontendMetrics(this::frontendCounters));
+  TrafficWarnings warnings() {
+    return new TrafficWarnings(counters, new FrontendMetrics(this::frontendCounters));
   }
 
   /// Of all queries since the start.

@@ -4,7 +4,7 @@ import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.server.observe.NodeStatus;
 import io.swarmdns.server.observe.ClusterReadiness;
 import io.swarmdns.cluster.status.NodeWarning;
-import io.swarmdns.server.warning.Troubles;
+import io.swarmdns.server.warning.NodeWarnings;
 import io.swarmdns.server.zones.LoadReport;
 import io.swarmdns.zone.store.ZoneStore;
 import java.util.List;
@@ -39,6 +39,6 @@ final class ZoneLoadStatus {
   }
 
   Optional<NodeWarning> warning() {
-    return Troubles.ofFiles(failedCount, failed);
+    return NodeWarnings.ofFiles(failedCount, failed);
   }
 }

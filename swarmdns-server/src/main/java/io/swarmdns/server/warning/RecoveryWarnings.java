@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Warnings about cloned and rolled-back disks.
-public final class RecoveryTroubles {
-  private RecoveryTroubles() {}
+public final class RecoveryWarnings {
+  private RecoveryWarnings() {}
 
   /// @param address of a second process that has authenticated as this node
   public static NodeWarning ofDuplicate(String address) {

@@ -19,20 +19,20 @@ import java.util.Optional;
 
 /// Which facts about a node are trouble, and in which words. These stay the same while time passes,
 /// since each change is gossiped. Pure.
-public final class Troubles {
+public final class NodeWarnings {
   /// Certificates are renewed long before; this late, something is wrong.
-  private static final Duration CERTIFICATE_LEFT_MIN = Duration.ofDays(5);
+  private static final Duration CERTIFICATE_VALIDITY_MIN = Duration.ofDays(5);
 
   /// The disk warning begins at this multiple of the free space that changes need.
   private static final int DISK_WARNING_FACTOR = 4;
 
   private static final double HEAP_SHARE_MAX = 0.85;
-  private static final Duration UNSAVED_MAX = Duration.ofSeconds(30);
+  private static final Duration JOURNAL_LAG_MAX = Duration.ofSeconds(30);
 
   /// Of what files and other servers say.
   private static final int QUOTED_MAX = 300;
 
-  private Troubles() {}
+  private NodeWarnings() {}
 
   public static Optional<NodeWarning> ofLog(LogHealth health) {
     return switch (health) {
@@ -41,7 +41,7 @@ public final class Troubles {
           Optional.of(
               new NodeWarning(
                   "repaired",
-                  "the log was repaired (" + quoted(what) + ")",
+                  "the log was repaired (" + truncate(what) + ")",
                   "Check the disk; this is told until the node is restarted"));
       case LogHealth.DiskShortage disk ->
           Optional.of(
@@ -55,7 +55,7 @@ public final class Troubles {
           Optional.of(
               new NodeWarning(
                   "stopped",
-                  "the log has stopped (" + quoted(reason) + ")",
+                  "the log has stopped (" + truncate(reason) + ")",
                   "Check the disk; the log is opened again by itself"));
     };
   }
@@ -71,7 +71,7 @@ public final class Troubles {
   public static Optional<NodeWarning> ofDisk(Path dataDirectory, long freeBytes, long reserveBytes) {
     long warningBytes = diskWarningBytes(reserveBytes);
     long mebibytes = Math.ceilDiv(warningBytes, 1 << 20);
-    return when(
+    return warnIf(
         freeBytes < warningBytes,
         "disk",
         "the disk has less than "
@@ -82,43 +82,43 @@ public final class Troubles {
 
   /// @param leastBytes in use for a while: what is more at times may be garbage
   public static Optional<NodeWarning> ofHeap(long leastBytes, long maxBytes) {
-    return when(
+    return warnIf(
         (double) leastBytes > HEAP_SHARE_MAX * (double) maxBytes,
         "heap",
         "the Java heap of " + (maxBytes >> 20) + " MiB is nearly full",
         "Raise -Xmx in SWARMDNS_JAVA_OPTS, and restart the node");
   }
 
-  /// @param ends by what the certificates are for; those of the whole swarm are no trouble of a
+  /// @param expiries by what the certificates are for; those of the whole swarm are no trouble of a
   ///   node
-  public static List<NodeWarning> ofCertificates(Map<String, Instant> ends, Instant now) {
-    var troubles = new ArrayList<NodeWarning>();
-    ends.forEach((use, end) -> {
-      if (end.isAfter(now.plus(CERTIFICATE_LEFT_MIN))) {
+  public static List<NodeWarning> ofCertificates(Map<String, Instant> expiries, Instant now) {
+    var warnings = new ArrayList<NodeWarning>();
+    expiries.forEach((use, end) -> {
+      if (end.isAfter(now.plus(CERTIFICATE_VALIDITY_MIN))) {
         return;
       }
-      var fate =
+      var expiryText =
           (end.isBefore(now) ? " has ended at " : " ends at ")
               + end.truncatedTo(ChronoUnit.SECONDS);
       switch (use) {
         case "tls" ->
-            troubles.add(
+            warnings.add(
                 new NodeWarning(
                     use,
-                    "a certificate for clients" + fate,
+                    "a certificate for clients" + expiryText,
                     "Renew the files of certificate and private-key under tls, doh, api or dyndns; they are read by themselves"));
         case "node" ->
-            troubles.add(
+            warnings.add(
                 new NodeWarning(
                     use,
-                    "the node's certificate" + fate,
+                    "the node's certificate" + expiryText,
                     end.isBefore(now)
                         ? "Let it join again with a token"
                         : "To renew it, the node must reach a primary: see its log"));
         default -> {}
       }
     });
-    return troubles;
+    return warnings;
   }
 
   /// @param first of the zones whose files were refused
@@ -130,9 +130,9 @@ public final class Troubles {
                 "files",
                 "the file of "
                     + zone.zone()
-                    + others(refused)
+                    + andMore(refused)
                     + " was refused ("
-                    + quoted(zone.problem())
+                    + truncate(zone.problem())
                     + ")",
                 "Correct it and reload the node; an older version is served if there is one"));
   }
@@ -147,9 +147,9 @@ public final class Troubles {
             new NodeWarning(
                 "primaries",
                 zone.origin()
-                    + others(zones.size())
+                    + andMore(zones.size())
                     + " cannot be had from a primary ("
-                    + quoted(zone.reason())
+                    + truncate(zone.reason())
                     + "), and "
                     + zone.expiry()
                         .map(end ->
@@ -160,38 +160,38 @@ public final class Troubles {
   }
 
   public static Optional<NodeWarning> ofSecondaries(SecondarySummary secondaries) {
-    return when(
+    return warnIf(
         secondaries.behind() > 0,
         "secondaries",
-        "a secondary" + others(secondaries.behind()) + " has lacked changes for more than a minute",
+        "a secondary" + andMore(secondaries.behind()) + " has lacked changes for more than a minute",
         "See swarmctl secondary list");
   }
 
   public static Optional<NodeWarning> ofJournal(JournalSummary journal) {
-    return when(
-        journal.lagMillis() > UNSAVED_MAX.toMillis(),
+    return warnIf(
+        journal.lagMillis() > JOURNAL_LAG_MAX.toMillis(),
         "journal",
         "recent changes are in no backup at another node",
         "The log here says which node cannot keep them");
   }
 
   public static Optional<NodeWarning> ofBackups(BackupSummary backups) {
-    return when(
+    return warnIf(
         backups.missingObjects() > 0,
         "vault",
         "backups here lack parts that no node has",
         "See swarmctl backup verify, and make a new one by swarmctl backup now");
   }
 
-  private static Optional<NodeWarning> when(boolean isSo, String kind, String what, String advice) {
-    return isSo ? Optional.of(new NodeWarning(kind, what, advice)) : Optional.empty();
+  private static Optional<NodeWarning> warnIf(boolean condition, String kind, String what, String advice) {
+    return condition ? Optional.of(new NodeWarning(kind, what, advice)) : Optional.empty();
   }
 
-  private static String others(long count) {
+  private static String andMore(long count) {
     return count > 1 ? " (and " + (count - 1) + " more)" : "";
   }
 
-  private static String quoted(String text) {
+  private static String truncate(String text) {
     return text.length() <= QUOTED_MAX ? text : text.substring(0, QUOTED_MAX) + "...";
   }
 }

@@ -22,16 +22,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class TroublesTest {
+class NodeWarningsTest {
   private static final Instant NOW = Instant.parse("2026-01-10T03:00:00Z");
-  private static final int LOOK_SECONDS = 5;
+  private static final int CHECK_INTERVAL_SECONDS = 5;
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger(TroubleBook.class);
+  private final Logger logger = (Logger) LoggerFactory.getLogger(WarningTracker.class);
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-  private final TroubleBook book = new TroubleBook();
+  private final WarningTracker tracker = new WarningTracker();
   private long counted;
-  private final Surge surge =
-      new Surge(() -> counted, new Surge.Limit(10, 0.1), new NodeWarning("flood", "a flood", "Wait"));
+  private final SurgeDetector surge =
+      new SurgeDetector(() -> counted, new SurgeDetector.Threshold(10, 0.1), new NodeWarning("flood", "a flood", "Wait"));
   private Instant now = NOW;
 
   @BeforeEach
@@ -48,40 +48,40 @@ class TroublesTest {
   }
 
   /// What is logged while it happens to so many of the queries between two looks.
-  private List<String> told(int queries, int... counts) {
+  private List<String> logged(int queries, int... counts) {
     lines.list.clear();
     for (int count : counts) {
       counted += count;
-      now = now.plusSeconds(LOOK_SECONDS);
-      var _ = book.update(surge.look(queries, LOOK_SECONDS).stream().toList(), now);
+      now = now.plusSeconds(CHECK_INTERVAL_SECONDS);
+      var _ = tracker.update(surge.check(queries, CHECK_INTERVAL_SECONDS).stream().toList(), now);
     }
     return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 
   @Test
-  void aFloodInBurstsIsToldOnceAndItsEndWithNumbers() {
-    assertEquals(List.of("a flood: 1000 in all, up to 100 a second. Wait"), told(1_000, 500, 500));
-    assertEquals(List.of(), told(1_000, 0, 0, 1_000, 0, 0, 0, 0, 0));
+  void aBurstyFloodIsLoggedOnceAndClearedWithTotals() {
+    assertEquals(List.of("a flood: 1000 in all, up to 100 a second. Wait"), logged(1_000, 500, 500));
+    assertEquals(List.of(), logged(1_000, 0, 0, 1_000, 0, 0, 0, 0, 0));
     assertEquals(
-        List.of("over, after 45 s: a flood: 2000 in all, up to 200 a second"), told(1_000, 0, 0));
-    assertEquals(List.of("a flood: 400 in all, up to 40 a second. Wait"), told(1_000, 200, 200));
+        List.of("over, after 45 s: a flood: 2000 in all, up to 200 a second"), logged(1_000, 0, 0));
+    assertEquals(List.of("a flood: 400 in all, up to 40 a second. Wait"), logged(1_000, 200, 200));
   }
 
   @Test
-  void aMomentOrAFewAreNoFlood() {
-    assertEquals(List.of(), told(1_000, 900, 0, 900, 0));
-    assertEquals(List.of(), told(1_000_000, 900, 900, 900));
-    assertEquals(List.of(), told(20, 20, 20, 20));
+  void shortOrSmallSurgesAreIgnored() {
+    assertEquals(List.of(), logged(1_000, 900, 0, 900, 0));
+    assertEquals(List.of(), logged(1_000_000, 900, 900, 900));
+    assertEquals(List.of(), logged(20, 20, 20, 20));
   }
 
   @Test
-  void aTroubleKeepsItsBeginningWhenItsWordsChange() {
+  void aWarningKeepsItsStartTimeWhenItsTextChanges() {
     var ends = Map.of("node", NOW.plusSeconds(60), "tls", NOW.plus(Duration.ofDays(6)));
-    var first = book.update(Troubles.ofCertificates(ends, NOW), NOW);
+    var first = tracker.update(NodeWarnings.ofCertificates(ends, NOW), NOW);
     assertEquals(1, first.size());
     assertTrue(first.getFirst().getText().contains("must reach a primary"));
     var later = NOW.plusSeconds(61);
-    var second = book.update(Troubles.ofCertificates(ends, later), later).getFirst();
+    var second = tracker.update(NodeWarnings.ofCertificates(ends, later), later).getFirst();
     assertTrue(
         second
             .getText()
@@ -90,32 +90,32 @@ class TroublesTest {
   }
 
   @Test
-  void theLogSaysWhatItLacks() {
-    assertEquals(Optional.empty(), Troubles.ofLog(new LogHealth.Ok()));
+  void anUnhealthyLogCausesAWarning() {
+    assertEquals(Optional.empty(), NodeWarnings.ofLog(new LogHealth.Ok()));
     assertTrue(
-        Troubles.ofLog(new LogHealth.DiskLow(10L << 20, 64L << 20))
+        NodeWarnings.ofLog(new LogHealth.DiskLow(10L << 20, 64L << 20))
             .orElseThrow()
             .description()
             .contains("the 64 MiB"));
     assertEquals(
         "the log has stopped (a broken disk)",
-        Troubles.ofLog(new LogHealth.Stopped("a broken disk")).orElseThrow().description());
+        NodeWarnings.ofLog(new LogHealth.Stopped("a broken disk")).orElseThrow().description());
   }
 
   @Test
   void theDiskWarningFollowsTheReserve() {
     var data = Path.of("data");
-    assertEquals(Optional.empty(), Troubles.ofDisk(data, 180L << 20, 10L << 20));
+    assertEquals(Optional.empty(), NodeWarnings.ofDisk(data, 180L << 20, 10L << 20));
     assertEquals(
         "the disk has less than 40 MiB left",
-        Troubles.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().description());
+        NodeWarnings.ofDisk(data, 39L << 20, 10L << 20).orElseThrow().description());
     assertEquals(
         "the disk has less than 1 GiB left",
-        Troubles.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().description());
+        NodeWarnings.ofDisk(data, 1000L << 20, 256L << 20).orElseThrow().description());
   }
 
   @Test
-  void ofManyZonesTheOneIsNamedThatExpiresFirst() {
+  void theWarningNamesTheZoneThatExpiresFirst() {
     var zones =
         List.of(
             new UnconfirmedZone(DomainName.parse("a."), "refused", Optional.empty()),
@@ -123,6 +123,6 @@ class TroublesTest {
                 DomainName.parse("b."), "silent", Optional.of(NOW.plusSeconds(60))));
     assertEquals(
         "b. (and 1 more) cannot be had from a primary (silent), and expires at 2026-01-10T03:01:00Z",
-        Troubles.ofPrimaries(zones, NOW).orElseThrow().description());
+        NodeWarnings.ofPrimaries(zones, NOW).orElseThrow().description());
   }
 }

@@ -12,38 +12,38 @@ import org.slf4j.LoggerFactory;
 
 /// Knows since when each trouble lasts, and tells the log once when it begins and once when it is
 /// over. Belongs to one thread.
-public final class TroubleBook {
-  private static final Logger LOG = LoggerFactory.getLogger(TroubleBook.class);
+public final class WarningTracker {
+  private static final Logger LOG = LoggerFactory.getLogger(WarningTracker.class);
 
-  private record Entry(NodeWarning trouble, Instant since) {}
+  private record Entry(NodeWarning warning, Instant since) {}
 
   private Map<String, Entry> entries = Map.of();
 
   /// Takes over what is wrong at a moment, and returns it as other nodes are told.
-  public List<NodeTrouble> update(List<NodeWarning> troubles, Instant now) {
+  public List<NodeTrouble> update(List<NodeWarning> warnings, Instant now) {
     var next = new LinkedHashMap<String, Entry>();
-    for (var trouble : troubles) {
-      var known = entries.get(trouble.kind());
+    for (var warning : warnings) {
+      var known = entries.get(warning.kind());
       if (known == null) {
-        LOG.warn("{}", trouble.text());
+        LOG.warn("{}", warning.text());
       }
-      next.put(trouble.kind(), new Entry(trouble, known == null ? now : known.since()));
+      next.put(warning.kind(), new Entry(warning, known == null ? now : known.since()));
     }
     entries.forEach((kind, former) -> {
       if (!next.containsKey(kind)) {
         LOG.info(
             "over, after {} s: {}",
             Duration.between(former.since(), now).toSeconds(),
-            former.trouble().description());
+            former.warning().description());
       }
     });
     entries = next;
-    return next.values().stream().map(TroubleBook::message).toList();
+    return next.values().stream().map(WarningTracker::message).toList();
   }
 
   private static NodeTrouble message(Entry entry) {
     return NodeTrouble.newBuilder()
-        .setText(entry.trouble().text())
+        .setText(entry.warning().text())
         .setSinceMillis(entry.since().toEpochMilli())
         .build();
   }
