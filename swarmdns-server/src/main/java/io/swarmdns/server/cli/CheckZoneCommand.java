@@ -2,7 +2,7 @@ package io.swarmdns.server.cli;
 
 import io.swarmdns.server.daemon.ServerVersion;
 import io.swarmdns.server.config.ConfigurationException;
-import io.swarmdns.server.zones.ZoneFiles;
+import io.swarmdns.server.zones.ZoneFileLayout;
 import io.swarmdns.zone.check.LoadedZone;
 import io.swarmdns.zone.check.ZoneFileLoader;
 import io.swarmdns.zone.name.AsciiNames;
@@ -69,7 +69,7 @@ public final class CheckZoneCommand implements Callable<Integer> {
     try {
       return isNamed
           ? DomainName.parse(AsciiNames.of(arguments.getFirst()))
-          : ZoneFiles.zoneNamedBy(file);
+          : ZoneFileLayout.zoneNamedBy(file);
     } catch (IllegalArgumentException e) {
       String advice = isNamed ? "" : "; name the zone before the file";
       throw new ParameterException(spec.commandLine(), e.getMessage() + advice, e);

@@ -31,7 +31,7 @@ import io.swarmdns.cluster.node.ClusterContext;
 import io.swarmdns.cluster.node.ClusterHealth;
 import io.swarmdns.server.zones.FollowedDirectory;
 import io.swarmdns.server.zones.LoadReport;
-import io.swarmdns.server.zones.ZoneFollower;
+import io.swarmdns.server.zones.ZoneFileFollower;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ final class ClusterTasks {
   private volatile Optional<BackupScheduler> backups = Optional.empty();
   private volatile Optional<VaultMaintenance> vaultMaintenance = Optional.empty();
   private volatile Optional<ClusterHealth> view = Optional.empty();
-  private volatile @Nullable ZoneFollower follower;
+  private volatile @Nullable ZoneFileFollower follower;
   private volatile List<BindableService> adminServices = List.of();
   private volatile Optional<WebServices> web = Optional.empty();
 
@@ -183,7 +183,7 @@ final class ClusterTasks {
 
   /// Follows files where it is to; and brings along, once, what the node had before it was one of
   /// several.
-  private @Nullable ZoneFollower follower(ClusterContext context) {
+  private @Nullable ZoneFileFollower follower(ClusterContext context) {
     boolean follows = configuration.cluster().follow();
     boolean importsFiles = Files.exists(context.files().zoneImportMarker());
     if (!follows && !importsFiles && !context.files().standaloneFiles().hasLog()) {
@@ -191,13 +191,13 @@ final class ClusterTasks {
     }
     var importer = new StandaloneZoneImporter(context);
     var directory = followedDirectory(context);
-    return new ZoneFollower(
+    return new ZoneFileFollower(
         () -> {
           if (!importer.importZones()) {
-            return new FollowedDirectory.Outcome(LoadReport.NOTHING, false);
+            return new FollowedDirectory.Outcome(LoadReport.EMPTY, false);
           }
           if (!follows && !Files.exists(context.files().zoneImportMarker())) {
-            return new FollowedDirectory.Outcome(LoadReport.NOTHING, true);
+            return new FollowedDirectory.Outcome(LoadReport.EMPTY, true);
           }
           var outcome = directory.load();
           return outcome.complete() && !follows && !finishImport(context, directory)
@@ -229,7 +229,7 @@ final class ClusterTasks {
     var imports = new ZoneImport(rootGroup, settings, names);
     return new FollowedDirectory(
         options.zoneFiles(),
-        new FollowedDirectory.Door(
+        new FollowedDirectory.Context(
             context.name(),
             context.store(),
             context.state(),
@@ -265,7 +265,7 @@ final class ClusterTasks {
   void reloadZoneFiles() {
     var following = follower;
     if (following != null) {
-      following.soon();
+      following.requestReload();
     }
   }
 

@@ -26,7 +26,7 @@ import io.swarmdns.server.observe.ZoneTotals;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterNode;
-import io.swarmdns.server.zones.ZoneCache;
+import io.swarmdns.server.zones.ZoneImageCache;
 import io.swarmdns.zone.check.ZoneChecks;
 import io.swarmdns.zone.store.ServedZones;
 import io.swarmdns.zone.store.ZoneStore;
@@ -63,7 +63,7 @@ public final class Node implements AutoCloseable {
   private final Configuration startupConfig;
   private volatile Configuration configuration;
   private final DataDirectory dataDirectory;
-  private final ZoneCache cache;
+  private final ZoneImageCache cache;
   private final ZoneStore store;
   private final ServedZones served;
   private final ZoneTotals totals;
@@ -96,7 +96,7 @@ public final class Node implements AutoCloseable {
     boolean isStandalone = files.isStandalone();
     // In a swarm the zones are the log's.
     boolean keepsImages = isStandalone && configuration.zones().imageCache();
-    cache = ZoneCache.open(keepsImages ? dataDirectory.imageFile() : null);
+    cache = ZoneImageCache.open(keepsImages ? dataDirectory.imageFile() : null);
     store = new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher()));
     served = new ServedZones(store);
     loadStatus = new ZoneLoadStatus(store);

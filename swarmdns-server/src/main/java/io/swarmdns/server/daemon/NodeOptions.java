@@ -22,7 +22,7 @@ import io.swarmdns.transport.core.UdpOptions;
 import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterFiles;
 import io.swarmdns.cluster.node.ClusterOptions;
-import io.swarmdns.server.zones.ZoneFiles;
+import io.swarmdns.server.zones.ZoneFileLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -197,9 +197,9 @@ public record NodeOptions(Configuration configuration) {
     return 2L * configuration.cluster().freeBytesMin();
   }
 
-  ZoneFiles zoneFiles() {
+  ZoneFileLayout zoneFiles() {
     var zones = configuration.zones();
-    return new ZoneFiles(zones.directory(), zones.includeDirectories(), zones.suffix());
+    return new ZoneFileLayout(zones.directory(), zones.includeDirectories(), zones.suffix());
   }
 
   int zoneLoadThreads() {

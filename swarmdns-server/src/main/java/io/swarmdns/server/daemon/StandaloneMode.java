@@ -8,7 +8,7 @@ import io.swarmdns.cluster.relay.RelayEndpoints;
 import io.swarmdns.cluster.node.ClusterFounder;
 import io.swarmdns.cluster.node.ClusterNode;
 import io.swarmdns.server.zones.LoadReport;
-import io.swarmdns.server.zones.ZoneCache;
+import io.swarmdns.server.zones.ZoneImageCache;
 import io.swarmdns.server.zones.ZoneDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ final class StandaloneMode implements NodeMode {
 
   /// @param cache of the zones that are read
   /// @throws IOException with a message for the operator
-  StandaloneMode(NodeContext context, ZoneCache cache) throws IOException {
+  StandaloneMode(NodeContext context, ZoneImageCache cache) throws IOException {
     this.context = context;
     if (context.file().isPresent()) {
       MemberMarkerFile.forConfig(context.file().get()).requireAbsent(context.files().dataDirectory());

@@ -60,7 +60,7 @@ public final class FollowedDirectory {
   private static final int MARKS_MAX = 500;
 
   /// Longer than the leader's client takes before it gives up.
-  private static final long OUTCOME_MAX_SECONDS = 30;
+  private static final long SUBMIT_TIMEOUT_SECONDS = 30;
 
   private static final int COMMENT_NAME_MAX = 200;
 
@@ -69,15 +69,15 @@ public final class FollowedDirectory {
 
   private static final Logger LOG = LoggerFactory.getLogger(FollowedDirectory.class);
 
-  private final ZoneFiles place;
-  private final Door door;
-  private final SteadyReader reader;
-  private final Map<DomainName, KnownZone> known = new HashMap<>();
+  private final ZoneFileLayout zoneFiles;
+  private final Context context;
+  private final StableFileReader reader;
+  private final Map<DomainName, ZoneFileState> known = new HashMap<>();
 
   /// Through what zones and settings are changed.
   ///
   /// @param node this one's name
-  public record Door(
+  public record Context(
       String node,
       ZoneStore store,
       GroupState state,
@@ -95,11 +95,11 @@ public final class FollowedDirectory {
   ///
   /// @return false when the swarm did not take edits
   public boolean release() throws InterruptedException {
-    for (var origins = List.copyOf(following()); !origins.isEmpty(); ) {
+    for (var origins = List.copyOf(followedZones()); !origins.isEmpty(); ) {
       var batch = origins.subList(0, Math.min(MARKS_MAX, origins.size()));
       try {
-        change(now -> unmarked(now, batch));
-      } catch (NoEdits e) {
+        change(now -> unmarkChange(now, batch));
+      } catch (EditsUnavailableException e) {
         return false;
       }
       origins = origins.subList(batch.size(), origins.size());
@@ -108,19 +108,19 @@ public final class FollowedDirectory {
   }
 
   /// The swarm takes no edits now.
-  private static final class NoEdits extends Exception {
+  private static final class EditsUnavailableException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    NoEdits(String why) {
+    EditsUnavailableException(String why) {
       super(why);
     }
   }
 
   /// @param clock tells which signatures have expired
-  public FollowedDirectory(ZoneFiles place, Door door, InstantSource clock) {
-    this.place = place;
-    this.door = door;
-    reader = new SteadyReader(new ZoneFileLoader(place.reader(), door.store().hasher(), clock));
+  public FollowedDirectory(ZoneFileLayout zoneFiles, Context context, InstantSource clock) {
+    this.zoneFiles = zoneFiles;
+    this.context = context;
+    reader = new StableFileReader(new ZoneFileLoader(zoneFiles.reader(), context.store().hasher(), clock));
   }
 
   /// Edits the swarm's zones by what is new, has changed or is gone. Problems are logged as they
@@ -128,101 +128,101 @@ public final class FollowedDirectory {
   ///
   /// @throws InterruptedException edits made by then stay
   public synchronized Outcome load() throws InterruptedException {
-    var account = new LoadAccount(System::nanoTime);
-    var scan = place.scan();
-    scan.problems().forEach(account::problem);
+    var builder = new LoadReportBuilder(System::nanoTime);
+    var scan = zoneFiles.scan();
+    scan.problems().forEach(builder::problem);
     int unchanged = 0;
     boolean complete = true;
     try {
-      remove(scan.gone(following(), ALL_GONE_ADVICE, account::problem), account);
-      for (var file : marked(scan.files().values(), account)) {
-        unchanged += follow(file, account) ? 0 : 1;
+      remove(scan.removedZones(followedZones(), ALL_GONE_ADVICE, builder::problem), builder);
+      for (var file : markFiles(scan.files().values(), builder)) {
+        unchanged += importIfChanged(file, builder) ? 0 : 1;
       }
-    } catch (NoEdits e) {
+    } catch (EditsUnavailableException e) {
       complete = false;
-      account.problem(
+      builder.problem(
           new Problem(
               Severity.WARNING,
-              place.directory().toString(),
+              zoneFiles.directory().toString(),
               0,
               "the swarm takes no edits now: " + e.getMessage(),
               "this node tries again"));
     }
-    var report = account.report(unchanged);
+    var report = builder.report(unchanged);
     LOG.info("followed {}", report);
     return new Outcome(report, complete);
   }
 
-  private Set<DomainName> following() {
+  private Set<DomainName> followedZones() {
     var origins = new TreeSet<DomainName>();
-    for (var setting : door.state().settings().all(Kind.FOLLOWED_ZONE)) {
-      if (setting.getFollowedZone().getNode().equals(door.node())) {
+    for (var setting : context.state().settings().all(Kind.FOLLOWED_ZONE)) {
+      if (setting.getFollowedZone().getNode().equals(context.node())) {
         origins.add(DomainName.parse(setting.getKey().getName()));
       }
     }
     return origins;
   }
 
-  private void remove(Collection<DomainName> origins, LoadAccount account)
-      throws InterruptedException, NoEdits {
+  private void remove(Collection<DomainName> origins, LoadReportBuilder builder)
+      throws InterruptedException, EditsUnavailableException {
     for (var origin : origins) {
-      if (door.store().current().get(origin) != null) {
+      if (context.store().current().get(origin) != null) {
         var zone = ZoneEdit.newBuilder().setOrigin(origin.toString()).setRemove(true);
         var outcome =
             submit(
                 submission(
                     Changeset.newBuilder()
-                        .setRequestId(EditRequest.newId(door.random()))
+                        .setRequestId(EditRequest.newId(context.random()))
                         .setComment("its file is gone")
                         .addZones(zone)
                         .build()));
         var refused = refusal(outcome).filter(why -> why.getKind() != Refused.Kind.NO_SUCH_ZONE);
         if (refused.isPresent()) {
-          fail(new ZoneFile(origin, SourceFile.look(place.directory())), refused.get(), account);
+          fail(new ZoneFileEntry(origin, SourceFile.look(zoneFiles.directory())), refused.get(), builder);
           continue;
         }
-        account.removed(1);
+        builder.removed(1);
       }
       known.remove(origin);
-      change(now -> unmarked(now, List.of(origin)));
+      change(now -> unmarkChange(now, List.of(origin)));
     }
   }
 
-  private Optional<SettingsChange.Builder> unmarked(Settings now, List<DomainName> origins) {
+  private Optional<SettingsChange.Builder> unmarkChange(Settings now, List<DomainName> origins) {
     var change = SettingsChange.newBuilder();
     for (var origin : origins) {
       now.get(Kind.FOLLOWED_ZONE, origin.toString())
-          .filter(setting -> setting.getFollowedZone().getNode().equals(door.node()))
+          .filter(setting -> setting.getFollowedZone().getNode().equals(context.node()))
           .ifPresent(setting -> change.addExpected(setting).addRemove(setting.getKey()));
     }
     return change.getRemoveCount() == 0 ? Optional.empty() : Optional.of(change);
   }
 
   /// The files whose zones follow them, those of new zones among them, in the order of their names.
-  private List<ZoneFile> marked(Collection<ZoneFile> files, LoadAccount account)
-      throws InterruptedException, NoEdits {
-    var sorted = files.stream().sorted(Comparator.comparing(ZoneFile::origin)).toList();
+  private List<ZoneFileEntry> markFiles(Collection<ZoneFileEntry> files, LoadReportBuilder builder)
+      throws InterruptedException, EditsUnavailableException {
+    var sorted = files.stream().sorted(Comparator.comparing(ZoneFileEntry::origin)).toList();
     var fresh = new ArrayList<Setting>();
-    boolean creates = !NodePermissions.isRestricted(door.state().settings(), door.node());
+    boolean creates = !NodePermissions.isRestricted(context.state().settings(), context.node());
     for (var file : sorted) {
-      if (creates && isNew(door.state().settings(), file.origin())) {
+      if (creates && isNew(context.state().settings(), file.origin())) {
         fresh.add(mark(file.origin()));
       }
     }
     for (int from = 0; from < fresh.size(); from += MARKS_MAX) {
       var batch = fresh.subList(from, Math.min(fresh.size(), from + MARKS_MAX));
-      change(now -> marks(now, batch));
+      change(now -> markChange(now, batch));
     }
-    var marked = new ArrayList<ZoneFile>();
+    var marked = new ArrayList<ZoneFileEntry>();
     for (var file : sorted) {
       var obstacle =
-          !creates && isNew(door.state().settings(), file.origin())
+          !creates && isNew(context.state().settings(), file.origin())
               ? Optional.of(notCreated(file.origin()))
-              : ZoneFileGuard.rejection(door.state(), file.origin(), door.node());
+              : ZoneFileGuard.rejection(context.state(), file.origin(), context.node());
       if (obstacle.isEmpty()) {
         marked.add(file);
       } else {
-        fail(file, obstacle.get(), account);
+        fail(file, obstacle.get(), builder);
       }
     }
     return marked;
@@ -232,15 +232,15 @@ public final class FollowedDirectory {
     return Refusals.of(
         Refused.Kind.NOT_ALLOWED,
         origin,
-        door.node() + " is no primary, and creates no zones in this swarm",
+        context.node() + " is no primary, and creates no zones in this swarm",
         "create the zone at a primary, then swarmctl zone follow "
             + origin
             + " --node "
-            + door.node());
+            + context.node());
   }
 
   private boolean isNew(Settings settings, DomainName origin) {
-    return door.store().current().get(origin) == null
+    return context.store().current().get(origin) == null
         && settings.zoneFileNode(origin.toString()).isEmpty()
         && settings.primarySource(origin).isEmpty()
         && !settings.placedZones().containsKey(origin);
@@ -249,11 +249,11 @@ public final class FollowedDirectory {
   private Setting mark(DomainName origin) {
     return Setting.newBuilder()
         .setKey(Settings.key(Kind.FOLLOWED_ZONE, origin.toString()))
-        .setFollowedZone(FollowedZone.newBuilder().setNode(door.node()))
+        .setFollowedZone(FollowedZone.newBuilder().setNode(context.node()))
         .build();
   }
 
-  private Optional<SettingsChange.Builder> marks(Settings now, List<Setting> wanted) {
+  private Optional<SettingsChange.Builder> markChange(Settings now, List<Setting> wanted) {
     var change = SettingsChange.newBuilder();
     for (var mark : wanted) {
       if (isNew(now, DomainName.parse(mark.getKey().getName()))) {
@@ -267,29 +267,29 @@ public final class FollowedDirectory {
   }
 
   private void change(Function<Settings, Optional<SettingsChange.Builder>> decide)
-      throws InterruptedException, NoEdits {
-    if (door.settings().tryChange(author(), decide)
+      throws InterruptedException, EditsUnavailableException {
+    if (context.settings().tryChange(author(), decide)
         instanceof SettingsWriter.Outcome.Failed(var _, String why)) {
-      throw new NoEdits(why);
+      throw new EditsUnavailableException(why);
     }
   }
 
   private String author() {
-    return "node " + door.node();
+    return "node " + context.node();
   }
 
   /// @return whether the file is new or has changed; failures among them
-  private boolean follow(ZoneFile file, LoadAccount account) throws InterruptedException, NoEdits {
+  private boolean importIfChanged(ZoneFileEntry file, LoadReportBuilder builder) throws InterruptedException, EditsUnavailableException {
     var before = known.get(file.origin());
-    if (before != null && before.isUpToDate(file) && isAt(file, before.serial())) {
+    if (before != null && before.isUpToDate(file) && hasSerial(file, before.serial())) {
       return false;
     }
-    var reading = new Reading(file);
+    var reading = new LastRead(file);
     EditOutcome outcome;
     var stage = new ImportTracker();
     try {
       outcome =
-          door.imports()
+          context.imports()
               .run(
                   new ZoneImport.Job(
                       this::submission,
@@ -297,15 +297,15 @@ public final class FollowedDirectory {
                       file.origin(),
                       (origin, progress, serial) ->
                           reading.keep(reader.read(file, progress, serial)),
-                      door.node(),
+                      context.node(),
                       stage));
     } catch (IOException e) {
-      account.problem(LoadAccount.error(file.path().toString(), "cannot import: " + e, ""));
+      builder.problem(LoadReportBuilder.error(file.path().toString(), "cannot import: " + e, ""));
       return true;
     }
     var last = reading.last;
     if (last != null) {
-      account.problems(last);
+      builder.problems(last);
     }
     switch (outcome) {
       case EditOutcome.Committed(var _, var zones, var _) -> {
@@ -313,33 +313,33 @@ public final class FollowedDirectory {
         if (zones.isEmpty()) {
           return false;
         }
-        account.loaded(reading.records);
+        builder.loaded(reading.records);
         if (!stage.warning().isEmpty()) {
           LOG.warn("{}: {}", file.path(), stage.warning());
         }
       }
       case EditOutcome.Rejected(var refused) -> {
-        known.computeIfPresent(file.origin(), (_, zone) -> zone.refused());
+        known.computeIfPresent(file.origin(), (_, zone) -> zone.asFailed());
         if (last != null && last.problems().refuse()) {
-          account.failed(file.origin(), LoadAccount.firstError(file, last));
+          builder.failed(file.origin(), LoadReportBuilder.firstError(file, last));
         } else {
-          checkWhetherTaken(refused);
-          fail(file, refused, account);
+          throwIfTransient(refused);
+          fail(file, refused, builder);
         }
       }
-      case EditOutcome.NotLeader _ -> throw new NoEdits("nobody leads");
-      case EditOutcome.Unknown(String why) -> throw new NoEdits(why);
+      case EditOutcome.NotLeader _ -> throw new EditsUnavailableException("nobody leads");
+      case EditOutcome.Unknown(String why) -> throw new EditsUnavailableException(why);
     }
     return true;
   }
 
   /// A file's last reading for one import.
-  private static final class Reading {
-    private final ZoneFile file;
+  private static final class LastRead {
+    private final ZoneFileEntry file;
     private @Nullable LoadedZone last;
     private int records;
 
-    Reading(ZoneFile file) {
+    LastRead(ZoneFileEntry file) {
       this.file = file;
     }
 
@@ -351,8 +351,8 @@ public final class FollowedDirectory {
     }
   }
 
-  private boolean isAt(ZoneFile file, int serial) {
-    var lease = door.store().lease(file.origin());
+  private boolean hasSerial(ZoneFileEntry file, int serial) {
+    var lease = context.store().lease(file.origin());
     if (lease.isEmpty()) {
       return false;
     }
@@ -361,20 +361,20 @@ public final class FollowedDirectory {
     }
   }
 
-  private void remember(ZoneFile file, @Nullable LoadedZone read) {
-    var lease = door.store().lease(file.origin());
+  private void remember(ZoneFileEntry file, @Nullable LoadedZone read) {
+    var lease = context.store().lease(file.origin());
     if (lease.isPresent() && read != null) {
       try (var held = lease.get()) {
-        known.put(file.origin(), KnownZone.of(file, read.files(), held.get().serial()));
+        known.put(file.origin(), ZoneFileState.of(file, read.files(), held.get().serial()));
       }
     }
   }
 
-  private ImportHeader header(ZoneFile file) {
-    var name = place.directory().relativize(file.path().toAbsolutePath()).toString();
+  private ImportHeader header(ZoneFileEntry file) {
+    var name = zoneFiles.directory().relativize(file.path().toAbsolutePath()).toString();
     return ImportHeader.newBuilder()
         .setOrigin(file.origin().toString())
-        .setRequestId(EditRequest.newId(door.random()))
+        .setRequestId(EditRequest.newId(context.random()))
         .setComment("file " + name.substring(0, Math.min(name.length(), COMMENT_NAME_MAX)))
         .build();
   }
@@ -384,42 +384,42 @@ public final class FollowedDirectory {
         .setChangeset(changeset)
         .setAuthor(author())
         .setAllZonesAllowed(true)
-        .setFileAt(door.node());
+        .setFileAt(context.node());
   }
 
   private EditOutcome submit(SubmitRequest.Builder request) throws InterruptedException {
     try {
-      return door.leader().submit(request.build()).get(OUTCOME_MAX_SECONDS, TimeUnit.SECONDS);
+      return context.leader().submit(request.build()).get(SUBMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       return new EditOutcome.Unknown(e.toString());
     }
   }
 
-  private static Optional<Refused> refusal(EditOutcome outcome) throws NoEdits {
+  private static Optional<Refused> refusal(EditOutcome outcome) throws EditsUnavailableException {
     return switch (outcome) {
       case EditOutcome.Committed _ -> Optional.empty();
       case EditOutcome.Rejected(var refused) -> {
-        checkWhetherTaken(refused);
+        throwIfTransient(refused);
         yield Optional.of(refused);
       }
-      case EditOutcome.NotLeader _ -> throw new NoEdits("nobody leads");
-      case EditOutcome.Unknown(String why) -> throw new NoEdits(why);
+      case EditOutcome.NotLeader _ -> throw new EditsUnavailableException("nobody leads");
+      case EditOutcome.Unknown(String why) -> throw new EditsUnavailableException(why);
     };
   }
 
   /// Some refusals are the file's fault; these are not.
-  private static void checkWhetherTaken(Refused refused) throws NoEdits {
+  private static void throwIfTransient(Refused refused) throws EditsUnavailableException {
     switch (refused.getKind()) {
       case NO_LEADER, OVERLOADED, DISK_FULL, HEAP_FULL, STALE, PRECONDITION ->
-          throw new NoEdits(Refusals.text(refused));
+          throw new EditsUnavailableException(Refusals.text(refused));
       default -> {}
     }
   }
 
-  private static void fail(ZoneFile file, Refused refused, LoadAccount account) {
+  private static void fail(ZoneFileEntry file, Refused refused, LoadReportBuilder builder) {
     var advice = refused.getProblemsCount() == 0 ? "" : refused.getProblems(0).getAdvice();
-    var problem = LoadAccount.error(file.path().toString(), Refusals.text(refused), advice);
-    account.problem(problem);
-    account.failed(file.origin(), problem);
+    var problem = LoadReportBuilder.error(file.path().toString(), Refusals.text(refused), advice);
+    builder.problem(problem);
+    builder.failed(file.origin(), problem);
   }
 }

@@ -14,7 +14,7 @@ final class LoadProgress {
   private final int zones;
   private final long bytes;
   private final long startedNanos;
-  private final AtomicReferenceArray<@Nullable ZoneFile> current;
+  private final AtomicReferenceArray<@Nullable ZoneFileEntry> current;
   private final AtomicLongArray currentBytes;
   private int zonesDone;
   private long bytesDone;
@@ -32,7 +32,7 @@ final class LoadProgress {
   }
 
   /// The thread begins with a file.
-  void began(int thread, ZoneFile file) {
+  void startFile(int thread, ZoneFileEntry file) {
     currentBytes.setOpaque(thread, 0);
     current.setOpaque(thread, file);
   }
@@ -43,14 +43,14 @@ final class LoadProgress {
   }
 
   /// The thread has done with its file.
-  void ended(int thread) {
+  void endFile(int thread) {
     current.setOpaque(thread, null);
   }
 
   /// A file is done with, well or badly.
   ///
   /// @param records in the zone, 0 when it is refused
-  void finished(ZoneFile file, long records) {
+  void finished(ZoneFileEntry file, long records) {
     zonesDone++;
     bytesDone += file.sizeBytes();
     recordsDone += records;
@@ -60,7 +60,7 @@ final class LoadProgress {
   /// example.org. (45 %)`. The zone named is the largest of those being read.
   String line(long nowNanos) {
     long reading = 0;
-    ZoneFile largest = null;
+    ZoneFileEntry largest = null;
     long largestRead = 0;
     for (int thread = 0; thread < current.length(); thread++) {
       var file = current.getOpaque(thread);

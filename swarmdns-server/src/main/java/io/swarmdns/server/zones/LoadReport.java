@@ -15,7 +15,7 @@ import java.util.List;
 /// @param records in the zones loaded
 /// @param problems errors and warnings, the first [#PROBLEMS_MAX] of them
 /// @param problemCount how many there were in all
-/// @param took from the beginning to the last zone visible
+/// @param duration from the beginning to the last zone visible
 public record LoadReport(
     int loaded,
     int unchanged,
@@ -25,9 +25,9 @@ public record LoadReport(
     long records,
     List<Problem> problems,
     long problemCount,
-    Duration took) {
+    Duration duration) {
   /// Nothing was there to do.
-  public static final LoadReport NOTHING =
+  public static final LoadReport EMPTY =
       new LoadReport(0, 0, 0, 0, List.of(), 0, List.of(), 0, Duration.ZERO);
 
   /// Failed zones that are named.
@@ -60,7 +60,7 @@ public record LoadReport(
         + " removed, "
         + failed
         + " failed, in "
-        + took.toMillis()
+        + duration.toMillis()
         + " ms";
   }
 }

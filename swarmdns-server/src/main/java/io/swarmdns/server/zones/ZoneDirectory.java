@@ -24,26 +24,26 @@ import org.slf4j.LoggerFactory;
 public final class ZoneDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneDirectory.class);
 
-  private final ZoneFiles place;
+  private final ZoneFileLayout zoneFiles;
   private final int threads;
   private final ZoneStore store;
   private final Supplier<ZoneFileLoader> loaders;
-  private final ZoneCache cache;
-  private final Map<DomainName, KnownZone> known = new ConcurrentHashMap<>();
+  private final ZoneImageCache cache;
+  private final Map<DomainName, ZoneFileState> known = new ConcurrentHashMap<>();
 
   /// @param threads files read at the same time, at least 1
   /// @param cache keeps the zones over a restart; its hasher is the store's
   /// @param clock tells which signatures have expired
   public ZoneDirectory(
-      ZoneFiles place, int threads, ZoneStore store, ZoneCache cache, InstantSource clock) {
+      ZoneFileLayout zoneFiles, int threads, ZoneStore store, ZoneImageCache cache, InstantSource clock) {
     if (threads < 1) {
       throw new IllegalArgumentException(threads + " threads");
     }
-    this.place = place;
+    this.zoneFiles = zoneFiles;
     this.threads = threads;
     this.store = store;
     this.cache = cache;
-    this.loaders = () -> new ZoneFileLoader(place.reader(), store.hasher(), clock);
+    this.loaders = () -> new ZoneFileLoader(zoneFiles.reader(), store.hasher(), clock);
   }
 
   /// Whether a zone of this name was read from a file, and is served.
@@ -59,17 +59,17 @@ public final class ZoneDirectory {
   /// Loads what is new or has changed, and stops to serve what is gone. Zones become visible one
   /// after the other while it runs. Problems are logged as they are found.
   ///
-  /// @param kept whether a zone is kept otherwise, and edited there: its file is not read
+  /// @param released whether a zone is kept otherwise, and edited there: its file is not read
   /// @throws InterruptedException zones that are visible by then stay
-  public synchronized LoadReport load(Predicate<DomainName> kept) throws InterruptedException {
-    var pass = new LoadPass(store, loaders, known, System::nanoTime);
-    var scan = place.scan();
+  public synchronized LoadReport load(Predicate<DomainName> released) throws InterruptedException {
+    var pass = new ZoneLoadPass(store, loaders, known, System::nanoTime);
+    var scan = zoneFiles.scan();
     scan.problems().forEach(pass::report);
     var files = new HashMap<>(scan.files());
-    files.values().removeIf(file -> isKept(file, kept, pass));
-    known.keySet().removeIf(kept);
+    files.values().removeIf(file -> skipIfReleased(file, released, pass));
+    known.keySet().removeIf(released);
     pass.restore(cache.take(), files);
-    List<ZoneFile> toRead = new ArrayList<>();
+    List<ZoneFileEntry> toRead = new ArrayList<>();
     for (var file : files.values()) {
       var before = known.get(file.origin());
       if (before == null || !before.isUpToDate(file)) {
@@ -77,7 +77,7 @@ public final class ZoneDirectory {
       }
     }
     pass.remove(
-        scan.gone(known.keySet(), "stop the node if it should serve nothing", pass::report));
+        scan.removedZones(known.keySet(), "stop the node if it should serve nothing", pass::report));
     pass.load(toRead, threads);
     var report = pass.report(files.size() - toRead.size());
     if (report.loaded() + report.removed() > 0) {
@@ -87,8 +87,8 @@ public final class ZoneDirectory {
     return report;
   }
 
-  private static boolean isKept(ZoneFile file, Predicate<DomainName> kept, LoadPass pass) {
-    if (!kept.test(file.origin())) {
+  private static boolean skipIfReleased(ZoneFileEntry file, Predicate<DomainName> released, ZoneLoadPass pass) {
+    if (!released.test(file.origin())) {
       return false;
     }
     pass.report(

@@ -56,8 +56,8 @@ class FollowedDirectoryTest {
     var random = new SecureRandom();
     var settings = new SettingsWriter(node.leader, node.state, node.log, random);
     return new FollowedDirectory(
-        new ZoneFiles(zones, List.of(), ".zone"),
-        new FollowedDirectory.Door(
+        new ZoneFileLayout(zones, List.of(), ".zone"),
+        new FollowedDirectory.Context(
             "n1",
             node.store,
             node.state,
@@ -156,7 +156,7 @@ class FollowedDirectoryTest {
   }
 
   @Test
-  void includedFilesCount() throws Exception {
+  void aChangedIncludeFileReloadsTheZone() throws Exception {
     write("hosts.inc", "www A 192.0.2.1\n");
     write("example.zone", zone(1, "192.0.2.9") + "$INCLUDE hosts.inc\n");
     assertEquals(1, followed.load().report().loaded());
@@ -166,7 +166,7 @@ class FollowedDirectoryTest {
   }
 
   @Test
-  void ofABadFileTheLastGoodVersionStays() throws Exception {
+  void anInvalidFileKeepsTheLastGoodVersion() throws Exception {
     write("example.zone", zone(7, "192.0.2.1"));
     followed.load();
     write("example.zone", zone(8, "192.0.2.2") + "bad FOO bar\n");
@@ -183,7 +183,7 @@ class FollowedDirectoryTest {
   }
 
   @Test
-  void aZoneWhoseFileIsGoneIsRemovedUnlessAllAre() throws Exception {
+  void aMissingFileRemovesItsZoneUnlessAllFilesAreMissing() throws Exception {
     write("example.zone", zone(7, "192.0.2.1"));
     write("example.net.zone", zone(1, "192.0.2.1"));
     followed.load();
@@ -199,7 +199,7 @@ class FollowedDirectoryTest {
   }
 
   @Test
-  void aReleasedZoneIsLeftAloneUntilItIsToldToFollow() throws Exception {
+  void aReleasedZoneIgnoresItsFileUntilFollowedAgain() throws Exception {
     write("example.zone", zone(7, "192.0.2.1"));
     followed.load();
     node.admin().releaseZone(ZoneRequest.newBuilder().setOrigin("example").build());
@@ -220,7 +220,7 @@ class FollowedDirectoryTest {
   }
 
   @Test
-  void aBackupNodeOfAGuardedSwarmCreatesNoZones() throws Exception {
+  void aBackupNodeOfAGuardedClusterCreatesNoZones() throws Exception {
     write("example.zone", zone(7, "192.0.2.1"));
     followed.load();
     var _ = node.admin().setSockets(Sockets.newBuilder().setGuarded(true).build());
@@ -236,7 +236,7 @@ class FollowedDirectoryTest {
   }
 
   @Test
-  void aZoneThatFollowsAnotherNodesFileIsLeftAlone() throws Exception {
+  void aZoneThatFollowsAnotherNodesFileIsNotLoaded() throws Exception {
     node.set(
         Setting.newBuilder()
             .setKey(Settings.key(Kind.FOLLOWED_ZONE, "example."))
@@ -274,7 +274,7 @@ class FollowedDirectoryTest {
   }
 
   @Test
-  void withoutALeaderItIsTriedAgain() throws Exception {
+  void aLoadWithoutALeaderIsRetried() throws Exception {
     write("example.zone", zone(7, "192.0.2.1"));
     followed.load();
     node.log.leader(false);

@@ -36,14 +36,14 @@ class ZoneDirectoryTest {
   private ZoneStore store = new ZoneStore(hasher, new ZoneChecks(hasher));
   private @Nullable ZoneDirectory zones;
 
-  private ZoneFiles files(String suffix) {
-    return new ZoneFiles(directory, List.of(), suffix);
+  private ZoneFileLayout files(String suffix) {
+    return new ZoneFileLayout(directory, List.of(), suffix);
   }
 
   private LoadReport load() throws InterruptedException {
     if (zones == null) {
       zones =
-          new ZoneDirectory(files(".zone"), 2, store, ZoneCache.open(null), InstantSource.system());
+          new ZoneDirectory(files(".zone"), 2, store, ZoneImageCache.open(null), InstantSource.system());
     }
     return zones.load();
   }
@@ -74,7 +74,7 @@ class ZoneDirectoryTest {
     return store.current().get(DomainName.parse(origin)) != null;
   }
 
-  private static boolean says(LoadReport report, Severity severity, String text) {
+  private static boolean hasProblem(LoadReport report, Severity severity, String text) {
     return report.problems().stream()
         .filter(problem -> problem.severity() == severity)
         .map(Problem::toString)
@@ -92,7 +92,7 @@ class ZoneDirectoryTest {
           }
           return Instant.now();
         };
-    zones = new ZoneDirectory(files(".zone"), 2, store, ZoneCache.open(null), clock);
+    zones = new ZoneDirectory(files(".zone"), 2, store, ZoneImageCache.open(null), clock);
   }
 
   private static void append(Path file) {
@@ -107,7 +107,7 @@ class ZoneDirectoryTest {
   void aFileThatIsBeingWrittenIsNotServed() throws Exception {
     write("example.org.zone", zone(1));
     changeWhileItIsRead("example.org.zone", 3);
-    assertTrue(says(load(), Severity.ERROR, "it changes while it is read"));
+    assertTrue(hasProblem(load(), Severity.ERROR, "it changes while it is read"));
     assertFalse(isServed("example.org."));
     assertEquals(1, load().loaded());
     assertTrue(isServed("example.org."));
@@ -138,7 +138,7 @@ class ZoneDirectoryTest {
   }
 
   @Test
-  void otherFilesAreNotLookedAt() throws Exception {
+  void otherFilesAreIgnored() throws Exception {
     write("example.org.zone~", "garbage");
     write("README", "garbage");
     write(".example.org.zone", "garbage");
@@ -149,21 +149,21 @@ class ZoneDirectoryTest {
   }
 
   @Test
-  void zonesThatAreCalledOtherwiseAreNamedOnce() throws Exception {
+  void zoneFilesWithOtherSuffixesAreReportedOnce() throws Exception {
     write("a.test.zone", zone(1));
     write("db.b.test", zone(1));
     write("common.inc", "www A 192.0.2.1\n");
     assertTrue(
-        says(
+        hasProblem(
             load(),
             Severity.WARNING,
             "not read, as their files' names do not end in .zone: db.b.test ("));
-    assertFalse(says(load(), Severity.WARNING, "db.b.test"));
+    assertFalse(hasProblem(load(), Severity.WARNING, "db.b.test"));
     assertFalse(isServed("b.test."));
   }
 
   @Test
-  void filesAreTakenAsOtherServersNameThem() throws Exception {
+  void fileNamesOfOtherServersAreAccepted() throws Exception {
     for (var name :
         List.of(
             "db.a.test", "b.test.db", "c.test.hosts", "D.test.ZONE", "e.test", "b\u00fc.test.db")) {
@@ -174,14 +174,14 @@ class ZoneDirectoryTest {
       write(copy, zone(1));
     }
     write("named.conf", "options { directory \"/var/named\"; };\n");
-    zones = new ZoneDirectory(files("*"), 2, store, ZoneCache.open(null), InstantSource.system());
+    zones = new ZoneDirectory(files("*"), 2, store, ZoneImageCache.open(null), InstantSource.system());
     assertEquals(6, load().loaded());
     for (var origin : List.of("a.test.", "b.test.", "c.test.", "d.test.", "xn--b-eha.test.")) {
       assertTrue(isServed(origin), origin);
     }
     assertEquals(2, serial("e.test."), "NAME.zone is the one");
     write("db.a.test", "; being written\n");
-    assertTrue(says(load(), Severity.ERROR, "the file of a.test. has no SOA any more"));
+    assertTrue(hasProblem(load(), Severity.ERROR, "the file of a.test. has no SOA any more"));
     assertTrue(isServed("a.test."));
     Files.delete(directory.resolve("db.a.test"));
     load();
@@ -199,17 +199,17 @@ class ZoneDirectoryTest {
         zone(1) + "$INCLUDE common/a.inc\n$INCLUDE b.inc\n$INCLUDE c.inc\n");
     zones =
         new ZoneDirectory(
-            new ZoneFiles(directory, List.of(beside), ".zone"),
+            new ZoneFileLayout(directory, List.of(beside), ".zone"),
             1,
             store,
-            ZoneCache.open(null),
+            ZoneImageCache.open(null),
             InstantSource.system());
     var report = load();
     assertEquals(1, report.loaded(), report.problems().toString());
   }
 
   @Test
-  void aBadZoneIsNamedWithItsLineAndStopsNoOther() throws Exception {
+  void aBadZoneIsReportedWithItsLineAndOthersLoad() throws Exception {
     write("bad.test.zone", zone(1) + "www A 192.0.2.300\n");
     write("nothing.test.zone", "");
     write("good.test.zone", zone(1));
@@ -219,7 +219,7 @@ class ZoneDirectoryTest {
     assertTrue(isServed("good.test"));
     assertFalse(isServed("bad.test"));
     assertTrue(
-        says(report, Severity.ERROR, "bad.test.zone:5: error: "), report.problems()::toString);
+        hasProblem(report, Severity.ERROR, "bad.test.zone:5: error: "), report.problems()::toString);
     var failed = report.failures().stream().map(each -> each.zone().toString()).sorted().toList();
     assertEquals(List.of("bad.test.", "nothing.test."), failed);
   }
@@ -279,7 +279,7 @@ class ZoneDirectoryTest {
   }
 
   @Test
-  void aFileThatHasOnlyAnotherModeIsNoReasonForAWarning() throws Exception {
+  void aPermissionChangeCausesNoWarning() throws Exception {
     write("a.test.zone", zone(7));
     load();
     Files.setPosixFilePermissions(
@@ -290,7 +290,7 @@ class ZoneDirectoryTest {
   }
 
   @Test
-  void aBadChangeKeepsWhatIsServedUntilItIsMended() throws Exception {
+  void aBadChangeKeepsTheOldVersionUntilFixed() throws Exception {
     write("a.test.zone", zone(1));
     load();
     write("a.test.zone", zone(2) + "www A nonsense\n");
@@ -349,11 +349,11 @@ class ZoneDirectoryTest {
     Files.delete(directory.resolve("a.test.zone"));
     var empty = load();
     assertEquals(0, empty.removed());
-    assertTrue(says(empty, Severity.ERROR, "all zones stay"));
+    assertTrue(hasProblem(empty, Severity.ERROR, "all zones stay"));
     Files.delete(directory);
     var absent = load();
     assertEquals(0, absent.removed());
-    assertTrue(says(absent, Severity.ERROR, "cannot read"));
+    assertTrue(hasProblem(absent, Severity.ERROR, "cannot read"));
     assertTrue(isServed("a.test"));
   }
 
@@ -366,13 +366,13 @@ class ZoneDirectoryTest {
     assertEquals(1, serial("a.test"));
     assertEquals(1, report.loaded());
     assertEquals(2, report.problemCount());
-    assertTrue(says(report, Severity.ERROR, "a second file for a.test."));
+    assertTrue(hasProblem(report, Severity.ERROR, "a second file for a.test."));
   }
 
   @Test
-  void aFileWhoseNameIsNoZonesNameIsReported() throws Exception {
+  void aFileWithAnInvalidZoneNameIsReported() throws Exception {
     write("a..test.zone", zone(1));
-    assertTrue(says(load(), Severity.ERROR, "a..test.zone: error: the file's name is no zone's"));
+    assertTrue(hasProblem(load(), Severity.ERROR, "a..test.zone: error: the file's name is no zone's"));
   }
 
   @Test
@@ -382,7 +382,7 @@ class ZoneDirectoryTest {
     var report = load();
     assertTrue(isServed("deep.test"));
     assertFalse(isServed("deeper.test"));
-    assertTrue(says(report, Severity.ERROR, "deeper than 8 levels"));
+    assertTrue(hasProblem(report, Severity.ERROR, "deeper than 8 levels"));
   }
 
   @Test
@@ -394,24 +394,24 @@ class ZoneDirectoryTest {
     var report = load();
     assertFalse(isServed("a.test"));
     assertTrue(isServed("b.test"));
-    assertTrue(says(report, Severity.ERROR, "outside"));
+    assertTrue(hasProblem(report, Severity.ERROR, "outside"));
   }
 
   @Test
-  void aSerialThatDoesNotRiseIsWarnedOf() throws Exception {
+  void aSerialThatDoesNotIncreaseCausesAWarning() throws Exception {
     write("a.test.zone", zone(7));
     load();
     write("a.test.zone", zone(7) + "www A 192.0.2.9\n");
-    assertTrue(says(load(), Severity.WARNING, "serial is still 7"));
+    assertTrue(hasProblem(load(), Severity.WARNING, "serial is still 7"));
     write("a.test.zone", zone(6));
-    assertTrue(says(load(), Severity.WARNING, "SOA serial 6 after 7"));
+    assertTrue(hasProblem(load(), Severity.WARNING, "SOA serial 6 after 7"));
     write("a.test.zone", zone(8));
     assertEquals(0, load().problemCount());
   }
 
   @Test
-  void aZoneThatTheStoreRefusesTakesNoOtherWithIt() throws Exception {
-    store = new ZoneStore(hasher, new AllBut(DomainName.parse("b.test")));
+  void aZoneRejectedByTheStoreDoesNotAffectOthers() throws Exception {
+    store = new ZoneStore(hasher, new RejectOneZone(DomainName.parse("b.test")));
     for (var origin : List.of("a", "b", "c")) {
       write(origin + ".test.zone", zone(1));
     }
@@ -419,7 +419,7 @@ class ZoneDirectoryTest {
     assertEquals(2, report.loaded());
     assertEquals(1, report.failed());
     assertTrue(isServed("a.test") && isServed("c.test") && !isServed("b.test"));
-    assertTrue(says(report, Severity.ERROR, "b.test. is not wanted"));
+    assertTrue(hasProblem(report, Severity.ERROR, "b.test. is not wanted"));
   }
 
   @Test
@@ -445,11 +445,11 @@ class ZoneDirectoryTest {
     assertEquals(5_000, store.current().size());
     assertEquals(4_321, serial("z4321.test"));
     // Generous: it takes less than two seconds on a machine that does nothing else.
-    assertTrue(report.took().toSeconds() < 60, report::toString);
+    assertTrue(report.duration().toSeconds() < 60, report::toString);
     assertEquals(5_000, load().unchanged());
   }
 
-  private record AllBut(DomainName refused) implements ZoneValidator {
+  private record RejectOneZone(DomainName refused) implements ZoneValidator {
     @Override
     public List<String> errors(ZoneVersion version) {
       return version.origin().equals(refused) ? List.of(refused + " is not wanted") : List.of();

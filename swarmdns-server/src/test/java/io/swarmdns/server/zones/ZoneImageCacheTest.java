@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ZoneCacheTest {
+final class ZoneImageCacheTest {
   private static final String ZONE =
       """
       @ 300 SOA ns hostmaster %d 3600 600 86400 300
@@ -45,12 +45,12 @@ final class ZoneCacheTest {
   }
 
   /// A node's life as far as zones are concerned: what its first load says.
-  private LoadReport live(Consumer<ZoneStore> then) throws InterruptedException {
-    try (var cache = ZoneCache.open(image)) {
+  private LoadReport runNode(Consumer<ZoneStore> then) throws InterruptedException {
+    try (var cache = ZoneImageCache.open(image)) {
       var store = new ZoneStore(cache.hasher(), new ZoneChecks(cache.hasher()));
       var zones =
           new ZoneDirectory(
-              new ZoneFiles(directory.resolve("zones"), List.of(), ".zone"),
+              new ZoneFileLayout(directory.resolve("zones"), List.of(), ".zone"),
               1,
               store,
               cache,
@@ -62,77 +62,77 @@ final class ZoneCacheTest {
     }
   }
 
-  private LoadReport live() throws InterruptedException {
-    return live(_ -> {});
+  private LoadReport runNode() throws InterruptedException {
+    return runNode(_ -> {});
   }
 
   @Test
   void aRestartReadsNoZoneFile() throws Exception {
-    assertEquals(2, live().loaded());
-    var second = live();
+    assertEquals(2, runNode().loaded());
+    var second = runNode();
     assertEquals(0, second.loaded());
     assertEquals(2, second.unchanged());
   }
 
   @Test
   void aFileThatHasChangedMeanwhileIsRead() throws Exception {
-    live();
+    runNode();
     write("b.test.zone", ZONE.formatted(2));
-    assertEquals(1, live().loaded());
-    assertEquals(0, live().loaded());
+    assertEquals(1, runNode().loaded());
+    assertEquals(0, runNode().loaded());
   }
 
   @Test
-  void aFileThatHasChangedMeanwhileIsReadThoughItsTimeIsFixed() throws Exception {
+  void aChangedFileIsReadDespiteAFixedMtime() throws Exception {
     var file = directory.resolve("zones/b.test.zone");
     Files.setLastModifiedTime(file, FileTime.fromMillis(1000));
-    live();
+    runNode();
     write("b.test.zone", ZONE.formatted(2));
     Files.setLastModifiedTime(file, FileTime.fromMillis(1000));
-    assertEquals(1, live().loaded());
-    assertEquals(0, live().loaded());
+    assertEquals(1, runNode().loaded());
+    assertEquals(0, runNode().loaded());
   }
 
   @Test
   void anIncludedFileThatHasChangedMeansItsZonesAreRead() throws Exception {
-    live();
+    runNode();
     write("common", "www 300 A 192.0.2.222\n");
-    assertEquals(2, live().loaded());
+    assertEquals(2, runNode().loaded());
   }
 
   @Test
-  void aZoneWhoseFileIsGoneIsGone() throws Exception {
-    live();
+  void aZoneWithADeletedFileIsNotRestored() throws Exception {
+    runNode();
     Files.delete(directory.resolve("zones/b.test.zone"));
-    assertEquals(1, live().unchanged());
+    assertEquals(1, runNode().unchanged());
   }
 
   @Test
-  void aDamagedImageIsLikeNone() throws Exception {
-    live();
+  void aDamagedImageIsIgnored() throws Exception {
+    runNode();
     byte[] bytes = Files.readAllBytes(image);
     for (int at = 0; at < bytes.length; at += 97) {
       byte[] damaged = bytes.clone();
       damaged[at] ^= 1;
       Files.write(image, damaged);
-      var report = live();
+      var report = runNode();
       assertEquals(2, report.loaded() + report.unchanged(), "byte " + at);
     }
     Files.write(image, java.util.Arrays.copyOf(bytes, bytes.length / 2));
-    assertEquals(2, live().loaded());
+    assertEquals(2, runNode().loaded());
   }
 
   @Test
-  void anEditedZoneIsNotTakenForWhatItsFileHolds() throws Exception {
+  void anEditedZoneIsNotCached() throws Exception {
     var origin = DomainName.parse("a.test.");
-    live(store -> {
+    runNode(store -> {
       var edit =
           new RRsetEdit(
               DomainName.parse("new.a.test."), 1, 300, List.of(new byte[] {(byte) 192, 0, 2, 9}));
       store.commit(List.of(new ZoneChange.Edit(origin, List.of(edit))));
       store.fold(origin);
     });
-    live(store -> {
+    runNode(store -> {
       try (var lease = store.lease(origin).orElseThrow()) {
         assertEquals(1, lease.get().serial());
       }
@@ -140,8 +140,8 @@ final class ZoneCacheTest {
   }
 
   @Test
-  void withoutAFileNothingIsKept() throws Exception {
-    try (var cache = ZoneCache.open(null)) {
+  void withoutAnImageFileNothingIsCached() throws Exception {
+    try (var cache = ZoneImageCache.open(null)) {
       assertEquals(List.of(), cache.take());
     }
     assertTrue(Files.notExists(image));

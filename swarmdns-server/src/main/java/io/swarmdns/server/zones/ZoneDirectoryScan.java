@@ -25,26 +25,26 @@ import org.jspecify.annotations.Nullable;
 /// Finds the zone files of a directory and the directories in it.
 ///
 /// The file `example.org.zone` holds the zone example.org (with the suffix `.zone`); in a file's
-/// name a slash is written `\047`, and `..zone` holds the root. Other files ([FileNames]), and
+/// name a slash is written `\047`, and `..zone` holds the root. Other files ([ZoneFileNames]), and
 /// files and directories whose names begin with a dot, are not looked at. Links to files are
 /// followed, links to directories are not.
-final class DirectoryScan {
+final class ZoneDirectoryScan {
   /// Directories within each other.
   static final int DEPTH_MAX = 8;
 
   /// So many files are looked into to tell of zones that are called otherwise.
-  private static final int LOOKS_MAX = 50;
+  private static final int PROBES_MAX = 50;
 
   /// More files than that are not looked at.
   static final int ZONES_MAX = 10_000_000;
 
   private final Path directory;
-  private final FileNames names;
+  private final ZoneFileNames names;
 
   /// How many more files are looked into that are no zones by their names.
-  private final AtomicInteger looksLeft;
+  private final AtomicInteger probesLeft;
 
-  private final Set<String> leftOut = new ConcurrentSkipListSet<>();
+  private final Set<String> skipped = new ConcurrentSkipListSet<>();
 
   /// Files that would be zones by their names alone, where that is not enough.
   private final Set<String> withoutSoa = new ConcurrentSkipListSet<>();
@@ -55,43 +55,43 @@ final class DirectoryScan {
   /// The same of the scan before.
   private final Set<SourceFile> known;
 
-  private final Map<DomainName, ZoneFile> files = new HashMap<>();
+  private final Map<DomainName, ZoneFileEntry> files = new HashMap<>();
   private final List<Problem> problems = new ArrayList<>();
   // Only then is a zone that was not found no longer there.
   private boolean complete = true;
 
-  private DirectoryScan(
-      Path directory, FileNames names, Set<SourceFile> known, boolean tellsLeftOut) {
+  private ZoneDirectoryScan(
+      Path directory, ZoneFileNames names, Set<SourceFile> known, boolean reportsSkipped) {
     this.directory = directory;
     this.names = names;
     this.known = known;
-    looksLeft = new AtomicInteger(tellsLeftOut && !names.isAny() ? LOOKS_MAX : 0);
+    probesLeft = new AtomicInteger(reportsSkipped && !names.isAny() ? PROBES_MAX : 0);
   }
 
   /// What is in the directory now. Never fails: what cannot be read is a problem.
   ///
-  /// @param known what the scan before was [#sure] of
-  /// @param tellsLeftOut whether files are named that hold zones, and are not called so
-  static DirectoryScan of(
-      Path directory, FileNames names, Set<SourceFile> known, boolean tellsLeftOut) {
-    var scan = new DirectoryScan(directory, names, known, tellsLeftOut);
+  /// @param known what the scan before was [#confirmedFiles] of
+  /// @param reportsSkipped whether files are named that hold zones, and are not called so
+  static ZoneDirectoryScan of(
+      Path directory, ZoneFileNames names, Set<SourceFile> known, boolean reportsSkipped) {
+    var scan = new ZoneDirectoryScan(directory, names, known, reportsSkipped);
     try {
       // Links are not followed in it, but the directory itself may be one.
       scan.read(directory.toRealPath(), 1);
     } catch (IOException e) {
       scan.unreadable(directory, e);
     }
-    scan.tellLeftOut();
+    scan.reportSkipped();
     return scan;
   }
 
   /// The zones found.
-  Map<DomainName, ZoneFile> files() {
+  Map<DomainName, ZoneFileEntry> files() {
     return files;
   }
 
   /// Files that need not be opened by the next scan to know that they are zones.
-  Set<SourceFile> sure() {
+  Set<SourceFile> confirmedFiles() {
     return withSoa;
   }
 
@@ -104,7 +104,7 @@ final class DirectoryScan {
   ///
   /// @param advice what to do where there is no file at all: the zones stay then
   /// @param problems is told of that
-  Set<DomainName> gone(Set<DomainName> served, String advice, Consumer<Problem> problems) {
+  Set<DomainName> removedZones(Set<DomainName> served, String advice, Consumer<Problem> problems) {
     if (!complete || served.isEmpty()) {
       return Set.of();
     }
@@ -139,20 +139,20 @@ final class DirectoryScan {
 
   /// An entry of a directory.
   ///
-  /// @param looks of a zone file; null for all else
+  /// @param source of a zone file; null for all else
   /// @param failure why nothing is known of it, null when something is
   private record Entry(
-      Path path, boolean isDirectory, @Nullable SourceFile looks, @Nullable IOException failure) {}
+      Path path, boolean isDirectory, @Nullable SourceFile source, @Nullable IOException failure) {}
 
   /// @param depth of what is in the directory, 1 for the first
   private void read(Path directory, int depth) {
     // Nearly all of the time goes into asking the system about each file: as many at once as there
     // are processors.
-    for (var entry : list(directory).parallelStream().map(this::look).toList()) {
+    for (var entry : list(directory).parallelStream().map(this::inspect).toList()) {
       if (entry.failure != null) {
         unreadable(entry.path, entry.failure);
-      } else if (entry.looks != null) {
-        add(entry.looks);
+      } else if (entry.source != null) {
+        add(entry.source);
       } else if (entry.isDirectory && depth < DEPTH_MAX) {
         read(entry.path, depth + 1);
       } else if (entry.isDirectory) {
@@ -180,7 +180,7 @@ final class DirectoryScan {
     return paths;
   }
 
-  private Entry look(Path path) {
+  private Entry inspect(Path path) {
     try {
       var status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
       return new Entry(
@@ -196,18 +196,18 @@ final class DirectoryScan {
   private @Nullable SourceFile zone(Path path, FileStatus status) throws IOException {
     var name = path.getFileName().toString();
     if (!names.isZone(name)) {
-      if (looksLeft.getAndDecrement() > 0 && FileNames.isZoneOfOthers(path)) {
-        leftOut.add(name);
+      if (probesLeft.getAndDecrement() > 0 && ZoneFileNames.looksLikeZone(path)) {
+        skipped.add(name);
       }
       return null;
     }
-    var looks = looks(path, status);
+    var source = sourceFile(path, status);
     if (!names.isAny()) {
-      return looks;
+      return source;
     }
-    if (known.contains(looks) || FileNames.hasSoa(path)) {
-      withSoa.add(looks);
-      return looks;
+    if (known.contains(source) || ZoneFileNames.hasSoa(path)) {
+      withSoa.add(source);
+      return source;
     }
     withoutSoa.add(name);
     return null;
@@ -225,8 +225,8 @@ final class DirectoryScan {
         });
   }
 
-  private void tellLeftOut() {
-    if (!leftOut.isEmpty()) {
+  private void reportSkipped() {
+    if (!skipped.isEmpty()) {
       problems.add(
           new Problem(
               Severity.WARNING,
@@ -235,7 +235,7 @@ final class DirectoryScan {
               "zones are not read, as their files' names do not end in "
                   + names.suffix()
                   + ": "
-                  + String.join(", ", leftOut),
+                  + String.join(", ", skipped),
               "call them like example.org"
                   + names.suffix()
                   + ", or set zones.suffix: \"*\" to read files as other servers name them"));
@@ -248,12 +248,12 @@ final class DirectoryScan {
   }
 
   /// Without asking the system again, which for hundreds of thousands of files takes seconds.
-  private static SourceFile looks(Path path, FileStatus status) throws IOException {
+  private static SourceFile sourceFile(Path path, FileStatus status) throws IOException {
     return status.isSymbolicLink() ? SourceFile.look(path) : status.looks();
   }
 
-  private void add(SourceFile looks) {
-    var path = looks.path();
+  private void add(SourceFile source) {
+    var path = source.path();
     var fileName = path.getFileName().toString();
     DomainName origin;
     try {
@@ -265,16 +265,16 @@ final class DirectoryScan {
           "call it like example.org.zone; a slash is written \\047, and ..zone is the root's");
       return;
     }
-    var file = new ZoneFile(origin, looks);
+    var file = new ZoneFileEntry(origin, source);
     var other = files.get(origin);
     if (other == null) {
       files.put(origin, file);
       return;
     }
     // The order in which a directory is read is any: the choice must not depend on it.
-    boolean isOwn = FileNames.isOwn(fileName);
+    boolean isOwn = ZoneFileNames.hasDefaultSuffix(fileName);
     boolean first =
-        isOwn == FileNames.isOwn(other.path().getFileName().toString())
+        isOwn == ZoneFileNames.hasDefaultSuffix(other.path().getFileName().toString())
             ? path.compareTo(other.path()) < 0
             : isOwn;
     files.put(origin, first ? file : other);

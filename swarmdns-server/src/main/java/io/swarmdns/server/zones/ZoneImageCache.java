@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Nothing depends on it: what is missing or damaged is read from the zone files. Without a file it
 /// keeps nothing. Thread-safe.
-public final class ZoneCache implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ZoneCache.class);
+public final class ZoneImageCache implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneImageCache.class);
 
   /// How long the end of the node waits for an image that is being written.
   private static final long CLOSE_SECONDS_MAX = 15;
@@ -44,10 +44,10 @@ public final class ZoneCache implements AutoCloseable {
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("zone-image").daemon().factory());
 
   private CompletableFuture<List<StoredZone>> stored;
-  private final AtomicReference<@Nullable Map<DomainName, KnownZone>> next =
+  private final AtomicReference<@Nullable Map<DomainName, ZoneFileState>> next =
       new AtomicReference<>();
 
-  private ZoneCache(@Nullable Path file, NameHash hasher) {
+  private ZoneImageCache(@Nullable Path file, NameHash hasher) {
     this.file = file;
     this.hasher = hasher;
     stored =
@@ -60,10 +60,10 @@ public final class ZoneCache implements AutoCloseable {
   /// file, there is a cache afterwards.
   ///
   /// @param file in the node's data directory, null to keep nothing
-  public static ZoneCache open(@Nullable Path file) {
+  public static ZoneImageCache open(@Nullable Path file) {
     var seed =
         file == null ? OptionalLong.empty() : ImageFile.hashSeed(file, ZoneVersion.IMAGE_LAYOUT);
-    return new ZoneCache(
+    return new ZoneImageCache(
         file, seed.isPresent() ? new NameHash(seed.getAsLong()) : NameHash.random());
   }
 
@@ -107,7 +107,7 @@ public final class ZoneCache implements AutoCloseable {
   /// Writes the images of these zones, later.
   ///
   /// @param known what is served from files
-  void write(ZoneStore store, Map<DomainName, KnownZone> known) {
+  void write(ZoneStore store, Map<DomainName, ZoneFileState> known) {
     if (file == null || worker.isShutdown()) {
       return;
     }
@@ -134,11 +134,11 @@ public final class ZoneCache implements AutoCloseable {
   /// Walks through the zones, holding a lease on the one at hand.
   private static final class Items implements Iterator<ImageFile.Item> {
     private final ZoneStore store;
-    private final Iterator<Map.Entry<DomainName, KnownZone>> zones;
+    private final Iterator<Map.Entry<DomainName, ZoneFileState>> zones;
     private @Nullable Lease<ZoneVersion> lease;
     private ImageFile.@Nullable Item next;
 
-    Items(ZoneStore store, Iterator<Map.Entry<DomainName, KnownZone>> zones) {
+    Items(ZoneStore store, Iterator<Map.Entry<DomainName, ZoneFileState>> zones) {
       this.store = store;
       this.zones = zones;
     }
@@ -153,7 +153,7 @@ public final class ZoneCache implements AutoCloseable {
     }
 
     /// The zone's image; null when what is served is not what its files held, after an edit say.
-    private ImageFile.@Nullable Item item(DomainName origin, KnownZone known) {
+    private ImageFile.@Nullable Item item(DomainName origin, ZoneFileState known) {
       close();
       lease = store.lease(origin).orElse(null);
       if (lease == null) {
@@ -163,7 +163,7 @@ public final class ZoneCache implements AutoCloseable {
       if (version.isEdited() || version.serial() != known.serial()) {
         return null;
       }
-      byte[] identity = SourceFiles.encode(known.files());
+      byte[] identity = SourceFileCodec.encode(known.files());
       return new ImageFile.Item(
           origin, identity, known.serial(), version.imageAddress(), version.imageLength());
     }

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /// One load of the directory: takes what the threads have loaded, commits it, and keeps the
 /// account. Belongs to the thread that runs it.
-final class LoadPass {
-  private static final Logger LOG = LoggerFactory.getLogger(LoadPass.class);
-  private static final long LINE_NANOS = TimeUnit.SECONDS.toNanos(2);
+final class ZoneLoadPass {
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneLoadPass.class);
+  private static final long PROGRESS_LOG_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   // A commit that brings new zones copies the table of all of them. Commits at most a second apart
   // let zones answer while others are loaded, and ten times their own duration apart they cost
@@ -37,51 +37,51 @@ final class LoadPass {
 
   private final ZoneStore store;
   private final Supplier<ZoneFileLoader> loaders;
-  private final Map<DomainName, KnownZone> known;
+  private final Map<DomainName, ZoneFileState> known;
   private final LongSupplier nanoTime;
-  private final LoadAccount account;
+  private final LoadReportBuilder builder;
   private long nextCommitNanos;
-  private long nextLineNanos;
+  private long nextLogNanos;
   private List<Pending> pending = new ArrayList<>();
 
   /// A zone to be committed. What must be known of its version is here, because the version belongs
   /// to the store afterwards; nothing else is, because there may be tens of thousands of these.
-  private record Pending(ZoneFile file, ZoneVersion version, KnownZone known, int records) {
-    static Pending of(ZoneFile file, LoadedZone zone, ZoneVersion version) {
-      var known = KnownZone.of(file, zone.files(), version.serial());
+  private record Pending(ZoneFileEntry file, ZoneVersion version, ZoneFileState known, int records) {
+    static Pending of(ZoneFileEntry file, LoadedZone zone, ZoneVersion version) {
+      var known = ZoneFileState.of(file, zone.files(), version.serial());
       return new Pending(file, version, known, version.recordCount());
     }
   }
 
   /// @param loaders one for each thread
   /// @param known what is served, kept up to date
-  LoadPass(
+  ZoneLoadPass(
       ZoneStore store,
       Supplier<ZoneFileLoader> loaders,
-      Map<DomainName, KnownZone> known,
+      Map<DomainName, ZoneFileState> known,
       LongSupplier nanoTime) {
     this.store = store;
     this.loaders = loaders;
     this.known = known;
     this.nanoTime = nanoTime;
-    account = new LoadAccount(nanoTime);
-    nextCommitNanos = account.startedNanos() + COMMIT_NANOS;
-    nextLineNanos = account.startedNanos() + LINE_NANOS;
+    builder = new LoadReportBuilder(nanoTime);
+    nextCommitNanos = builder.startedNanos() + COMMIT_NANOS;
+    nextLogNanos = builder.startedNanos() + PROGRESS_LOG_NANOS;
   }
 
   /// Loads the files and serves what is in them.
   ///
   /// @throws InterruptedException what has been committed until then is served
-  void load(Collection<ZoneFile> files, int threadsMax) throws InterruptedException {
+  void load(Collection<ZoneFileEntry> files, int threadsMax) throws InterruptedException {
     int threads = Math.min(threadsMax, files.size());
-    long bytes = files.stream().mapToLong(ZoneFile::sizeBytes).sum();
-    var progress = new LoadProgress(files.size(), bytes, threads, account.startedNanos());
-    try (var workers = new LoadThreads(loaders, files, threads, progress)) {
+    long bytes = files.stream().mapToLong(ZoneFileEntry::sizeBytes).sum();
+    var progress = new LoadProgress(files.size(), bytes, threads, builder.startedNanos());
+    try (var workers = new ZoneLoadThreads(loaders, files, threads, progress)) {
       for (int left = files.size(); left > 0; ) {
         var result = workers.poll();
         if (result.isPresent()) {
           left--;
-          progress.finished(result.get().file(), take(result.get()));
+          progress.finished(result.get().file(), addResult(result.get()));
         }
         tick(progress);
       }
@@ -94,7 +94,7 @@ final class LoadPass {
   /// Serves zones that were kept over a restart, where their files have not changed since.
   ///
   /// @param stored with a count on each one's region, which is used up
-  void restore(Collection<StoredZone> stored, Map<DomainName, ZoneFile> files) {
+  void restore(Collection<StoredZone> stored, Map<DomainName, ZoneFileEntry> files) {
     var restored =
         stored.parallelStream()
             .map(zone -> restored(zone, files.get(zone.origin())))
@@ -108,12 +108,12 @@ final class LoadPass {
   }
 
   /// A zone that was kept. Its version belongs to the store afterwards.
-  private record Restored(DomainName origin, ZoneVersion version, KnownZone known) {}
+  private record Restored(DomainName origin, ZoneVersion version, ZoneFileState known) {}
 
-  private static Optional<Restored> restored(StoredZone zone, @Nullable ZoneFile file) {
-    var sources = SourceFiles.decode(zone.identity());
+  private static Optional<Restored> restored(StoredZone zone, @Nullable ZoneFileEntry file) {
+    var sources = SourceFileCodec.decode(zone.identity());
     if (file != null && !sources.isEmpty()) {
-      var known = KnownZone.of(file, sources, zone.serial());
+      var known = ZoneFileState.of(file, sources, zone.serial());
       if (known.isUpToDate(file)) {
         try {
           var version =
@@ -135,18 +135,18 @@ final class LoadPass {
       long after = nanoTime.getAsLong();
       nextCommitNanos = after + Math.max(COMMIT_NANOS, COMMIT_SHARE * (after - now));
     }
-    if (now - nextLineNanos >= 0) {
+    if (now - nextLogNanos >= 0) {
       LOG.info("{}", progress.line(now));
-      nextLineNanos = now + LINE_NANOS;
+      nextLogNanos = now + PROGRESS_LOG_NANOS;
     }
   }
 
   /// Takes a result; returns the records in it.
-  private int take(LoadedFile file) {
+  private int addResult(LoadedFile file) {
     var zone = file.zone();
-    account.problems(zone);
+    builder.problems(zone);
     if (zone.version().isEmpty()) {
-      failed(file.file(), LoadAccount.firstError(file.file(), file.zone()));
+      failed(file.file(), LoadReportBuilder.firstError(file.file(), file.zone()));
       return 0;
     }
     var taken = Pending.of(file.file(), zone, zone.version().get());
@@ -201,19 +201,19 @@ final class LoadPass {
     var changes =
         batch.stream().<ZoneChange>map(each -> new ZoneChange.Replace(each.version)).toList();
     switch (store.commitInTurn(changes)) {
-      case Commit.Done() -> batch.forEach(this::served);
+      case Commit.Done() -> batch.forEach(this::onCommitted);
       case Commit.Refused(var refusal) -> {
         if (batch.size() == 1) {
-          refused(batch.getFirst(), refusal.errors());
+          onRejected(batch.getFirst(), refusal.errors());
         } else {
-          batch.forEach(this::commitAlone);
+          batch.forEach(this::commitSeparately);
         }
       }
     }
   }
 
   /// One zone of a batch was refused, and with it all: each gets another chance for itself.
-  private void commitAlone(Pending zone) {
+  private void commitSeparately(Pending zone) {
     var file = zone.file;
     var again = loaders.get().load(file.path(), file.origin(), _ -> {});
     again
@@ -223,27 +223,27 @@ final class LoadPass {
               pending.add(Pending.of(file, again, version));
               commit();
             },
-            () -> failed(file, LoadAccount.firstError(file, again)));
+            () -> failed(file, LoadReportBuilder.firstError(file, again)));
   }
 
-  private void served(Pending zone) {
-    account.loaded(zone.records);
+  private void onCommitted(Pending zone) {
+    builder.loaded(zone.records);
     known.put(zone.file.origin(), zone.known);
   }
 
-  private void refused(Pending zone, List<String> errors) {
+  private void onRejected(Pending zone, List<String> errors) {
     var file = zone.file;
     var causes =
         errors.stream()
-            .map(message -> LoadAccount.error(file.path().toString(), message, ""))
+            .map(message -> LoadReportBuilder.error(file.path().toString(), message, ""))
             .toList();
     causes.forEach(this::report);
     failed(file, causes.getFirst());
   }
 
-  private void failed(ZoneFile file, Problem cause) {
-    account.failed(file.origin(), cause);
-    known.computeIfPresent(file.origin(), (_, before) -> before.refused());
+  private void failed(ZoneFileEntry file, Problem cause) {
+    builder.failed(file.origin(), cause);
+    known.computeIfPresent(file.origin(), (_, before) -> before.asFailed());
   }
 
   /// Stops to serve these zones.
@@ -253,15 +253,15 @@ final class LoadPass {
     }
     store.commitInTurn(origins.stream().<ZoneChange>map(ZoneChange.Remove::new).toList());
     origins.forEach(known::remove);
-    account.removed(origins.size());
+    builder.removed(origins.size());
   }
 
   /// Puts a problem on record and into the log.
   void report(Problem problem) {
-    account.problem(problem);
+    builder.problem(problem);
   }
 
   LoadReport report(int unchanged) {
-    return account.report(unchanged);
+    return builder.report(unchanged);
   }
 }

@@ -8,25 +8,25 @@ import java.util.List;
 /// @param files the zone's own file first
 /// @param serial of the SOA that is served
 /// @param failing whether a newer content has been refused since
-record KnownZone(List<SourceFile> files, int serial, boolean failing) {
+record ZoneFileState(List<SourceFile> files, int serial, boolean failing) {
   /// A zone that is served from now on.
   ///
   /// @param files that it was read from
-  static KnownZone of(ZoneFile file, List<SourceFile> files, int serial) {
+  static ZoneFileState of(ZoneFileEntry file, List<SourceFile> files, int serial) {
     // One description of a file, where both say the same: hundreds of thousands may be kept.
-    boolean same = files.size() == 1 && files.getFirst().equals(file.looks());
-    return new KnownZone(same ? List.of(file.looks()) : files, serial, false);
+    boolean same = files.size() == 1 && files.getFirst().equals(file.source());
+    return new ZoneFileState(same ? List.of(file.source()) : files, serial, false);
   }
 
   /// Whether reading the file would give what is served already.
-  boolean isUpToDate(ZoneFile file) {
+  boolean isUpToDate(ZoneFileEntry file) {
     return !failing
-        && files.getFirst().equals(file.looks())
+        && files.getFirst().equals(file.source())
         && files.stream().skip(1).noneMatch(SourceFile::changed);
   }
 
   /// The same zone, its newest content refused.
-  KnownZone refused() {
-    return new KnownZone(files, serial, true);
+  ZoneFileState asFailed() {
+    return new ZoneFileState(files, serial, true);
   }
 }

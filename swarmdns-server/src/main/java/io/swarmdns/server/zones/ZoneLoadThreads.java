@@ -20,25 +20,25 @@ import java.util.function.Supplier;
 
 /// Loads files in a bounded number of threads, the largest first, so that no thread is left alone
 /// with one at the end. Results are fetched by [#poll]; threads wait when nobody fetches.
-final class LoadThreads implements AutoCloseable {
+final class ZoneLoadThreads implements AutoCloseable {
   /// Results that wait to be fetched: as many small zones as are read while others are committed.
   static final int RESULTS_MAX = 1 << 15;
 
   /// To wake whoever waits for results costs the threads a tenth of their time, where zones are
   /// small. So nobody waits: whoever finds none looks again after this.
-  private static final Duration NAP = Duration.ofMillis(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
   private final Supplier<ZoneFileLoader> loaders;
   private final LoadProgress progress;
-  private final Queue<ZoneFile> todo;
+  private final Queue<ZoneFileEntry> todo;
   private final BlockingQueue<LoadedFile> results = new ArrayBlockingQueue<>(RESULTS_MAX);
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean cancelled;
 
   /// @param loaders one for each thread
-  LoadThreads(
+  ZoneLoadThreads(
       Supplier<ZoneFileLoader> loaders,
-      Collection<ZoneFile> files,
+      Collection<ZoneFileEntry> files,
       int count,
       LoadProgress progress) {
     this.loaders = loaders;
@@ -46,7 +46,7 @@ final class LoadThreads implements AutoCloseable {
     this.todo =
         new ConcurrentLinkedQueue<>(
             files.stream()
-                .sorted(Comparator.comparingLong(ZoneFile::sizeBytes).reversed())
+                .sorted(Comparator.comparingLong(ZoneFileEntry::sizeBytes).reversed())
                 .toList());
     for (int i = 0; i < count; i++) {
       int number = i;
@@ -59,28 +59,28 @@ final class LoadThreads implements AutoCloseable {
   Optional<LoadedFile> poll() throws InterruptedException {
     var result = results.poll();
     if (result == null) {
-      Thread.sleep(NAP);
+      Thread.sleep(POLL_INTERVAL);
       result = results.poll();
     }
     return Optional.ofNullable(result);
   }
 
   private void work(int number) {
-    var reader = new SteadyReader(loaders.get());
+    var reader = new StableFileReader(loaders.get());
     try (var packer = new ImagePacker()) {
       for (var file = todo.poll(); file != null && !cancelled; file = todo.poll()) {
-        progress.began(number, file);
+        progress.startFile(number, file);
         var zone = load(reader, number, file);
         var version = zone.version().map(packer::pack);
-        progress.ended(number);
-        hand(new LoadedFile(file, new LoadedZone(version, zone.files(), zone.problems())));
+        progress.endFile(number);
+        enqueue(new LoadedFile(file, new LoadedZone(version, zone.files(), zone.problems())));
       }
     } catch (CancellationException _) {
       // What is left is for a later load.
     }
   }
 
-  private LoadedZone load(SteadyReader reader, int number, ZoneFile file) {
+  private LoadedZone load(StableFileReader reader, int number, ZoneFileEntry file) {
     return reader.read(file, bytes -> read(number, bytes), IntUnaryOperator.identity());
   }
 
@@ -91,7 +91,7 @@ final class LoadThreads implements AutoCloseable {
     progress.read(number, bytes);
   }
 
-  private void hand(LoadedFile result) {
+  private void enqueue(LoadedFile result) {
     try {
       results.put(result);
     } catch (InterruptedException e) {
@@ -115,7 +115,7 @@ final class LoadThreads implements AutoCloseable {
         }
       }
     }
-    results.forEach(LoadThreads::release);
+    results.forEach(ZoneLoadThreads::release);
     if (interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 /// A zone file that was found.
 ///
 /// @param origin the zone's name, from the file's
-/// @param looks how the file looked then; its path is absolute
-record ZoneFile(DomainName origin, SourceFile looks) {
+/// @param source how the file looked then; its path is absolute
+record ZoneFileEntry(DomainName origin, SourceFile source) {
   Path path() {
-    return looks.path();
+    return source.path();
   }
 
   /// Without what it includes.
   long sizeBytes() {
-    return looks.sizeBytes();
+    return source.sizeBytes();
   }
 }

@@ -18,20 +18,20 @@ import java.util.regex.Pattern;
 /// `.zone` behind the name, or the name alone; never the copies that editors and packages leave.
 ///
 /// @param suffix not empty
-record FileNames(String suffix) {
+record ZoneFileNames(String suffix) {
   /// The suffix that stands for all names.
   static final String ANY = "*";
 
   private static final List<String> SUFFIXES = List.of(".zone", ".db", ".hosts", ".dns");
   private static final String PREFIX = "db.";
-  private static final Pattern COPY =
+  private static final Pattern BACKUP_COPY =
       Pattern.compile(
           "(?i).*(~|#|\\.(bak|old|orig|save|saved|swp|tmp|jnl|jbk|signed|dpkg-\\w+|rpm(new|save|orig)"
               + "|\\d{8,}))");
   private static final Pattern SOA = Pattern.compile("(?im)^[^;\"]*\\sSOA\\s");
 
   /// The SOA is the first record of a zone.
-  private static final int LOOKED_AT_BYTES = 8192;
+  private static final int PROBE_BYTES = 8192;
 
   boolean isAny() {
     return suffix.equals(ANY);
@@ -39,17 +39,17 @@ record FileNames(String suffix) {
 
   /// Whether the file is a zone's by its name.
   boolean isZone(String name) {
-    return isAny() ? !COPY.matcher(name).matches() : name.endsWith(suffix);
+    return isAny() ? !BACKUP_COPY.matcher(name).matches() : name.endsWith(suffix);
   }
 
   /// The zone that a file's name says.
   ///
   /// @throws IllegalArgumentException when it says none
   DomainName zone(String name) {
-    return DomainName.parse(AsciiNames.of(bare(name)));
+    return DomainName.parse(AsciiNames.of(stripAffixes(name)));
   }
 
-  private String bare(String name) {
+  private String stripAffixes(String name) {
     if (!isAny()) {
       return name.substring(0, name.length() - suffix.length());
     }
@@ -63,14 +63,14 @@ record FileNames(String suffix) {
   }
 
   /// Whether the file is called as this server's own are: of several for a zone it is the one.
-  static boolean isOwn(String name) {
+  static boolean hasDefaultSuffix(String name) {
     return name.endsWith(SUFFIXES.getFirst());
   }
 
   /// Whether a file would be a zone by [#ANY].
-  static boolean isZoneOfOthers(Path file) {
+  static boolean looksLikeZone(Path file) {
     try {
-      return !COPY.matcher(file.getFileName().toString()).matches() && hasSoa(file);
+      return !BACKUP_COPY.matcher(file.getFileName().toString()).matches() && hasSoa(file);
     } catch (IOException _) {
       return false;
     }
@@ -82,7 +82,7 @@ record FileNames(String suffix) {
       return false; // a pipe would block
     }
     try (InputStream in = Files.newInputStream(file)) {
-      var text = new String(in.readNBytes(LOOKED_AT_BYTES), StandardCharsets.ISO_8859_1);
+      var text = new String(in.readNBytes(PROBE_BYTES), StandardCharsets.ISO_8859_1);
       return SOA.matcher(text).find();
     }
   }

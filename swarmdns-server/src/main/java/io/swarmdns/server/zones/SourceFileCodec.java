@@ -17,8 +17,8 @@ import java.util.List;
 
 /// What a zone was read from, as bytes for the image file: for each file its path, size, time of
 /// change and identity.
-final class SourceFiles {
-  private SourceFiles() {}
+final class SourceFileCodec {
+  private SourceFileCodec() {}
 
   static byte[] encode(List<SourceFile> files) {
     var bytes = new ByteArrayOutputStream();

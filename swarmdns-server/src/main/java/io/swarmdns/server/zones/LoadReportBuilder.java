@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
 
 /// What came of one load of a directory so far; problems go into the log as they are found. Belongs
 /// to one thread.
-final class LoadAccount {
+final class LoadReportBuilder {
   /// Lines about problems that one load writes to the log.
   static final int LOGGED_MAX = 1_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(LoadAccount.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LoadReportBuilder.class);
 
   private final LongSupplier nanoTime;
   private final long startedNanos;
@@ -29,7 +29,7 @@ final class LoadAccount {
   private final List<LoadReport.Failure> failures = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
 
-  LoadAccount(LongSupplier nanoTime) {
+  LoadReportBuilder(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     startedNanos = nanoTime.getAsLong();
   }
@@ -82,7 +82,7 @@ final class LoadAccount {
   }
 
   /// Why a file was refused.
-  static Problem firstError(ZoneFile file, LoadedZone zone) {
+  static Problem firstError(ZoneFileEntry file, LoadedZone zone) {
     return zone.problems().list().stream()
         .filter(problem -> problem.severity() == Severity.ERROR)
         .findFirst()

@@ -9,47 +9,47 @@ import org.slf4j.LoggerFactory;
 
 /// Follows a directory in a thread of its own: loads it when it is told to, and again, a little
 /// later each time, as long as the swarm does not take edits. Thread-safe.
-public final class ZoneFollower implements AutoCloseable {
-  private static final Duration RETRY_FIRST = Duration.ofSeconds(1);
-  private static final Duration RETRY_LAST = Duration.ofSeconds(60);
-  private static final Logger LOG = LoggerFactory.getLogger(ZoneFollower.class);
+public final class ZoneFileFollower implements AutoCloseable {
+  private static final Duration RETRY_DELAY_MIN = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY_MAX = Duration.ofSeconds(60);
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneFileFollower.class);
 
-  private final Loading loading;
+  private final Loader loader;
   private final Consumer<LoadReport> reports;
-  private final Semaphore wanted = new Semaphore(0);
+  private final Semaphore requests = new Semaphore(0);
   private final Thread thread;
 
   /// Reads files, and edits zones by what is in them.
   @FunctionalInterface
-  public interface Loading {
+  public interface Loader {
     FollowedDirectory.Outcome load() throws InterruptedException;
   }
 
   /// @param reports is told what came of each load, by the follower's thread
-  public ZoneFollower(Loading loading, Consumer<LoadReport> reports) {
-    this.loading = loading;
+  public ZoneFileFollower(Loader loader, Consumer<LoadReport> reports) {
+    this.loader = loader;
     this.reports = reports;
     thread = Thread.ofPlatform().daemon().name("zone-follower").start(this::run);
   }
 
   /// Looks at the files soon. Returns at once.
-  public void soon() {
-    wanted.release();
+  public void requestReload() {
+    requests.release();
   }
 
   private void run() {
     try {
-      wanted.acquire();
-      var retry = RETRY_FIRST;
+      requests.acquire();
+      var retry = RETRY_DELAY_MIN;
       while (true) {
-        wanted.drainPermits();
+        requests.drainPermits();
         if (load()) {
-          retry = RETRY_FIRST;
-          wanted.acquire();
+          retry = RETRY_DELAY_MIN;
+          requests.acquire();
         } else {
-          var _ = wanted.tryAcquire(retry.toMillis(), TimeUnit.MILLISECONDS);
+          var _ = requests.tryAcquire(retry.toMillis(), TimeUnit.MILLISECONDS);
           retry =
-              retry.multipliedBy(2).compareTo(RETRY_LAST) < 0 ? retry.multipliedBy(2) : RETRY_LAST;
+              retry.multipliedBy(2).compareTo(RETRY_DELAY_MAX) < 0 ? retry.multipliedBy(2) : RETRY_DELAY_MAX;
         }
       }
     } catch (InterruptedException e) {
@@ -60,7 +60,7 @@ public final class ZoneFollower implements AutoCloseable {
   /// @return whether there is nothing left to do
   private boolean load() throws InterruptedException {
     try {
-      var outcome = loading.load();
+      var outcome = loader.load();
       reports.accept(outcome.report());
       return outcome.complete();
     } catch (RuntimeException e) {

@@ -16,19 +16,19 @@ import org.slf4j.LoggerFactory;
 /// to one thread, as its loader does.
 ///
 /// @param loader reads a file once
-record SteadyReader(ZoneFileLoader loader) {
+record StableFileReader(ZoneFileLoader loader) {
   /// How often a file is read that changes meanwhile.
   private static final int ATTEMPTS_MAX = 3;
 
-  private static final String WRITE_SO =
+  private static final String ATOMIC_WRITE_ADVICE =
       "write it under another name, then rename it; reload when it is whole";
-  private static final Logger LOG = LoggerFactory.getLogger(SteadyReader.class);
+  private static final Logger LOG = LoggerFactory.getLogger(StableFileReader.class);
 
   /// Reads a file, whatever is in it.
   ///
   /// @param progress may throw a [CancellationException], which passes through
   /// @param serial from the serial in the file's SOA to that which the zone is to have
-  LoadedZone read(ZoneFile file, LongConsumer progress, IntUnaryOperator serial) {
+  LoadedZone read(ZoneFileEntry file, LongConsumer progress, IntUnaryOperator serial) {
     try {
       for (int attempt = 1; ; attempt++) {
         var zone = loader.load(file.path(), file.origin(), progress, serial);
@@ -38,7 +38,7 @@ record SteadyReader(ZoneFileLoader loader) {
         // Half of the old content and half of the new, or a part of the new: nobody's zone.
         zone.version().get().release();
         if (attempt == ATTEMPTS_MAX) {
-          zone.problems().error(file.path().toString(), 0, "it changes while it is read", WRITE_SO);
+          zone.problems().error(file.path().toString(), 0, "it changes while it is read", ATOMIC_WRITE_ADVICE);
           return new LoadedZone(Optional.empty(), zone.files(), zone.problems());
         }
       }
