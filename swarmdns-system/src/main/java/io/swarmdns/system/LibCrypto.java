@@ -38,11 +38,11 @@ public final class LibCrypto {
 
   /// The library; empty where there is none that can be used.
   public static Optional<LibCrypto> find() {
-    return Found.LIBRARY;
+    return Holder.LIBRARY;
   }
 
   /// Looked for on first use.
-  private static final class Found {
+  private static final class Holder {
     private static final Optional<LibCrypto> LIBRARY = load();
 
     private static Optional<LibCrypto> load() {

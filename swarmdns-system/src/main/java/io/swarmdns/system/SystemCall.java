@@ -14,7 +14,7 @@ import java.lang.invoke.MethodHandle;
 /// or a place on the stack for itself: an `int` is its lower half, and what a function does not
 /// have it does not look at. Of what an `int` function returns, too, only the lower half counts.
 public record SystemCall(MethodHandle handle) {
-  private static final FunctionDescriptor SHAPE =
+  private static final FunctionDescriptor DESCRIPTOR =
       FunctionDescriptor.of(
           JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
 
@@ -25,7 +25,7 @@ public record SystemCall(MethodHandle handle) {
 
   /// The same of another library.
   static SystemCall in(SymbolLookup library, String name) {
-    return new SystemCall(Linker.nativeLinker().downcallHandle(library.findOrThrow(name), SHAPE));
+    return new SystemCall(Linker.nativeLinker().downcallHandle(library.findOrThrow(name), DESCRIPTOR));
   }
 
   /// Where a function of the C library is, for others of its functions that take one.

@@ -26,7 +26,7 @@ class RateLimitedLoggerTest {
   }
 
   @Test
-  void oneLineAnIntervalIsLoggedAndTheNextTellsHowManyWereNot() {
+  void oneLinePerIntervalIsLoggedWithTheSuppressedCount() {
     for (int i = 0; i < 50; i++) {
       limited.warn("bad message from {}", i);
     }

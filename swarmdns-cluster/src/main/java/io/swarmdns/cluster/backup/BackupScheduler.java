@@ -19,7 +19,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.cluster.audit.AuditReader;
 import io.swarmdns.cluster.status.JournalSummary;
 import io.swarmdns.cluster.node.ClusterContext;
-import io.swarmdns.system.PatientThread;
+import io.swarmdns.system.LowPriorityThread;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -98,7 +98,7 @@ public final class BackupScheduler {
   private void poll() {
     journals.poll();
     if (!dueGroups().isEmpty() && saving.compareAndSet(false, true)) {
-      PatientThread.start("backup", this::saveDue);
+      LowPriorityThread.start("backup", this::saveDue);
     }
   }
 

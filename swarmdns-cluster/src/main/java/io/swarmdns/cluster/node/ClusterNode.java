@@ -42,7 +42,7 @@ import io.swarmdns.cluster.audit.AuditLogger;
 import io.swarmdns.cluster.status.NodeState;
 import io.swarmdns.cluster.status.ClusterSummary;
 import io.swarmdns.cluster.relay.RelayEndpoints;
-import io.swarmdns.system.Rounds;
+import io.swarmdns.system.AdaptivePoller;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Freshness;
 import io.swarmdns.zone.store.ServedZones;
@@ -84,8 +84,8 @@ public final class ClusterNode implements AutoCloseable {
   private static final Duration WORKERS_STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /// How often the leader's duties and the node's own phase are looked at.
-  private static final Rounds.Pace TICK_INTERVALS =
-      new Rounds.Pace(Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(30));
+  private static final AdaptivePoller.Intervals TICK_INTERVALS =
+      new AdaptivePoller.Intervals(Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   /// How often a node that starts looks whether it can answer.
   private static final long STARTUP_POLL_MILLIS = 20;
@@ -114,7 +114,7 @@ public final class ClusterNode implements AutoCloseable {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("swarm-timer").daemon().factory());
-  private final Rounds ticker = new Rounds(timer, TICK_INTERVALS);
+  private final AdaptivePoller ticker = new AdaptivePoller(timer, TICK_INTERVALS);
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
   private final PeerChannels channels;
   private final EnrolledKeys keys;
@@ -210,7 +210,7 @@ public final class ClusterNode implements AutoCloseable {
                 random,
                 timer,
                 workers,
-                ticker::happened,
+                ticker::markActive,
                 number -> relaying.map(relay -> relay.seenEdit(number)).orElse(-1L)));
     var place = LogLocation.ofRootGroup(files, options, admission, identity.subject().cluster());
     rootGroup = new LocalGroup(place, zones.rootStore(), context);
@@ -404,7 +404,7 @@ public final class ClusterNode implements AutoCloseable {
         settingsWriter,
         () -> {
           publishGroups(membership);
-          ticker.happened();
+          ticker.markActive();
         });
     membership.subscribe(membershipListener());
     var context = context(peers, nodes);
@@ -506,7 +506,7 @@ public final class ClusterNode implements AutoCloseable {
       }
 
       private void check() {
-        ticker.happened();
+        ticker.markActive();
         groups.all().forEach(held -> held.waits().ifPresent(LiveWaits::check));
         updateRelayTargets();
       }
@@ -519,7 +519,7 @@ public final class ClusterNode implements AutoCloseable {
       return;
     }
     if (!isCurrent()) {
-      ticker.happened(); // it may have caught up at any time
+      ticker.markActive(); // it may have caught up at any time
     }
     try {
       groups.tick();

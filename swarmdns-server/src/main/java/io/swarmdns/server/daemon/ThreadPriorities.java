@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import io.swarmdns.gossip.relay.QueryRelay;
 import io.swarmdns.transport.Frontends;
-import io.swarmdns.system.Nice;
+import io.swarmdns.system.ThreadNice;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -55,10 +55,10 @@ final class ThreadPriorities {
   ///
   /// @param node this node's name
   static void lowerAllButEventLoops(String node) {
-    if (Boolean.getBoolean(SHARED_JVM) || !Files.isDirectory(Nice.TASKS)) {
+    if (Boolean.getBoolean(SHARED_JVM) || !Files.isDirectory(ThreadNice.TASKS)) {
       return;
     }
-    try (var tasks = Files.newDirectoryStream(Nice.TASKS)) {
+    try (var tasks = Files.newDirectoryStream(ThreadNice.TASKS)) {
       tasks.forEach(task -> lower(task, node));
     } catch (IOException | DirectoryIteratorException e) {
       LOG.debug("thread priorities stay as they are: {}", FailureText.of(e));
@@ -71,7 +71,7 @@ final class ThreadPriorities {
   static void lower(Path task, String node) {
     try {
       int nice = niceOf(Files.readString(task.resolve("comm")).stripTrailing(), node);
-      Nice.set(Integer.parseInt(task.getFileName().toString()), nice);
+      ThreadNice.set(Integer.parseInt(task.getFileName().toString()), nice);
     } catch (IOException _) {
       // The thread has ended meanwhile.
     }

@@ -2,7 +2,7 @@ package io.swarmdns.server.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.swarmdns.system.PatientThread;
+import io.swarmdns.system.LowPriorityThread;
 import io.swarmdns.testkit.thread.ThisThread;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ final class PatientThreadTest {
   @Test
   void theThreadHasTheLowestPriority() throws Exception {
     var nice = new FutureTask<>(ThisThread::nice);
-    PatientThread.start("patient", nice);
+    LowPriorityThread.start("patient", nice);
     assertEquals(19, nice.get());
   }
 }

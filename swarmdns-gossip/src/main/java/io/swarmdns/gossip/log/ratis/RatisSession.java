@@ -11,7 +11,7 @@ import io.swarmdns.gossip.log.LogUnavailableException.Reason;
 import io.swarmdns.gossip.log.MemberChange;
 import io.swarmdns.gossip.log.MemberChangeRefusedException;
 import io.swarmdns.gossip.log.SavedSnapshot;
-import io.swarmdns.system.Rounds;
+import io.swarmdns.system.AdaptivePoller;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 /// A running Ratis server with our group in it, from its start until it stops for whatever reason.
 final class RatisSession implements LogSession, RatisStateMachine.Observer, GroupAccess.LogView {
   private static final Logger LOG = LoggerFactory.getLogger(RatisSession.class);
-  private static final Rounds.Pace POLL_INTERVALS =
-      new Rounds.Pace(Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(1));
+  private static final AdaptivePoller.Intervals POLL_INTERVALS =
+      new AdaptivePoller.Intervals(Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(1));
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SNAPSHOT_RETRY = Duration.ofSeconds(2);
 
@@ -67,7 +67,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   private final @Nullable RatisEngine engine;
 
   private final ScheduledExecutorService timer;
-  private final Rounds poller;
+  private final AdaptivePoller poller;
   private final RatisStateMachine.Start start;
   private final String repairs;
 
@@ -182,7 +182,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name(options.peerId() + "-log-watch").factory());
-    this.poller = new Rounds(timer, POLL_INTERVALS);
+    this.poller = new AdaptivePoller(timer, POLL_INTERVALS);
   }
 
   private StateMachine stateMachine(RaftGroupId group) {
@@ -226,7 +226,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       }
       var current = division;
       if (current == null || closing) {
-        poller.happened(); // it may be added to the log at any time
+        poller.markActive(); // it may be added to the log at any time
         return;
       }
       leadership.reconcile(current.getInfo().isLeader(), current.getInfo().getCurrentTerm());
@@ -525,7 +525,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
 
   @Override
   public void applied() {
-    poller.happened();
+    poller.markActive();
   }
 
   @Override
@@ -541,7 +541,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
   @Override
   public void leaderChanged(String peerId) {
     lastLeader = peerId;
-    poller.happened();
+    poller.markActive();
     leadership.leaderChanged();
   }
 
@@ -592,7 +592,7 @@ final class RatisSession implements LogSession, RatisStateMachine.Observer, Grou
       }
       health = why;
     }
-    poller.happened();
+    poller.markActive();
     leadership.lost();
     proposals.failAll("the log has stopped on this node: " + why);
     leadership.healthChanged(why);

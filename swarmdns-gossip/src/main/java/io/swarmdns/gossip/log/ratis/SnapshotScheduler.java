@@ -2,7 +2,7 @@ package io.swarmdns.gossip.log.ratis;
 
 import io.swarmdns.gossip.log.LogSnapshot;
 import io.swarmdns.gossip.log.LogStateMachine;
-import io.swarmdns.system.PatientThread;
+import io.swarmdns.system.LowPriorityThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -159,7 +159,7 @@ final class SnapshotScheduler {
   }
 
   private void begin(TermIndex at) {
-    begin(at, work -> PatientThread.start("snapshot-" + at.getIndex(), work));
+    begin(at, work -> LowPriorityThread.start("snapshot-" + at.getIndex(), work));
   }
 
   /// What runs the writing.

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /// Priorities of single threads (setpriority(2)), which Linux has. To lower them takes no
 /// privilege.
-public final class Nice {
+public final class ThreadNice {
   /// In place of a thread's number.
   public static final int THIS_THREAD = 0;
 
@@ -15,7 +15,7 @@ public final class Nice {
   private static final boolean IS_LINUX = Files.isDirectory(TASKS);
   private static final int PRIO_PROCESS = 0;
 
-  private Nice() {}
+  private ThreadNice() {}
 
   /// Gives a thread a priority; does nothing where it may not have it, or on other systems.
   ///

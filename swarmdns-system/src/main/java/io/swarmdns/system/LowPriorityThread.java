@@ -9,13 +9,13 @@ package io.swarmdns.system;
 /// to 9 ms while virtual threads saved all zones; with this it takes 5, and 3 when nothing is
 /// saved. The rest comes from the system's clock: a thread that has had less than its share keeps
 /// the processor until the next tick. Shorter slices for event loops (sched_setattr) do not help.
-public final class PatientThread {
+public final class LowPriorityThread {
   /// The lowest priority: a seventieth of an event loop's share. Not SCHED_IDLE, whose threads may
   /// stand still for a second where other programs are busy: the JVM waits for each of its threads
   /// before it collects garbage, and queries wait with it.
   private static final int NICE = 19;
 
-  private PatientThread() {}
+  private LowPriorityThread() {}
 
   /// Starts one. The JVM does not wait for it when it ends.
   ///
@@ -25,7 +25,7 @@ public final class PatientThread {
         .daemon()
         .name(name)
         .start(() -> {
-          Nice.set(Nice.THIS_THREAD, NICE);
+          ThreadNice.set(ThreadNice.THIS_THREAD, NICE);
           work.run();
         });
   }
