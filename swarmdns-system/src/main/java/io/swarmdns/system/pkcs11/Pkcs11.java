@@ -24,21 +24,21 @@ import java.util.OptionalLong;
 /// Thread-safe between [#open] and [#close], which nothing else may run beside.
 public final class Pkcs11 {
   /// One shape for all: see [io.swarmdns.system.SystemCall].
-  private static final FunctionDescriptor SHAPE =
+  private static final FunctionDescriptor DESCRIPTOR =
       FunctionDescriptor.of(
           JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
           JAVA_LONG);
 
   private static final int ARGUMENTS = 8;
   private static final int FUNCTIONS = 68;
-  private static final long THREADS_OF_THE_SYSTEM = 2;
+  private static final long CKF_OS_LOCKING_OK = 2;
   private static final int INITIALIZE_BYTES = 48;
   private static final int INITIALIZE_FLAGS_AT = 32;
   private static final int SLOTS_MAX = 1_024;
   private static final int TOKEN_INFO_BYTES = 512;
   private static final int LABEL_BYTES = 32;
 
-  private final MethodHandle call = Linker.nativeLinker().downcallHandle(SHAPE);
+  private final MethodHandle call = Linker.nativeLinker().downcallHandle(DESCRIPTOR);
   private final MemorySegment functions;
 
   private Pkcs11(MemorySegment functions) {
@@ -74,14 +74,14 @@ public final class Pkcs11 {
     }
   }
 
-  void call(Function function, long... arguments) throws Pkcs11Exception {
+  void call(Pkcs11Function function, long... arguments) throws Pkcs11Exception {
     long[] all = Arrays.copyOf(arguments, ARGUMENTS);
     long code;
     try {
       code =
           (long)
               call.invokeExact(
-                  functions.getAtIndex(ADDRESS, function.place),
+                  functions.getAtIndex(ADDRESS, function.index),
                   all[0],
                   all[1],
                   all[2],
@@ -102,8 +102,8 @@ public final class Pkcs11 {
   public void open() throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var how = arena.allocate(INITIALIZE_BYTES, Long.BYTES);
-      how.set(JAVA_LONG, INITIALIZE_FLAGS_AT, THREADS_OF_THE_SYSTEM);
-      call(Function.INITIALIZE, how.address());
+      how.set(JAVA_LONG, INITIALIZE_FLAGS_AT, CKF_OS_LOCKING_OK);
+      call(Pkcs11Function.INITIALIZE, how.address());
     } catch (Pkcs11Exception e) {
       if (e.code() != Pkcs11Exception.ALREADY_INITIALIZED) {
         throw e;
@@ -114,7 +114,7 @@ public final class Pkcs11 {
   /// Forgets all devices and sessions.
   public void close() {
     try {
-      call(Function.FINALIZE);
+      call(Pkcs11Function.FINALIZE);
     } catch (Pkcs11Exception e) {
       return; // it was not open
     }
@@ -130,11 +130,11 @@ public final class Pkcs11 {
       var slots = arena.allocate(JAVA_LONG, SLOTS_MAX);
       var count = arena.allocate(JAVA_LONG);
       count.set(JAVA_LONG, 0, SLOTS_MAX);
-      call(Function.GET_SLOT_LIST, /* with tokens */ 1, slots.address(), count.address());
+      call(Pkcs11Function.GET_SLOT_LIST, /* with tokens */ 1, slots.address(), count.address());
       for (long i = 0; i < count.get(JAVA_LONG, 0); i++) {
         long slot = slots.getAtIndex(JAVA_LONG, i);
         var info = arena.allocate(TOKEN_INFO_BYTES, Long.BYTES);
-        call(Function.GET_TOKEN_INFO, slot, info.address());
+        call(Pkcs11Function.GET_TOKEN_INFO, slot, info.address());
         byte[] padded = info.asSlice(0, LABEL_BYTES).toArray(JAVA_BYTE);
         var name = new String(padded, StandardCharsets.UTF_8).strip();
         if (!name.isEmpty()) {

@@ -44,7 +44,7 @@ public final class Pkcs11Exception extends Exception {
     code = NONE;
   }
 
-  Pkcs11Exception(Function function, long code) {
+  Pkcs11Exception(Pkcs11Function function, long code) {
     super(
         "the device answers %s with %s"
             .formatted(function, NAMES.getOrDefault(code, "0x" + Long.toHexString(code))));
@@ -56,7 +56,7 @@ public final class Pkcs11Exception extends Exception {
   }
 
   /// Whether the PIN is wrong: to try it again and again may lock the device.
-  public boolean isOfPin() {
+  public boolean isPinError() {
     return code == PIN_INCORRECT || code == PIN_LOCKED;
   }
 }

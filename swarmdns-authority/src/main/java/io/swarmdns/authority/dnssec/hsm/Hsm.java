@@ -1,7 +1,7 @@
 package io.swarmdns.authority.dnssec.hsm;
 
 import io.swarmdns.system.pkcs11.Pkcs11Exception;
-import io.swarmdns.system.pkcs11.TokenSession;
+import io.swarmdns.system.pkcs11.Pkcs11Session;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -85,7 +85,7 @@ public final class Hsm {
 
   /// Any of the keys, once all are found.
   private static Optional<String> sampleKey(
-      HsmConnection connection, TokenSession session, Collection<String> keys) throws Pkcs11Exception {
+      HsmConnection connection, Pkcs11Session session, Collection<String> keys) throws Pkcs11Exception {
     for (var key : keys) {
       connection.keyHandle(session, key);
     }

@@ -180,7 +180,7 @@ final class HsmClient {
       loaded = functions;
       return HsmConnection.open(functions, config.token(), pin);
     } catch (Pkcs11Exception e) {
-      if (e.isOfPin()) {
+      if (e.isPinError()) {
         wrongPin = pin;
         throw new HsmException(
             "the PIN in "

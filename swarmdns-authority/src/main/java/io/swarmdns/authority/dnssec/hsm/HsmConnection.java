@@ -1,9 +1,9 @@
 package io.swarmdns.authority.dnssec.hsm;
 
-import io.swarmdns.system.pkcs11.Attribute;
+import io.swarmdns.system.pkcs11.Pkcs11Attribute;
 import io.swarmdns.system.pkcs11.Pkcs11;
 import io.swarmdns.system.pkcs11.Pkcs11Exception;
-import io.swarmdns.system.pkcs11.TokenSession;
+import io.swarmdns.system.pkcs11.Pkcs11Session;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
@@ -18,7 +18,7 @@ final class HsmConnection {
   private final long slot;
 
   /// Each is used by one thread at a time.
-  private final ConcurrentLinkedQueue<TokenSession> idle = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<Pkcs11Session> idle = new ConcurrentLinkedQueue<>();
 
   /// Where keys are, by their names.
   private final Map<String, Long> keys = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ final class HsmConnection {
   /// What is asked of the device.
   @FunctionalInterface
   interface SessionTask<T> {
-    T run(TokenSession session) throws Pkcs11Exception;
+    T run(Pkcs11Session session) throws Pkcs11Exception;
   }
 
   private HsmConnection(Pkcs11 library, long slot) {
@@ -39,7 +39,7 @@ final class HsmConnection {
     library.close();
     library.open();
     var connection = new HsmConnection(library, library.slot(token));
-    var session = TokenSession.open(library, connection.slot);
+    var session = Pkcs11Session.open(library, connection.slot);
     session.login(pin);
     connection.idle.add(session);
     return connection;
@@ -47,7 +47,7 @@ final class HsmConnection {
 
   <T> T run(SessionTask<T> work) throws Pkcs11Exception {
     var ready = idle.poll();
-    var session = ready == null ? TokenSession.open(library, slot) : ready;
+    var session = ready == null ? Pkcs11Session.open(library, slot) : ready;
     try {
       T done = work.run(session);
       idle.add(session);
@@ -61,12 +61,12 @@ final class HsmConnection {
   /// The private key of this name.
   ///
   /// @throws HsmKeyNotFoundException when it is not there, or not the only one
-  long keyHandle(TokenSession session, String name) throws Pkcs11Exception {
+  long keyHandle(Pkcs11Session session, String name) throws Pkcs11Exception {
     var known = keys.get(name);
     if (known != null) {
       return known;
     }
-    var found = findObjects(session, name, Attribute.PRIVATE_KEY);
+    var found = findObjects(session, name, Pkcs11Attribute.PRIVATE_KEY);
     if (found.size() != 1) {
       throw new HsmKeyNotFoundException(
           found.isEmpty()
@@ -78,27 +78,27 @@ final class HsmConnection {
   }
 
   /// What kind of key it is, in the standard's numbers.
-  long keyType(TokenSession session, String name) throws Pkcs11Exception {
-    return ByteBuffer.wrap(session.value(keyHandle(session, name), Attribute.KEY_TYPE))
+  long keyType(Pkcs11Session session, String name) throws Pkcs11Exception {
+    return ByteBuffer.wrap(session.value(keyHandle(session, name), Pkcs11Attribute.KEY_TYPE))
         .order(ByteOrder.nativeOrder())
         .getLong();
   }
 
   /// Those with this label, else with this ID in hexadecimal, which is what Knot names keys by.
-  private static List<Long> findObjects(TokenSession session, String name, long kind)
+  private static List<Long> findObjects(Pkcs11Session session, String name, long kind)
       throws Pkcs11Exception {
-    var ofKind = Attribute.number(Attribute.CLASS, kind);
-    var found = session.find(ofKind, Attribute.text(Attribute.LABEL, name));
+    var ofKind = Pkcs11Attribute.number(Pkcs11Attribute.CLASS, kind);
+    var found = session.find(ofKind, Pkcs11Attribute.text(Pkcs11Attribute.LABEL, name));
     return found.isEmpty() && name.matches("([0-9a-fA-F]{2})+")
-        ? session.find(ofKind, new Attribute(Attribute.ID, HexFormat.of().parseHex(name)))
+        ? session.find(ofKind, new Pkcs11Attribute(Pkcs11Attribute.ID, HexFormat.of().parseHex(name)))
         : found;
   }
 
   /// Deletes both halves of a key.
-  void delete(TokenSession session, String name) throws Pkcs11Exception {
+  void delete(Pkcs11Session session, String name) throws Pkcs11Exception {
     session.delete(keyHandle(session, name));
     keys.remove(name);
-    for (long publicKey : findObjects(session, name, Attribute.PUBLIC_KEY)) {
+    for (long publicKey : findObjects(session, name, Pkcs11Attribute.PUBLIC_KEY)) {
       session.delete(publicKey);
     }
   }

@@ -1,8 +1,8 @@
 package io.swarmdns.authority.dnssec.hsm;
 
-import io.swarmdns.system.pkcs11.Attribute;
+import io.swarmdns.system.pkcs11.Pkcs11Attribute;
 import io.swarmdns.system.pkcs11.Pkcs11Exception;
-import io.swarmdns.system.pkcs11.TokenSession;
+import io.swarmdns.system.pkcs11.Pkcs11Session;
 import io.swarmdns.zone.sign.SigningAlgorithm;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -69,40 +69,40 @@ record Pkcs11Algorithm(
   /// Makes a pair of keys, the private one of which nobody can read.
   ///
   /// @return the public one, as a DNSKEY record has it
-  byte[] generateKeyPair(TokenSession session, SigningAlgorithm algorithm, String label, byte[] id)
+  byte[] generateKeyPair(Pkcs11Session session, SigningAlgorithm algorithm, String label, byte[] id)
       throws Pkcs11Exception {
     var publicTemplate = baseAttributes(label, id);
-    publicTemplate.add(Attribute.flag(Attribute.VERIFY, true));
+    publicTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.VERIFY, true));
     if (curve.isEmpty()) {
-      publicTemplate.add(Attribute.number(Attribute.MODULUS_BITS, RSA_BITS));
-      publicTemplate.add(new Attribute(Attribute.PUBLIC_EXPONENT, RSA_EXPONENT));
+      publicTemplate.add(Pkcs11Attribute.number(Pkcs11Attribute.MODULUS_BITS, RSA_BITS));
+      publicTemplate.add(new Pkcs11Attribute(Pkcs11Attribute.PUBLIC_EXPONENT, RSA_EXPONENT));
     } else {
-      publicTemplate.add(new Attribute(Attribute.EC_PARAMS, HexFormat.of().parseHex(curve)));
+      publicTemplate.add(new Pkcs11Attribute(Pkcs11Attribute.EC_PARAMS, HexFormat.of().parseHex(curve)));
     }
     var privateTemplate = baseAttributes(label, id);
-    privateTemplate.add(Attribute.flag(Attribute.PRIVATE, true));
-    privateTemplate.add(Attribute.flag(Attribute.SENSITIVE, true));
-    privateTemplate.add(Attribute.flag(Attribute.EXTRACTABLE, false));
-    privateTemplate.add(Attribute.flag(Attribute.SIGN, true));
-    return publicKey(session, algorithm, session.generate(keyGenMechanism, publicTemplate, privateTemplate));
+    privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.PRIVATE, true));
+    privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.SENSITIVE, true));
+    privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.EXTRACTABLE, false));
+    privateTemplate.add(Pkcs11Attribute.flag(Pkcs11Attribute.SIGN, true));
+    return publicKey(session, algorithm, session.generateKeyPair(keyGenMechanism, publicTemplate, privateTemplate));
   }
 
-  private static List<Attribute> baseAttributes(String label, byte[] id) {
+  private static List<Pkcs11Attribute> baseAttributes(String label, byte[] id) {
     return new ArrayList<>(
         List.of(
-            Attribute.flag(Attribute.TOKEN, true),
-            new Attribute(Attribute.LABEL, label.getBytes(StandardCharsets.UTF_8)),
-            new Attribute(Attribute.ID, id)));
+            Pkcs11Attribute.flag(Pkcs11Attribute.TOKEN, true),
+            new Pkcs11Attribute(Pkcs11Attribute.LABEL, label.getBytes(StandardCharsets.UTF_8)),
+            new Pkcs11Attribute(Pkcs11Attribute.ID, id)));
   }
 
-  private byte[] publicKey(TokenSession session, SigningAlgorithm algorithm, long key)
+  private byte[] publicKey(Pkcs11Session session, SigningAlgorithm algorithm, long key)
       throws Pkcs11Exception {
     if (!curve.isEmpty()) {
-      byte[] point = session.value(key, Attribute.EC_POINT); // in DER, which ends with the key
+      byte[] point = session.value(key, Pkcs11Attribute.EC_POINT); // in DER, which ends with the key
       return Arrays.copyOfRange(point, point.length - publicBytes, point.length);
     }
-    var modulus = new BigInteger(1, session.value(key, Attribute.MODULUS));
-    var exponent = new BigInteger(1, session.value(key, Attribute.PUBLIC_EXPONENT));
+    var modulus = new BigInteger(1, session.value(key, Pkcs11Attribute.MODULUS));
+    var exponent = new BigInteger(1, session.value(key, Pkcs11Attribute.PUBLIC_EXPONENT));
     try {
       return algorithm.publicKeyData(
           KeyFactory.getInstance("RSA").generatePublic(new RSAPublicKeySpec(modulus, exponent)));

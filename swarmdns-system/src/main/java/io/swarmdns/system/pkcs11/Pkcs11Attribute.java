@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// What a device knows of an object, or is to look for.
-public record Attribute(long type, byte[] value) {
+public record Pkcs11Attribute(long type, byte[] value) {
   public static final long CLASS = 0;
   public static final long TOKEN = 1;
   public static final long PRIVATE = 2;
@@ -33,22 +33,22 @@ public record Attribute(long type, byte[] value) {
 
   private static final int BYTES = 24;
 
-  public static Attribute flag(long type, boolean value) {
-    return new Attribute(type, new byte[] {(byte) (value ? 1 : 0)});
+  public static Pkcs11Attribute flag(long type, boolean value) {
+    return new Pkcs11Attribute(type, new byte[] {(byte) (value ? 1 : 0)});
   }
 
-  public static Attribute number(long type, long value) {
-    return new Attribute(
+  public static Pkcs11Attribute number(long type, long value) {
+    return new Pkcs11Attribute(
         type,
         ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder()).putLong(value).array());
   }
 
-  public static Attribute text(long type, String value) {
-    return new Attribute(type, value.getBytes(StandardCharsets.UTF_8));
+  public static Pkcs11Attribute text(long type, String value) {
+    return new Pkcs11Attribute(type, value.getBytes(StandardCharsets.UTF_8));
   }
 
   /// As the library reads them.
-  static MemorySegment template(Arena arena, List<Attribute> attributes) {
+  static MemorySegment template(Arena arena, List<Pkcs11Attribute> attributes) {
     var template = arena.allocate((long) BYTES * Math.max(1, attributes.size()), Long.BYTES);
     for (int i = 0; i < attributes.size(); i++) {
       var attribute = attributes.get(i);

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A conversation with a token. Of one thread at a time.
-public final class TokenSession {
-  private static final long WRITES = 2;
-  private static final long SERIAL = 4;
-  private static final long USER = 1;
+public final class Pkcs11Session {
+  private static final long CKF_RW_SESSION = 2;
+  private static final long CKF_SERIAL_SESSION = 4;
+  private static final long CKU_USER = 1;
   private static final int FOUND_MAX = 16;
   private static final int VALUE_BYTES_MAX = 4_096;
   private static final int MECHANISM_BYTES = 24;
@@ -20,16 +20,16 @@ public final class TokenSession {
   private final Pkcs11 library;
   private final long handle;
 
-  private TokenSession(Pkcs11 library, long handle) {
+  private Pkcs11Session(Pkcs11 library, long handle) {
     this.library = library;
     this.handle = handle;
   }
 
-  public static TokenSession open(Pkcs11 library, long slot) throws Pkcs11Exception {
+  public static Pkcs11Session open(Pkcs11 library, long slot) throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var handle = arena.allocate(JAVA_LONG);
-      library.call(Function.OPEN_SESSION, slot, SERIAL | WRITES, 0, 0, handle.address());
-      return new TokenSession(library, handle.get(JAVA_LONG, 0));
+      library.call(Pkcs11Function.OPEN_SESSION, slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, 0, 0, handle.address());
+      return new Pkcs11Session(library, handle.get(JAVA_LONG, 0));
     }
   }
 
@@ -37,7 +37,7 @@ public final class TokenSession {
   public void login(byte[] pin) throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var text = arena.allocateFrom(JAVA_BYTE, pin);
-      library.call(Function.LOGIN, handle, USER, text.address(), pin.length);
+      library.call(Pkcs11Function.LOGIN, handle, CKU_USER, text.address(), pin.length);
       text.fill((byte) 0);
     } catch (Pkcs11Exception e) {
       if (e.code() != Pkcs11Exception.ALREADY_LOGGED_IN) {
@@ -47,14 +47,14 @@ public final class TokenSession {
   }
 
   /// The objects that have all of these attributes; sixteen at most.
-  public List<Long> find(Attribute... attributes) throws Pkcs11Exception {
+  public List<Long> find(Pkcs11Attribute... attributes) throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
-      var template = Attribute.template(arena, List.of(attributes));
-      library.call(Function.FIND_OBJECTS_INIT, handle, template.address(), attributes.length);
+      var template = Pkcs11Attribute.template(arena, List.of(attributes));
+      library.call(Pkcs11Function.FIND_OBJECTS_INIT, handle, template.address(), attributes.length);
       var found = arena.allocate(JAVA_LONG, FOUND_MAX);
       var count = arena.allocate(JAVA_LONG);
-      library.call(Function.FIND_OBJECTS, handle, found.address(), FOUND_MAX, count.address());
-      library.call(Function.FIND_OBJECTS_FINAL, handle);
+      library.call(Pkcs11Function.FIND_OBJECTS, handle, found.address(), FOUND_MAX, count.address());
+      library.call(Pkcs11Function.FIND_OBJECTS_FINAL, handle);
       var objects = new ArrayList<Long>();
       for (long i = 0; i < count.get(JAVA_LONG, 0); i++) {
         objects.add(found.getAtIndex(JAVA_LONG, i));
@@ -67,8 +67,8 @@ public final class TokenSession {
   public byte[] value(long object, long type) throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var template =
-          Attribute.template(arena, List.of(new Attribute(type, new byte[VALUE_BYTES_MAX])));
-      library.call(Function.GET_ATTRIBUTE_VALUE, handle, object, template.address(), 1);
+          Pkcs11Attribute.template(arena, List.of(new Pkcs11Attribute(type, new byte[VALUE_BYTES_MAX])));
+      library.call(Pkcs11Function.GET_ATTRIBUTE_VALUE, handle, object, template.address(), 1);
       long length = template.get(JAVA_LONG, 16);
       return MemorySegment.ofAddress(template.get(JAVA_LONG, 8))
           .reinterpret(length)
@@ -85,13 +85,13 @@ public final class TokenSession {
   /// @param mechanism its number in the standard
   public byte[] sign(long key, long mechanism, byte[] message) throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
-      library.call(Function.SIGN_INIT, handle, mechanism(arena, mechanism).address(), key);
+      library.call(Pkcs11Function.SIGN_INIT, handle, mechanism(arena, mechanism).address(), key);
       var text = arena.allocateFrom(JAVA_BYTE, message);
       var signature = arena.allocate(VALUE_BYTES_MAX);
       var length = arena.allocate(JAVA_LONG);
       length.set(JAVA_LONG, 0, VALUE_BYTES_MAX);
       library.call(
-          Function.SIGN,
+          Pkcs11Function.SIGN,
           handle,
           text.address(),
           message.length,
@@ -104,17 +104,17 @@ public final class TokenSession {
   /// Makes a pair of keys.
   ///
   /// @return the public one
-  public long generate(long mechanism, List<Attribute> ofPublic, List<Attribute> ofPrivate)
+  public long generateKeyPair(long mechanism, List<Pkcs11Attribute> ofPublic, List<Pkcs11Attribute> ofPrivate)
       throws Pkcs11Exception {
     try (var arena = Arena.ofConfined()) {
       var made = arena.allocate(JAVA_LONG, 2);
       library.call(
-          Function.GENERATE_KEY_PAIR,
+          Pkcs11Function.GENERATE_KEY_PAIR,
           handle,
           mechanism(arena, mechanism).address(),
-          Attribute.template(arena, ofPublic).address(),
+          Pkcs11Attribute.template(arena, ofPublic).address(),
           ofPublic.size(),
-          Attribute.template(arena, ofPrivate).address(),
+          Pkcs11Attribute.template(arena, ofPrivate).address(),
           ofPrivate.size(),
           made.address(),
           made.address() + Long.BYTES);
@@ -124,6 +124,6 @@ public final class TokenSession {
 
   /// Deletes an object for good.
   public void delete(long object) throws Pkcs11Exception {
-    library.call(Function.DESTROY_OBJECT, handle, object);
+    library.call(Pkcs11Function.DESTROY_OBJECT, handle, object);
   }
 }

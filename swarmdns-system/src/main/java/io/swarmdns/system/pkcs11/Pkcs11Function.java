@@ -1,7 +1,7 @@
 package io.swarmdns.system.pkcs11;
 
 /// The functions of a library that are used here, with their place in the list that it gives.
-enum Function {
+enum Pkcs11Function {
   INITIALIZE(0),
   FINALIZE(1),
   GET_SLOT_LIST(4),
@@ -17,9 +17,9 @@ enum Function {
   SIGN(43),
   GENERATE_KEY_PAIR(59);
 
-  final int place;
+  final int index;
 
-  Function(int place) {
-    this.place = place;
+  Pkcs11Function(int index) {
+    this.index = index;
   }
 }
