@@ -1,6 +1,6 @@
 package io.swarmdns.server.signing;
 
-import io.swarmdns.testkit.conformance.Engine;
+import io.swarmdns.testkit.conformance.InProcessEndpoint;
 import io.swarmdns.testkit.conformance.QueryGenerator;
 import io.swarmdns.testkit.conformance.TestQuery;
 import io.swarmdns.testkit.wire.Reply;
@@ -52,14 +52,14 @@ final class AnswerComparison {
         for (int i = 0; i < QUERIES; i++) {
           queries.add(generator.next());
         }
-        var ours = one.ask(queries);
-        var theirs = other.ask(queries);
+        var ours = one.query(queries);
+        var theirs = other.query(queries);
         for (int i = 0; i < QUERIES; i++) {
           // Which optional addresses fit into a datagram depends on the order within RRsets.
           var whole = List.of(queries.get(i).withTcp());
           if (!Answer.of(ours.get(i)).equals(Answer.of(theirs.get(i)))
-              && !Answer.of(one.ask(whole).getFirst())
-                  .equals(Answer.of(other.ask(whole).getFirst()))) {
+              && !Answer.of(one.query(whole).getFirst())
+                  .equals(Answer.of(other.query(whole).getFirst()))) {
             differences.add(queries.get(i) + "\n" + ours.get(i) + "\n" + theirs.get(i));
           }
         }
@@ -68,7 +68,7 @@ final class AnswerComparison {
     return differences;
   }
 
-  private static Engine engine(ZoneStore store) {
-    return new Engine(new Responder(store, ResponderSettings.DEFAULT), Set.of());
+  private static InProcessEndpoint engine(ZoneStore store) {
+    return new InProcessEndpoint(new Responder(store, ResponderSettings.DEFAULT), Set.of());
   }
 }

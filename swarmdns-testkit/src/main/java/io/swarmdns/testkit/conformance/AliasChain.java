@@ -53,7 +53,7 @@ final class AliasChain {
   }
 
   /// The records of the chain up to where it closes.
-  Set<WireRecord> firstRound() {
+  Set<WireRecord> recordsBeforeLoop() {
     return answer.stream()
         .filter(record -> owners.contains(record.owner()) || dnames.contains(record.owner()))
         .collect(Collectors.toSet());

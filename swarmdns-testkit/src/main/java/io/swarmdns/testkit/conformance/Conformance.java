@@ -44,12 +44,12 @@ public final class Conformance {
     System.exit(report.differences() == 0 ? 0 : 1);
   }
 
-  private static Contestant kind(String name) {
+  private static Implementation kind(String name) {
     return switch (name) {
-      case "engine" -> new EngineContestant();
-      case "nsd" -> new ServerContestant(new Nsd());
-      case "knot" -> new ServerContestant(new Knot());
-      case "bind" -> new ServerContestant(new Bind());
+      case "engine" -> new InProcessImplementation();
+      case "nsd" -> new ExternalImplementation(new Nsd());
+      case "knot" -> new ExternalImplementation(new Knot());
+      case "bind" -> new ExternalImplementation(new Bind());
       default -> throw new IllegalArgumentException("no server is named " + name);
     };
   }

@@ -31,7 +31,7 @@ public final class ConformanceReport {
   }
 
   /// A family that the judged server did not load, and who did.
-  void addRefused(Family family, List<String> loadedBy) {
+  void addRefused(ZoneFamily family, List<String> loadedBy) {
     if (!loadedBy.isEmpty()) {
       refused.add("seed " + family.seed() + " is loaded by " + loadedBy);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 /// Compares a server with its peers on random zones: writes the zones, starts the servers with all
 /// of them, asks each the same queries, and judges every answer.
 ///
-/// @param judged the server whose answers are judged
+/// @param tested the server whose answers are judged
 /// @param peers the servers whose answers count as right; a family of zones that all of them loaded
 ///   is judged by the first two, and by further ones where these differ from the judged server
 /// @param seed family `i` has the seed `seed + i`
@@ -18,8 +18,8 @@ import java.util.List;
 /// @param directory for zone files, configurations and logs
 /// @param firstPort the servers listen on this port and those behind it
 public record ConformanceRun(
-    Contestant judged,
-    List<Contestant> peers,
+    Implementation tested,
+    List<Implementation> peers,
     long seed,
     int families,
     int queriesPerFamily,
@@ -30,26 +30,26 @@ public record ConformanceRun(
 
   /// Runs the comparison.
   public ConformanceReport run() throws IOException, InterruptedException {
-    List<Contestant> kinds = new ArrayList<>();
-    kinds.add(judged);
+    List<Implementation> kinds = new ArrayList<>();
+    kinds.add(tested);
     kinds.addAll(peers);
     var report = new ConformanceReport();
     for (int done = 0; done < families; done += FAMILIES_AT_ONCE) {
       Path home = directory.resolve("round-" + (seed + done));
       int count = Math.min(FAMILIES_AT_ONCE, families - done);
-      List<Family> zones = write(home.resolve("zones"), seed + done, count);
-      try (var round = Round.start(kinds, zones, home, firstPort, report)) {
-        round.ask(queriesPerFamily);
+      List<ZoneFamily> zones = write(home.resolve("zones"), seed + done, count);
+      try (var round = ComparisonRound.start(kinds, zones, home, firstPort, report)) {
+        round.query(queriesPerFamily);
       }
     }
     return report;
   }
 
-  private static List<Family> write(Path directory, long firstSeed, int count) throws IOException {
+  private static List<ZoneFamily> write(Path directory, long firstSeed, int count) throws IOException {
     Files.createDirectories(directory);
-    List<Family> written = new ArrayList<>();
+    List<ZoneFamily> written = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      written.add(Family.write(firstSeed + i, directory));
+      written.add(ZoneFamily.write(firstSeed + i, directory));
     }
     return written;
   }

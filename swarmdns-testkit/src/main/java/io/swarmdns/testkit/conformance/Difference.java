@@ -35,7 +35,7 @@ record Difference(List<TestZone> family, TestQuery query, Map<String, Reply> rep
 
   /// What the judged server's answer differs in from each peer's.
   private String differingParts() {
-    var normal = replies.values().stream().map(reply -> Judge.normal(query, reply)).toList();
+    var normal = replies.values().stream().map(reply -> AnswerComparison.normalise(query, reply)).toList();
     return normal.stream()
         .skip(1)
         .map(peer -> String.join("+", normal.getFirst().differingParts(peer)))

@@ -10,7 +10,7 @@ final class Glue {
   private Glue() {}
 
   /// The additional records whose owners are at or below the cut: in-domain glue (RFC 9471 §2.1).
-  static Set<WireRecord> belowCut(NormalAnswer referral) {
+  static Set<WireRecord> belowCut(NormalisedAnswer referral) {
     Set<String> cuts =
         referral.authority().stream()
             .filter(record -> record.type() == Type.NS)

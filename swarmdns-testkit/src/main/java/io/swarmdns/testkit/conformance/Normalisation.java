@@ -15,7 +15,7 @@ enum Normalisation {
   /// by one RRset, by all, or by a part of them.
   SUBSET_OF_ANY("RFC 8482 §4") {
     @Override
-    NormalAnswer apply(TestQuery query, NormalAnswer answer) {
+    NormalisedAnswer apply(TestQuery query, NormalisedAnswer answer) {
       boolean any = query.type() == Type.ANY || query.type() == Type.RRSIG;
       boolean some = !answer.answer().isEmpty() || answer.is(WireMessage.TC);
       return any && some && answer.rcode() == Rcode.NOERROR
@@ -30,7 +30,7 @@ enum Normalisation {
   /// RFC 4035 §3.1.6: an authoritative server clears CD, though some copy it.
   CHECKING_DISABLED("RFC 4035 §3.1.6") {
     @Override
-    NormalAnswer apply(TestQuery query, NormalAnswer answer) {
+    NormalisedAnswer apply(TestQuery query, NormalisedAnswer answer) {
       return answer.withFlags(answer.flags() & ~WireMessage.CD);
     }
   },
@@ -39,7 +39,7 @@ enum Normalisation {
   /// the part that was written.
   TRUNCATED("RFC 2181 §9") {
     @Override
-    NormalAnswer apply(TestQuery query, NormalAnswer answer) {
+    NormalisedAnswer apply(TestQuery query, NormalisedAnswer answer) {
       return answer.is(WireMessage.TC) ? answer.emptied() : answer;
     }
   },
@@ -48,9 +48,9 @@ enum Normalisation {
   /// affair.
   CIRCULAR_ALIASES("RFC 1034 §3.6.2") {
     @Override
-    NormalAnswer apply(TestQuery query, NormalAnswer answer) {
+    NormalisedAnswer apply(TestQuery query, NormalisedAnswer answer) {
       var chain = new AliasChain(query.wireName(), answer.answer());
-      return chain.isCircular() ? answer.emptied().withAnswer(chain.firstRound()) : answer;
+      return chain.isCircular() ? answer.emptied().withAnswer(chain.recordsBeforeLoop()) : answer;
     }
   },
 
@@ -58,7 +58,7 @@ enum Normalisation {
   /// others are a courtesy, as is all additional data beside an answer (RFC 1034 §4.3.2 step 6).
   OPTIONAL_ADDITIONAL("RFC 9471 §3, RFC 1034 §4.3.2") {
     @Override
-    NormalAnswer apply(TestQuery query, NormalAnswer answer) {
+    NormalisedAnswer apply(TestQuery query, NormalisedAnswer answer) {
       return answer.isReferral()
           ? answer.withAdditional(Glue.belowCut(answer))
           : answer.withAdditional(Set.of());
@@ -68,7 +68,7 @@ enum Normalisation {
   /// RFC 1034 §3.7: beside an answer, the apex NS records are a courtesy.
   OPTIONAL_AUTHORITY("RFC 1034 §3.7") {
     @Override
-    NormalAnswer apply(TestQuery query, NormalAnswer answer) {
+    NormalisedAnswer apply(TestQuery query, NormalisedAnswer answer) {
       if (answer.answer().isEmpty() || !answer.is(WireMessage.AA)) {
         return answer;
       }
@@ -93,7 +93,7 @@ enum Normalisation {
   }
 
   /// The answer without what may differ.
-  abstract NormalAnswer apply(TestQuery query, NormalAnswer answer);
+  abstract NormalisedAnswer apply(TestQuery query, NormalisedAnswer answer);
 
   /// Whether the record is an RRSIG of a type.
   static boolean covers(WireRecord record, int type) {
@@ -103,8 +103,8 @@ enum Normalisation {
   }
 
   /// All of them, one after the other.
-  static NormalAnswer applyAll(TestQuery query, NormalAnswer answer) {
-    NormalAnswer normal = answer;
+  static NormalisedAnswer applyAll(TestQuery query, NormalisedAnswer answer) {
+    NormalisedAnswer normal = answer;
     for (Normalisation each : values()) {
       normal = each.apply(query, normal);
     }

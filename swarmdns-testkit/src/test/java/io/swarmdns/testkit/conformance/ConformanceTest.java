@@ -27,14 +27,14 @@ final class ConformanceTest {
     for (Program program : List.of(Nsd.PROGRAM, Knot.PROGRAM, Bind.PROGRAM)) {
       program.assumeInstalled();
     }
-    List<Contestant> peers =
+    List<Implementation> peers =
         List.of(
-            new ServerContestant(new Nsd()),
-            new ServerContestant(new Knot()),
-            new ServerContestant(new Bind()));
+            new ExternalImplementation(new Nsd()),
+            new ExternalImplementation(new Knot()),
+            new ExternalImplementation(new Bind()));
     var run =
         new ConformanceRun(
-            new EngineContestant(), peers, SEED, FAMILIES, QUERIES_PER_FAMILY, directory, PORT);
+            new InProcessImplementation(), peers, SEED, FAMILIES, QUERIES_PER_FAMILY, directory, PORT);
     var report = run.run();
     assertTrue(report.queries() > FAMILIES * QUERIES_PER_FAMILY / 2, report.summary(10));
     assertTrue(

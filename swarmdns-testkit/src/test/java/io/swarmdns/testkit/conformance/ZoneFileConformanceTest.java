@@ -199,7 +199,7 @@ final class ZoneFileConformanceTest {
 
   /// NSD 4.6 knows fewer types than BIND, and not the text of all that it knows.
   @Test
-  void whatIsWrittenIsReadByNsd() throws Exception {
+  void writtenRecordsAreReadByNsd() throws Exception {
     NSD_CHECKER.assumeInstalled();
     Path written = write("written", written(write("text", GOOD)));
     assertEquals(0, run(List.of(NSD_CHECKER.path(), ORIGIN.toString(), written.toString())));
@@ -214,15 +214,15 @@ final class ZoneFileConformanceTest {
   }
 
   @Test
-  void whatBindRefusesIsRefused() throws Exception {
-    assertTrue(bindTakes(write("good", ZONE)));
+  void zonesRejectedByBindAreRejected() throws Exception {
+    assertTrue(bindAccepts(write("good", ZONE)));
     var differences = new ArrayList<String>();
     for (String lines : BAD.lines().toList()) {
       Path file = write("bad", ZONE + lines.replace('|', '\n') + "\n");
       if (load(file).version().isPresent()) {
         differences.add("taken here: " + lines);
       }
-      if (bindTakes(file)) {
+      if (bindAccepts(file)) {
         differences.add("taken by BIND: " + lines);
       }
     }
@@ -298,7 +298,7 @@ final class ZoneFileConformanceTest {
     return Files.readString(out, StandardCharsets.ISO_8859_1);
   }
 
-  private boolean bindTakes(Path file) throws Exception {
+  private boolean bindAccepts(Path file) throws Exception {
     return run(file) == 0;
   }
 

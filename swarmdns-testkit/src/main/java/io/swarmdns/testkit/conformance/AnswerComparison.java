@@ -11,23 +11,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Says whether an answer is as good as a peer's. Stateless.
-final class Judge {
+final class AnswerComparison {
   /// What servers may differ in the length of an answer's names.
   private static final int COMPRESSION_SLACK_BYTES = 255;
 
-  private Judge() {}
+  private AnswerComparison() {}
 
   /// A difference when the first reply equals none of the others.
   ///
   /// @param replies by server, the judged one first
-  static Optional<Difference> judge(
+  static Optional<Difference> compare(
       List<TestZone> family, TestQuery query, Map<String, Reply> replies) {
     var each = replies.values().iterator();
     Reply judged = each.next();
-    NormalAnswer normal = normal(query, judged);
+    NormalisedAnswer normal = normalise(query, judged);
     while (each.hasNext()) {
       Reply peer = each.next();
-      NormalAnswer other = normal(query, peer);
+      NormalisedAnswer other = normalise(query, peer);
       if (other.equals(normal)
           || differByGlueOfWildcards(family, normal, other)
           || differByTruncation(query, judged, peer)) {
@@ -41,7 +41,7 @@ final class Judge {
   /// peers make them from wildcards below the cut, which are not this zone's to expand (RFC 1034
   /// §4.2.1).
   private static boolean differByGlueOfWildcards(
-      List<TestZone> family, NormalAnswer one, NormalAnswer other) {
+      List<TestZone> family, NormalisedAnswer one, NormalisedAnswer other) {
     if (one.additional().equals(other.additional())) {
       return false;
     }
@@ -53,7 +53,7 @@ final class Judge {
     return withGlueOf(names, one).equals(withGlueOf(names, other));
   }
 
-  private static NormalAnswer withGlueOf(Set<String> names, NormalAnswer answer) {
+  private static NormalisedAnswer withGlueOf(Set<String> names, NormalisedAnswer answer) {
     return answer.withAdditional(
         answer.additional().stream()
             .filter(record -> names.contains(record.owner()))
@@ -73,7 +73,7 @@ final class Judge {
   }
 
   /// What is compared of a reply.
-  static NormalAnswer normal(TestQuery query, Reply reply) {
-    return Normalisation.applyAll(query, NormalAnswer.of(reply));
+  static NormalisedAnswer normalise(TestQuery query, Reply reply) {
+    return Normalisation.applyAll(query, NormalisedAnswer.of(reply));
   }
 }

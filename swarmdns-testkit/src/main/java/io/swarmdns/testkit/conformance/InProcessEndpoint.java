@@ -11,25 +11,25 @@ import java.util.List;
 import java.util.Set;
 
 /// A responder asked in batches, as a frontend would. For one thread.
-public final class Engine implements Respondent {
-  private static final int QUERY_ROOM_BYTES = 512;
+public final class InProcessEndpoint implements DnsEndpoint {
+  private static final int QUERY_SLOT_BYTES = 512;
   private static final int ANSWER_MAX_BYTES = 65535;
-  private static final int ANSWER_ROOM_BYTES = ANSWER_MAX_BYTES + 1 + Memory.SLACK_BYTES;
+  private static final int ANSWER_SLOT_BYTES = ANSWER_MAX_BYTES + 1 + Memory.SLACK_BYTES;
   private static final long LOOPBACK = 0x0000_ffff_7f00_0001L;
 
   private final Responder responder;
   private final Set<ZoneFile> served;
   private final Arena arena = Arena.ofConfined();
-  private final long queries = room(QUERY_ROOM_BYTES);
-  private final long answers = room(ANSWER_ROOM_BYTES);
+  private final long queries = allocate(QUERY_SLOT_BYTES);
+  private final long answers = allocate(ANSWER_SLOT_BYTES);
 
-  public Engine(Responder responder, Set<ZoneFile> served) {
+  public InProcessEndpoint(Responder responder, Set<ZoneFile> served) {
     this.responder = responder;
     this.served = Set.copyOf(served);
   }
 
-  private long room(int bytesPerSlot) {
-    return arena.allocate((long) bytesPerSlot * Round.QUERIES_AT_ONCE, 64).address();
+  private long allocate(int bytesPerSlot) {
+    return arena.allocate((long) bytesPerSlot * ComparisonRound.QUERIES_AT_ONCE, 64).address();
   }
 
   @Override
@@ -43,9 +43,9 @@ public final class Engine implements Respondent {
   }
 
   @Override
-  public List<Reply> ask(List<TestQuery> asked) {
-    var udp = new Batch(Batch.Transport.UDP, Round.QUERIES_AT_ONCE);
-    var tcp = new Batch(Batch.Transport.TCP, Round.QUERIES_AT_ONCE);
+  public List<Reply> query(List<TestQuery> asked) {
+    var udp = new Batch(Batch.Transport.UDP, ComparisonRound.QUERIES_AT_ONCE);
+    var tcp = new Batch(Batch.Transport.TCP, ComparisonRound.QUERIES_AT_ONCE);
     for (int i = 0; i < asked.size(); i++) {
       add(asked.get(i).overTcp() ? tcp : udp, i, asked.get(i).wire());
     }
@@ -61,9 +61,9 @@ public final class Engine implements Respondent {
   }
 
   private void add(Batch batch, int index, byte[] query) {
-    long at = queries + (long) index * QUERY_ROOM_BYTES;
+    long at = queries + (long) index * QUERY_SLOT_BYTES;
     Memory.copyFromArray(query, 0, at, query.length);
-    long answer = answers + (long) index * ANSWER_ROOM_BYTES;
+    long answer = answers + (long) index * ANSWER_SLOT_BYTES;
     batch.add(at, query.length, answer, ANSWER_MAX_BYTES, 0, LOOPBACK, 53);
   }
 

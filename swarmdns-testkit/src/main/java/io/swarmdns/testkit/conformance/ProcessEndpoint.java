@@ -14,7 +14,7 @@ import java.util.Set;
 
 /// A server process and the way to ask it: over UDP in batches, over TCP where a query wants it.
 /// For one thread.
-final class Questioner implements Respondent {
+final class ProcessEndpoint implements DnsEndpoint {
   private static final Duration UDP_TIMEOUT = Duration.ofMillis(400);
   private static final int UDP_TRIES = 3;
   private static final Duration TCP_TIMEOUT = Duration.ofSeconds(3);
@@ -23,7 +23,7 @@ final class Questioner implements Respondent {
   private final UdpClient udp;
   private final TcpClient tcp;
 
-  Questioner(RunningServer server) throws IOException {
+  ProcessEndpoint(RunningServer server) throws IOException {
     this.server = server;
     udp = new UdpClient(server.address(), UDP_TIMEOUT, UDP_TRIES);
     tcp = new TcpClient(server.address(), TCP_TIMEOUT);
@@ -40,7 +40,7 @@ final class Questioner implements Respondent {
   }
 
   @Override
-  public List<Reply> ask(List<TestQuery> queries) throws IOException {
+  public List<Reply> query(List<TestQuery> queries) throws IOException {
     List<byte[]> overUdp = new ArrayList<>();
     for (TestQuery query : queries) {
       if (!query.overTcp()) {
@@ -50,12 +50,12 @@ final class Questioner implements Respondent {
     var answers = udp.ask(overUdp).iterator();
     List<Reply> replies = new ArrayList<>(queries.size());
     for (TestQuery query : queries) {
-      replies.add(query.overTcp() ? askTcp(query) : reply(answers.next()));
+      replies.add(query.overTcp() ? queryTcp(query) : reply(answers.next()));
     }
     return replies;
   }
 
-  private Reply askTcp(TestQuery query) throws IOException {
+  private Reply queryTcp(TestQuery query) throws IOException {
     return reply(tcp.ask(query.wire()));
   }
 

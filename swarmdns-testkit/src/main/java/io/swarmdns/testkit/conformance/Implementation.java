@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Something that answers for zones and can be compared: a kind of server, or an engine within this
 /// JVM.
-public interface Contestant {
+public interface Implementation {
   /// A short name for reports.
   String name();
 
@@ -15,6 +15,6 @@ public interface Contestant {
   ///
   /// @param directory for its own files
   /// @param port on 127.0.0.1, if it needs one
-  Respondent start(Path directory, int port, List<ZoneFile> zones)
+  DnsEndpoint start(Path directory, int port, List<ZoneFile> zones)
       throws IOException, InterruptedException;
 }

@@ -13,20 +13,20 @@ import java.util.SplittableRandom;
 
 /// Servers that run with the same families of zones, and are asked the same queries. Closing it
 /// ends them. For one thread.
-final class Round implements AutoCloseable {
+final class ComparisonRound implements AutoCloseable {
   /// How many peers an answer is compared with; further ones are asked only where these two differ
   /// from the judged server. A family that a peer does not load is not judged: what some refuse has
   /// no answer that they agree on.
-  private static final int PEERS_ASKED = 2;
+  private static final int PEERS_COMPARED = 2;
 
   /// How many queries are under way at a time to one server.
   static final int QUERIES_AT_ONCE = 128;
 
-  private final List<Family> families;
+  private final List<ZoneFamily> families;
   private final ConformanceReport report;
-  private final List<Respondent> respondents = new ArrayList<>();
+  private final List<DnsEndpoint> endpoints = new ArrayList<>();
 
-  private Round(List<Family> families, ConformanceReport report) {
+  private ComparisonRound(List<ZoneFamily> families, ConformanceReport report) {
     this.families = families;
     this.report = report;
   }
@@ -34,20 +34,20 @@ final class Round implements AutoCloseable {
   /// Starts the servers, all with the same zones.
   ///
   /// @param kinds the judged server first
-  static Round start(
-      List<Contestant> kinds,
-      List<Family> families,
+  static ComparisonRound start(
+      List<Implementation> kinds,
+      List<ZoneFamily> families,
       Path directory,
       int firstPort,
       ConformanceReport report)
       throws IOException, InterruptedException {
-    var round = new Round(families, report);
+    var round = new ComparisonRound(families, report);
     int port = firstPort;
     try {
-      for (Contestant kind : kinds) {
+      for (Implementation kind : kinds) {
         List<ZoneFile> files =
             families.stream().flatMap(family -> family.files().stream()).toList();
-        round.respondents.add(kind.start(directory.resolve(kind.name()), port++, files));
+        round.endpoints.add(kind.start(directory.resolve(kind.name()), port++, files));
       }
       return round;
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -57,20 +57,20 @@ final class Round implements AutoCloseable {
   }
 
   /// Aims so many queries at each family of zones.
-  void ask(int queriesPerFamily) throws IOException {
-    for (Family family : families) {
-      List<Respondent> loaded =
-          respondents.stream().filter(each -> family.isServedBy(each)).toList();
-      if (!family.isServedBy(respondents.getFirst())) {
-        report.addRefused(family, loaded.stream().map(Respondent::name).toList());
-      } else if (loaded.size() == respondents.size()) {
+  void query(int queriesPerFamily) throws IOException {
+    for (ZoneFamily family : families) {
+      List<DnsEndpoint> loaded =
+          endpoints.stream().filter(each -> family.isServedBy(each)).toList();
+      if (!family.isServedBy(endpoints.getFirst())) {
+        report.addRefused(family, loaded.stream().map(DnsEndpoint::name).toList());
+      } else if (loaded.size() == endpoints.size()) {
         report.addZones(family.zones().size());
-        ask(family, loaded, queriesPerFamily);
+        query(family, loaded, queriesPerFamily);
       }
     }
   }
 
-  private void ask(Family family, List<Respondent> servers, int count) throws IOException {
+  private void query(ZoneFamily family, List<DnsEndpoint> servers, int count) throws IOException {
     var generator = new QueryGenerator(family.zones(), new SplittableRandom(~family.seed()));
     for (int done = 0; done < count; done += QUERIES_AT_ONCE) {
       List<TestQuery> queries = new ArrayList<>();
@@ -81,12 +81,12 @@ final class Round implements AutoCloseable {
     }
   }
 
-  private void compare(Family family, List<Respondent> servers, List<TestQuery> queries)
+  private void compare(ZoneFamily family, List<DnsEndpoint> servers, List<TestQuery> queries)
       throws IOException {
-    List<Respondent> asked = servers.subList(0, 1 + PEERS_ASKED);
+    List<DnsEndpoint> asked = servers.subList(0, 1 + PEERS_COMPARED);
     List<List<Reply>> replies = new ArrayList<>();
-    for (Respondent server : asked) {
-      replies.add(server.ask(queries));
+    for (DnsEndpoint server : asked) {
+      replies.add(server.query(queries));
     }
     report.addQueries(queries.size());
     for (int i = 0; i < queries.size(); i++) {
@@ -95,18 +95,18 @@ final class Round implements AutoCloseable {
         byServer.put(asked.get(server).name(), replies.get(server).get(i));
       }
       judge(family, servers, queries.get(i), byServer);
-      if (byServer.values().stream().anyMatch(Round::isTruncated)) {
-        askAgainOverTcp(family, servers, queries.get(i).withTcp());
+      if (byServer.values().stream().anyMatch(ComparisonRound::isTruncated)) {
+        retryOverTcp(family, servers, queries.get(i).withTcp());
       }
     }
   }
 
   /// RFC 7766 §5: whoever got a truncated answer asks again over TCP.
-  private void askAgainOverTcp(Family family, List<Respondent> servers, TestQuery query)
+  private void retryOverTcp(ZoneFamily family, List<DnsEndpoint> servers, TestQuery query)
       throws IOException {
     Map<String, Reply> byServer = new LinkedHashMap<>();
-    for (Respondent server : servers.subList(0, 1 + PEERS_ASKED)) {
-      byServer.put(server.name(), server.ask(List.of(query)).getFirst());
+    for (DnsEndpoint server : servers.subList(0, 1 + PEERS_COMPARED)) {
+      byServer.put(server.name(), server.query(List.of(query)).getFirst());
     }
     judge(family, servers, query, byServer);
   }
@@ -114,15 +114,15 @@ final class Round implements AutoCloseable {
   /// Judges the replies; before it reports a difference it asks the servers that were not asked
   /// yet.
   private void judge(
-      Family family, List<Respondent> servers, TestQuery query, Map<String, Reply> replies)
+      ZoneFamily family, List<DnsEndpoint> servers, TestQuery query, Map<String, Reply> replies)
       throws IOException {
-    if (Judge.judge(family.zones(), query, replies).isEmpty()) {
+    if (AnswerComparison.compare(family.zones(), query, replies).isEmpty()) {
       return;
     }
-    for (Respondent server : servers.subList(replies.size(), servers.size())) {
-      replies.put(server.name(), server.ask(List.of(query)).getFirst());
+    for (DnsEndpoint server : servers.subList(replies.size(), servers.size())) {
+      replies.put(server.name(), server.query(List.of(query)).getFirst());
     }
-    Judge.judge(family.zones(), query, replies).ifPresent(report::add);
+    AnswerComparison.compare(family.zones(), query, replies).ifPresent(report::add);
   }
 
   private static boolean isTruncated(Reply reply) {
@@ -131,7 +131,7 @@ final class Round implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (Respondent respondent : respondents) {
+    for (DnsEndpoint respondent : endpoints) {
       respondent.close();
     }
   }

@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// A server that runs as a process of its own.
-public record ServerContestant(ServerKind kind) implements Contestant {
+public record ExternalImplementation(ServerKind kind) implements Implementation {
   @Override
   public String name() {
     return kind.name();
   }
 
   @Override
-  public Respondent start(Path directory, int port, List<ZoneFile> zones)
+  public DnsEndpoint start(Path directory, int port, List<ZoneFile> zones)
       throws IOException, InterruptedException {
-    return new Questioner(RunningServer.start(kind, directory, port, zones));
+    return new ProcessEndpoint(RunningServer.start(kind, directory, port, zones));
   }
 }

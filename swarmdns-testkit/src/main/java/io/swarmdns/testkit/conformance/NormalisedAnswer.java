@@ -14,7 +14,7 @@ import org.xbill.DNS.Rcode;
 /// @param kind `answered`, `silent`, or why the message is malformed
 /// @param flags AA, TC, RD, RA, AD and CD of the header
 /// @param opt whether there is an OPT record, and its DO bit
-record NormalAnswer(
+record NormalisedAnswer(
     String kind,
     int rcode,
     int flags,
@@ -33,7 +33,7 @@ record NormalAnswer(
   private static final long DO = 0x8000;
 
   /// The reply before any normalisation but that of order: RRsets are sets (RFC 2181 §5).
-  static NormalAnswer of(Reply reply) {
+  static NormalisedAnswer of(Reply reply) {
     return switch (reply) {
       case Reply.Answered(WireMessage message) -> of(message);
       case Reply.Malformed(String why) -> empty("malformed: " + why);
@@ -41,13 +41,13 @@ record NormalAnswer(
     };
   }
 
-  private static NormalAnswer empty(String kind) {
-    return new NormalAnswer(kind, 0, 0, Set.of(), Set.of(), Set.of(), "");
+  private static NormalisedAnswer empty(String kind) {
+    return new NormalisedAnswer(kind, 0, 0, Set.of(), Set.of(), Set.of(), "");
   }
 
-  private static NormalAnswer of(WireMessage message) {
-    String opt = message.opt().map(NormalAnswer::describe).orElse("no OPT");
-    return new NormalAnswer(
+  private static NormalisedAnswer of(WireMessage message) {
+    String opt = message.opt().map(NormalisedAnswer::describe).orElse("no OPT");
+    return new NormalisedAnswer(
         "answered",
         message.rcode(),
         message.flags() & COMPARED_FLAGS,
@@ -71,7 +71,7 @@ record NormalAnswer(
   }
 
   /// The names of the parts in which two answers differ.
-  List<String> differingParts(NormalAnswer other) {
+  List<String> differingParts(NormalisedAnswer other) {
     List<String> parts = new ArrayList<>();
     addUnless(parts, "kind", kind.equals(other.kind));
     addUnless(parts, "rcode", rcode == other.rcode);
@@ -90,23 +90,23 @@ record NormalAnswer(
   }
 
   /// The same with nothing in its sections, and no response code.
-  NormalAnswer emptied() {
-    return new NormalAnswer(kind, 0, flags, Set.of(), Set.of(), Set.of(), opt);
+  NormalisedAnswer emptied() {
+    return new NormalisedAnswer(kind, 0, flags, Set.of(), Set.of(), Set.of(), opt);
   }
 
-  NormalAnswer withAnswer(Set<WireRecord> records) {
-    return new NormalAnswer(kind, rcode, flags, records, authority, additional, opt);
+  NormalisedAnswer withAnswer(Set<WireRecord> records) {
+    return new NormalisedAnswer(kind, rcode, flags, records, authority, additional, opt);
   }
 
-  NormalAnswer withAuthority(Set<WireRecord> records) {
-    return new NormalAnswer(kind, rcode, flags, answer, records, additional, opt);
+  NormalisedAnswer withAuthority(Set<WireRecord> records) {
+    return new NormalisedAnswer(kind, rcode, flags, answer, records, additional, opt);
   }
 
-  NormalAnswer withAdditional(Set<WireRecord> records) {
-    return new NormalAnswer(kind, rcode, flags, answer, authority, records, opt);
+  NormalisedAnswer withAdditional(Set<WireRecord> records) {
+    return new NormalisedAnswer(kind, rcode, flags, answer, authority, records, opt);
   }
 
-  NormalAnswer withFlags(int others) {
-    return new NormalAnswer(kind, rcode, others, answer, authority, additional, opt);
+  NormalisedAnswer withFlags(int others) {
+    return new NormalisedAnswer(kind, rcode, others, answer, authority, additional, opt);
   }
 }

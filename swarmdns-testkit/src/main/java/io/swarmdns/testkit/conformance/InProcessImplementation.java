@@ -20,14 +20,14 @@ import java.util.Set;
 
 /// Our engine within this JVM: zone files through the loader into a store, queries through a
 /// responder, no sockets between.
-public record EngineContestant() implements Contestant {
+public record InProcessImplementation() implements Implementation {
   @Override
   public String name() {
     return "engine";
   }
 
   @Override
-  public Respondent start(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public DnsEndpoint start(Path directory, int port, List<ZoneFile> zones) throws IOException {
     Files.createDirectories(directory);
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
     Set<ZoneFile> served = new HashSet<>();
@@ -45,6 +45,6 @@ public record EngineContestant() implements Contestant {
           });
     }
     Files.writeString(directory.resolve("engine.log"), log);
-    return new Engine(new Responder(store, ResponderSettings.DEFAULT), served);
+    return new InProcessEndpoint(new Responder(store, ResponderSettings.DEFAULT), served);
   }
 }

@@ -14,10 +14,10 @@ import org.xbill.DNS.Name;
 /// Zones that belong together, and the files they were written to.
 ///
 /// @param seed what they were made from
-record Family(long seed, List<TestZone> zones, List<ZoneFile> files) {
+record ZoneFamily(long seed, List<TestZone> zones, List<ZoneFile> files) {
   /// Makes a family and writes its zones below a directory. Its apex is named after the seed, so
   /// that it can be made again alone.
-  static Family write(long seed, Path directory) throws IOException {
+  static ZoneFamily write(long seed, Path directory) throws IOException {
     Name top = Labels.name("z" + Long.toUnsignedString(seed) + ".test.");
     List<TestZone> zones = ZoneGenerator.family(seed, top);
     List<ZoneFile> files = new ArrayList<>();
@@ -27,10 +27,10 @@ record Family(long seed, List<TestZone> zones, List<ZoneFile> files) {
       Files.writeString(file, zone.text());
       files.add(new ZoneFile(origin, file));
     }
-    return new Family(seed, zones, files);
+    return new ZoneFamily(seed, zones, files);
   }
 
-  boolean isServedBy(Respondent server) {
+  boolean isServedBy(DnsEndpoint server) {
     return server.served().containsAll(files);
   }
 }

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /// Answers queries for zones that it has loaded. For one thread.
-public interface Respondent extends AutoCloseable {
+public interface DnsEndpoint extends AutoCloseable {
   String name();
 
   /// The zones that it has loaded; it may have refused others.
   Set<ZoneFile> served();
 
-  /// The replies to these queries, in the same order. At most [Round#QUERIES_AT_ONCE].
-  List<Reply> ask(List<TestQuery> queries) throws IOException;
+  /// The replies to these queries, in the same order. At most [ComparisonRound#QUERIES_AT_ONCE].
+  List<Reply> query(List<TestQuery> queries) throws IOException;
 
   @Override
   void close() throws IOException;
