@@ -1,6 +1,6 @@
 package io.swarmdns.bench;
 
-import io.swarmdns.testkit.hostile.HostilePackets;
+import io.swarmdns.testkit.hostile.MalformedPackets;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -125,7 +125,7 @@ final class HostileBench implements Callable<Integer> {
   /// format.
   private static void writeFlood(Path queries, Path to) throws IOException {
     var random = new SplittableRandom(1);
-    var packets = new HostilePackets(random);
+    var packets = new MalformedPackets(random);
     try (var in = new DataInputStream(Files.newInputStream(queries));
         var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {
       for (int i = 0; i < FILE_QUERIES; i++) {

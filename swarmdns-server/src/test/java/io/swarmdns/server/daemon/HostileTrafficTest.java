@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.testkit.hostile.HostilePackets;
+import io.swarmdns.testkit.hostile.MalformedPackets;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.memory.Region;
 import java.io.ByteArrayOutputStream;
@@ -146,7 +146,7 @@ final class HostileTrafficTest {
   @TempDir private Path directory;
   private final long seed = System.nanoTime();
   private final SplittableRandom random = new SplittableRandom(seed);
-  private final HostilePackets packets = new HostilePackets(random);
+  private final MalformedPackets packets = new MalformedPackets(random);
   private final AtomicInteger probes = new AtomicInteger();
   private final AtomicInteger failedProbes = new AtomicInteger();
 

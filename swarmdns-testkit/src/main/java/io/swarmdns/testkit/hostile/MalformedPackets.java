@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 
 /// What a server must expect in place of queries: noise, and queries that something has happened
 /// to. For one thread.
-public final class HostilePackets {
+public final class MalformedPackets {
   private static final int NOISE_MAX_BYTES = 600;
   private static final int CHANGES_MAX = 3;
   private static final int EXCESS_MAX_BYTES = 1000;
@@ -13,7 +13,7 @@ public final class HostilePackets {
   private final SplittableRandom random;
 
   /// @param random decides; the same one gives the same packets
-  public HostilePackets(SplittableRandom random) {
+  public MalformedPackets(SplittableRandom random) {
     this.random = random;
   }
 
