@@ -3,7 +3,7 @@ package io.swarmdns.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ record BindXotServer(int port) implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int plain, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int plain, List<TestZoneFile> zones) throws IOException {
     var command = PrimaryServer.BIND.prepare(directory, plain, zones);
     var pem = directory.resolve("own.pem");
     Files.writeString(pem, identity(directory.resolve("own.p12")));

@@ -3,7 +3,7 @@ package io.swarmdns.admin;
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ enum CatalogServer implements ServerKind {
   /// Its catalogs are zones as any other, and take updates.
   BIND {
     @Override
-    public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
       var text = new StringBuilder();
       text.append(
           """
@@ -41,7 +41,7 @@ enum CatalogServer implements ServerKind {
   /// Makes the catalog itself, of all its zones.
   KNOT {
     @Override
-    public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
       var text = new StringBuilder();
       text.append(
           """

@@ -14,7 +14,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
@@ -66,10 +66,10 @@ class CatalogsTest {
     node.close();
   }
 
-  private ZoneFile zone(String origin, String... records) throws IOException {
+  private TestZoneFile zone(String origin, String... records) throws IOException {
     var text =
         "$ORIGIN " + origin + "\n@ 300 SOA ns hostmaster 1 7200 3600 1209600 300\n@ 300 NS ns\n";
-    return new ZoneFile(
+    return new TestZoneFile(
         origin,
         Files.writeString(
             directory.resolve(origin + "zone"),
@@ -191,7 +191,7 @@ class CatalogsTest {
   void aMassDeletionNeedsConfirmation() throws Exception {
     var members = IntStream.range(0, 12).mapToObj(i -> "n" + i + ".example.").toList();
     var entries = IntStream.range(0, 12).mapToObj(i -> entry("n" + i, members.get(i))).toList();
-    var zones = new ArrayList<ZoneFile>();
+    var zones = new ArrayList<TestZoneFile>();
     for (var member : members) {
       zones.add(zone(member));
     }

@@ -15,7 +15,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.TsigKey;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -44,7 +44,7 @@ class NotifyInteropTest {
               peer.of(primary.getLocalPort()), // where nobody answers
               directory.resolve("peer"),
               node.nameServerPort,
-              List.of(new ZoneFile(ZONE, copy)))) {
+              List.of(new TestZoneFile(ZONE, copy)))) {
         assertAcceptsNotify(node, secondary, peer);
       }
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ public record PowerDns(Path directory, String more) implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path home, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path home, int port, List<TestZoneFile> zones) throws IOException {
     Files.writeString(
         directory.resolve("pdns.conf"),
         """

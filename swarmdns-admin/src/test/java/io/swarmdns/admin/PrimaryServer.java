@@ -5,7 +5,7 @@ import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import java.util.List;
 enum PrimaryServer implements ServerKind {
   BIND {
     @Override
-    public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
       var file = directory.resolve("named.conf");
       Files.writeString(
           file,
@@ -42,7 +42,7 @@ enum PrimaryServer implements ServerKind {
   },
   KNOT {
     @Override
-    public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
       var file = directory.resolve("knot.conf");
       Files.writeString(
           file,
@@ -88,7 +88,7 @@ enum PrimaryServer implements ServerKind {
   },
   NSD {
     @Override
-    public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+    public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
       var file = directory.resolve("nsd.conf");
       Files.writeString(
           file,

@@ -11,7 +11,7 @@ import io.swarmdns.proto.PrimaryStatus;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.ZoneVersion;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class RenewedSignaturesTest {
     try (var node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")));
         var _ =
             RunningServer.start(
-                pdns, directory.resolve("home"), port, List.of(new ZoneFile(ZONE, file)))) {
+                pdns, directory.resolve("home"), port, List.of(new TestZoneFile(ZONE, file)))) {
       var request =
           FollowPrimariesRequest.newBuilder()
               .setOrigin(ZONE)

@@ -20,7 +20,7 @@ import io.swarmdns.proto.SettingKey.Kind;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.io.ByteArrayInputStream;
@@ -85,7 +85,7 @@ class TransferFromPrimaryTest {
   private RunningServer primary(PrimaryServer kind) throws Exception {
     kind.program().assumeInstalled();
     return RunningServer.start(
-        kind, directory.resolve("primary"), FreePort.choose(), List.of(new ZoneFile(ZONE, file())));
+        kind, directory.resolve("primary"), FreePort.choose(), List.of(new TestZoneFile(ZONE, file())));
   }
 
   private Path file() throws IOException {
@@ -196,7 +196,7 @@ class TransferFromPrimaryTest {
             new BindXotServer(port),
             directory.resolve("primary"),
             FreePort.choose(),
-            List.of(new ZoneFile(ZONE, file())))) {
+            List.of(new TestZoneFile(ZONE, file())))) {
       var request = from(new InetSocketAddress(port)).setMustBeNew(true);
       var unknown = Trust.newBuilder().setPin(ByteString.copyFrom(new byte[32]));
       var failure = failureWith(request, unknown);
@@ -328,7 +328,7 @@ class TransferFromPrimaryTest {
             PrimaryServer.KNOT,
             directory.resolve("primary"),
             port,
-            List.of(new ZoneFile(ZONE, file())))) {
+            List.of(new TestZoneFile(ZONE, file())))) {
       refresh();
       Poll.until(() -> !hasExpired());
     }
@@ -407,7 +407,7 @@ class TransferFromPrimaryTest {
         PrimaryServer.NSD,
         directory.resolve("nsd" + System.nanoTime()),
         port,
-        List.of(new ZoneFile(ZONE, directory.resolve("z.zone"))));
+        List.of(new TestZoneFile(ZONE, directory.resolve("z.zone"))));
   }
 
   @Test

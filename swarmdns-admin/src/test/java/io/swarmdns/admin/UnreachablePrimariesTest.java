@@ -14,7 +14,7 @@ import io.swarmdns.proto.SettingsChange;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.zone.name.DomainName;
 import java.io.IOException;
@@ -62,7 +62,7 @@ class UnreachablePrimariesTest {
                 PrimaryServer.KNOT,
                 directory.resolve("primary"),
                 FreePort.choose(),
-                List.of(new ZoneFile(ZONE, file)))) {
+                List.of(new TestZoneFile(ZONE, file)))) {
       var request =
           FollowPrimariesRequest.newBuilder()
               .setOrigin(ZONE)
@@ -107,11 +107,11 @@ class UnreachablePrimariesTest {
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     int port = FreePort.choose();
     var zones = List.of("a.example.", "b.example.", "c.example.");
-    var files = new ArrayList<ZoneFile>();
+    var files = new ArrayList<TestZoneFile>();
     try (var node = SecondaryTestNodes.start(Files.createDirectory(directory.resolve("node")))) {
       for (var zone : zones) {
         var text = "$ORIGIN " + zone + "\n@ 60 SOA ns m 1 3600 600 86400 60\n@ 60 NS ns.example.\n";
-        files.add(new ZoneFile(zone, Files.writeString(directory.resolve(zone + "zone"), text)));
+        files.add(new TestZoneFile(zone, Files.writeString(directory.resolve(zone + "zone"), text)));
         var request =
             FollowPrimariesRequest.newBuilder()
                 .setOrigin(zone)

@@ -11,7 +11,7 @@ import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ class ZonemdTransferTest {
   /// Knot that signs, and makes the record.
   private record ZonemdKnot(String more) implements ServerKind {
     @Override
-    public List<String> prepare(Path home, int port, List<ZoneFile> zones) throws IOException {
+    public List<String> prepare(Path home, int port, List<TestZoneFile> zones) throws IOException {
       var command = PrimaryServer.KNOT.prepare(home, port, zones);
       Files.writeString(home.resolve("knot.conf"), more, StandardOpenOption.APPEND);
       return command;
@@ -81,7 +81,7 @@ class ZonemdTransferTest {
         new ZonemdKnot(more),
         directory.resolve("primary" + System.nanoTime()),
         FreePort.choose(),
-        List.of(new ZoneFile(ZONE, file)));
+        List.of(new TestZoneFile(ZONE, file)));
   }
 
   private PrimaryStatus follow(InetSocketAddress primary, boolean mustBeNew) throws Exception {

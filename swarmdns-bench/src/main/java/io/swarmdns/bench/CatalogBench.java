@@ -7,7 +7,7 @@ import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.SwarmStatus;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class CatalogBench implements Callable<Integer> {
     IdleMachineCheck.warnIfBusy();
     Path home = bench.freshDirectory("catalog");
     var text = APEX + "version TXT 2\n" + lines(members, "m%1$d.zones PTR z%1$d.test.\n");
-    var catalog = new ZoneFile(CATALOG, Files.writeString(home.resolve("catalog"), text));
+    var catalog = new TestZoneFile(CATALOG, Files.writeString(home.resolve("catalog"), text));
     Files.writeString(home.resolve("member"), APEX + "@ A 192.0.2.1\n@ MX 10 @\nwww CNAME @\n");
     var primary =
         new NsdPrimary(

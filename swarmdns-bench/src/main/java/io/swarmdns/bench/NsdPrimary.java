@@ -2,7 +2,7 @@ package io.swarmdns.bench;
 
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ record NsdPrimary(String moreConfiguration) implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var command = new Nsd().prepare(directory, port, zones);
     Files.writeString(
         directory.resolve("nsd.conf"),

@@ -6,7 +6,7 @@ import io.swarmdns.proto.FollowPrimariesRequest;
 import io.swarmdns.proto.ZoneRequest;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ final class RefreshBench implements Callable<Integer> {
     IdleMachineCheck.warnIfBusy();
     Path home = bench.freshDirectory("refresh");
     var text = "@ 60 SOA ns.test. host.test. 1 4h 1h 2w 5m\n@ 60 NS ns.test.\n";
-    var zone = new ZoneFile(ZONE, Files.writeString(home.resolve("zone"), text));
+    var zone = new TestZoneFile(ZONE, Files.writeString(home.resolve("zone"), text));
     int port = FreePort.choose();
     var silent = new ArrayList<DatagramSocket>();
     try (var _ = RunningServer.start(new NsdPrimary(""), home, port, List.of(zone));

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.swarmdns.testkit.peer.Program;
-import io.swarmdns.testkit.peer.Program.Ran;
+import io.swarmdns.testkit.peer.Program.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -127,7 +127,7 @@ final class ToolchainTest {
   }
 
   /// Prints the JDK and the Maven that a build would use.
-  private Ran setUp() throws Exception {
+  private Result setUp() throws Exception {
     var url = "http://127.0.0.1:" + server.getAddress().getPort();
     return new Program("env", "coreutils")
         .run(

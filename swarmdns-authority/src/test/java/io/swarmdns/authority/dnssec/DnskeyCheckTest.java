@@ -19,7 +19,7 @@ import io.swarmdns.testkit.peer.ClosedPort;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.zone.check.ZoneTextLoader;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -97,7 +97,7 @@ class DnskeyCheckTest {
   @Test
   void aServerWithOtherKeysOrAnOldSerialLags() throws Exception {
     var file = Files.writeString(directory.resolve("zone"), text(5, KEY));
-    var zones = List.of(new ZoneFile(ORIGIN, file));
+    var zones = List.of(new TestZoneFile(ORIGIN, file));
     try (var _ = RunningServer.start(new Nsd(), directory.resolve("nsd"), port, zones)) {
       var same = query(text(9, KEY), 5);
       assertEquals("", same.getProblem());

@@ -4,7 +4,7 @@ import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ enum SecondarySoftware {
       }
 
       @Override
-      public List<String> prepare(Path directory, int port, List<ZoneFile> zones)
+      public List<String> prepare(Path directory, int port, List<TestZoneFile> zones)
           throws IOException {
         var command = kind().prepare(directory, port, List.of());
         Path path = directory.resolve(file);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.authority.xfrout.XfrResult.Kind;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.testkit.wire.UdpClient;
 import io.swarmdns.zone.name.DomainName;
@@ -49,7 +49,7 @@ final class XfrInteropTest {
                 kind.of(primary.port()),
                 directory,
                 port,
-                List.of(new ZoneFile(ORIGIN, Path.of("none"))))) {
+                List.of(new TestZoneFile(ORIGIN, Path.of("none"))))) {
       awaitSame(zone, secondary);
       assertTrue(primary.sent.contains(Kind.AXFR), primary.sent.toString());
       primary.sent.clear();

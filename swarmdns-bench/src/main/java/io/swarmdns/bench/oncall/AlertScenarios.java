@@ -10,7 +10,7 @@ import io.swarmdns.proto.BackupsRequest;
 import io.swarmdns.proto.Wait;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Nsd;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -175,7 +175,7 @@ record AlertScenarios(MonitoredCluster cluster) {
     var home = Files.createDirectories(cluster.directory.resolve(zone));
     var file = Files.writeString(home.resolve("zone"), MonitoredCluster.zoneText(expire));
     var command = new ArrayList<>(cluster.network.execPrefix(MonitoredCluster.SPARE));
-    command.addAll(new Nsd().prepare(home, port, List.of(new ZoneFile(zone, file))));
+    command.addAll(new Nsd().prepare(home, port, List.of(new TestZoneFile(zone, file))));
     command.addAll(List.of("-a", address + "@" + port));
     Files.writeString(
         home.resolve("nsd.conf"), "  provide-xfr: 0.0.0.0/0 NOKEY\n", StandardOpenOption.APPEND);

@@ -2,7 +2,7 @@ package io.swarmdns.server.it;
 
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ record BindTransferPeer(List<InetSocketAddress> nodes, String secondaryZone) imp
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var given = zones.getFirst();
     var file =
         Files.writeString(

@@ -7,7 +7,7 @@ import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
         of(kind, node, all),
         directory.resolve(kind.name()),
         port,
-        List.of(new ZoneFile(own + ".", file)));
+        List.of(new TestZoneFile(own + ".", file)));
   }
 
   /// For several zones: what is there once is that of the first.
@@ -96,7 +96,7 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
 
   /// @param zones that it has already
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     for (var zone : zones) {
       var origin = zone.origin().replaceFirst("\\.$", "");
       Files.copy(zone.file(), directory.resolve(origin + ".zone"));
@@ -127,7 +127,7 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
     }
   }
 
-  private String text(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  private String text(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     return switch (kind) {
       case bind -> bind(directory, port);
       case knot ->
@@ -191,7 +191,7 @@ record GeneratedConfigPeer(Kind kind, String generated) implements ServerKind {
   }
 
   /// Commands, which are run beside the configuration.
-  private String powerDns(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  private String powerDns(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     Files.writeString(
         directory.resolve("pdns.conf"),
         """

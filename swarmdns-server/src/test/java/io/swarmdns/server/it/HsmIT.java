@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.peer.Program;
-import io.swarmdns.testkit.peer.SoftToken;
+import io.swarmdns.testkit.peer.SoftHsmToken;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ class HsmIT {
 
   @BeforeEach
   void setUp() throws Exception {
-    SoftToken.TOOL.assumeInstalled();
+    SoftHsmToken.TOOL.assumeInstalled();
     cluster = Optional.of(new TestCluster());
   }
 
@@ -65,15 +65,15 @@ class HsmIT {
   }
 
   /// Starts a node that reaches the device.
-  private void start(String name, SoftToken hsm) throws Exception {
+  private void start(String name, SoftHsmToken hsm) throws Exception {
     var node = cluster().add(name);
     Files.writeString(
         node.configuration(),
         "signing: {device-library: %s, device-token: %s, device-pin-file: pin}\n"
-            .formatted(SoftToken.LIBRARY, SoftToken.LABEL),
+            .formatted(SoftHsmToken.LIBRARY, SoftHsmToken.LABEL),
         StandardOpenOption.APPEND);
-    Files.writeString(node.softHsmConfig().resolveSibling("pin"), SoftToken.PIN + "\n");
-    SoftToken.configure(node.softHsmConfig(), link(node));
+    Files.writeString(node.softHsmConfig().resolveSibling("pin"), SoftHsmToken.PIN + "\n");
+    SoftHsmToken.configure(node.softHsmConfig(), link(node));
     Files.createSymbolicLink(link(node), hsm.tokens());
     if (nodes.isEmpty()) {
       node.init();
@@ -108,7 +108,7 @@ class HsmIT {
     return node.query(ZONE, Type.DNSKEY).filter(keys -> !keys.isEmpty()).isPresent();
   }
 
-  private static long keysIn(SoftToken hsm) throws IOException {
+  private static long keysIn(SoftHsmToken hsm) throws IOException {
     try (var files = Files.walk(hsm.tokens())) {
       long objects =
           files
@@ -141,7 +141,7 @@ class HsmIT {
   @Test
   @Tag("long")
   void leadershipMovesToANodeWithHsmAccess() throws Exception {
-    var hsm = SoftToken.make(directory);
+    var hsm = SoftHsmToken.create(directory);
     start("n1", hsm);
     start("n2", hsm);
     start("n3", hsm);
@@ -157,7 +157,7 @@ class HsmIT {
 
   @Test
   void editsAreRejectedIfNoNodeHasHsmAccess() throws Exception {
-    var hsm = SoftToken.make(directory);
+    var hsm = SoftHsmToken.create(directory);
     start("n1", hsm);
     sign();
     var node = nodes.getFirst();
@@ -182,7 +182,7 @@ class HsmIT {
 
   @Test
   void retiredKeysAreDeletedFromTheHsm() throws Exception {
-    var hsm = SoftToken.make(directory);
+    var hsm = SoftHsmToken.create(directory);
     start("n1", hsm);
     sign();
     var node = nodes.getFirst();
@@ -212,7 +212,7 @@ class HsmIT {
   }
 
   /// Puts a key of BIND's into the device.
-  private void copyKeyToHsm(Path file, String label, SoftToken hsm) throws Exception {
+  private void copyKeyToHsm(Path file, String label, SoftHsmToken hsm) throws Exception {
     var hidden =
         Files.readAllLines(file).stream()
             .filter(line -> line.startsWith("PrivateKey: "))
@@ -235,20 +235,20 @@ class HsmIT {
         "--import",
         pem.toString(),
         "--token",
-        SoftToken.LABEL,
+        SoftHsmToken.LABEL,
         "--label",
         label,
         "--id",
         label.equals("ksk") ? "0a" : "0b",
         "--pin",
-        SoftToken.PIN);
+        SoftHsmToken.PIN);
   }
 
   @Test
   @Tag("long")
   void aZoneWithKeysInTheHsmIsImported() throws Exception {
     SIGNER.assumeInstalled();
-    var hsm = SoftToken.make(directory);
+    var hsm = SoftHsmToken.create(directory);
     Files.writeString(directory.resolve("text"), TEXT);
     for (var flag : new String[][] {{"-f", "KSK"}, {"-n", "ZONE"}}) {
       run("dnssec-keygen", "-a", "ECDSAP256SHA256", flag[0], flag[1], ZONE);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.swarmdns.server.it.MigrationSourceServer.Language;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -81,10 +81,10 @@ final class ImportConfigIT {
 
   private RunningServer start(Language language, int secondary) throws Exception {
     var home = Files.createDirectory(directory.resolve("old"));
-    var zones = new ArrayList<ZoneFile>();
+    var zones = new ArrayList<TestZoneFile>();
     for (var zone : language.zones()) {
       var text = "$TTL 300\n@ SOA ns hostmaster 7 7200 3600 1209600 300\n@ NS ns\nns A 127.0.0.1\n";
-      zones.add(new ZoneFile(zone, Files.writeString(home.resolve(zone + "zone"), text)));
+      zones.add(new TestZoneFile(zone, Files.writeString(home.resolve(zone + "zone"), text)));
     }
     int port = FreePort.choose();
     var kind = new MigrationSourceServer(language, node.dns().getHostString(), secondary);

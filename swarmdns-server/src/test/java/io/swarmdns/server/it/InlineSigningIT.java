@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.server.it.ZoneVerifier.Signing;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class InlineSigningIT {
               new BindTransferPeer(List.of(node.dns()), "taken.example."),
               directory.resolve("bind"),
               FreePort.choose(),
-              List.of(new ZoneFile(CONTENT.origin(), file)))) {
+              List.of(new TestZoneFile(CONTENT.origin(), file)))) {
         cluster.await("the node is ready", node::isReady);
         follow(node, bind);
         cluster.await(

@@ -1,7 +1,7 @@
 package io.swarmdns.server.it;
 
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ record IntermediateServer(GeneratedConfigPeer.Kind kind, String algorithm, TestN
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var text =
         template()
             .replace("$ZONE", zones.getFirst().origin())

@@ -5,7 +5,7 @@ import io.swarmdns.testkit.peer.Knot;
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,8 +77,8 @@ record MigrationSourceServer(Language language, String node, int secondary) impl
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
-    var names = zones.stream().map(ZoneFile::origin).toList();
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
+    var names = zones.stream().map(TestZoneFile::origin).toList();
     var text =
         switch (language) {
           case BIND -> BIND;

@@ -12,7 +12,7 @@ import io.swarmdns.admin.PowerDns;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class PowerDnsApiIT {
         "api=yes\napi-key=k\nwebserver-port=%d\nprimary=yes\nonly-notify=\nmax-cache-entries=0\n"
             .formatted(port);
     var zone =
-        new ZoneFile(
+        new TestZoneFile(
             "example.org.",
             Files.writeString(
                 home.resolve("zone"),

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ final class SignedZoneMigrationIT {
   }
 
   private RunningServer start(SigningPeer peer, String name, String text) throws Exception {
-    var file = new ZoneFile(ZONE, Files.writeString(directory.resolve(name + ".text"), text));
+    var file = new TestZoneFile(ZONE, Files.writeString(directory.resolve(name + ".text"), text));
     return RunningServer.start(peer, directory.resolve(name), FreePort.choose(), List.of(file));
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.server.it;
 
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ record SigningPeer(GeneratedConfigPeer.Kind kind, String zone, Optional<Path> ke
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var command =
         new GeneratedConfigPeer(kind, configuration().formatted(zone)).prepare(directory, port, zones);
     shell(

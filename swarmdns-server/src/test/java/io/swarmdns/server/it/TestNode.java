@@ -3,7 +3,7 @@ package io.swarmdns.server.it;
 import io.swarmdns.server.InProcessDaemonCommand;
 import io.swarmdns.server.config.ConfigurationException;
 import io.swarmdns.server.it.JavaProgram.Result;
-import io.swarmdns.testkit.peer.SoftToken;
+import io.swarmdns.testkit.peer.SoftHsmToken;
 import io.swarmdns.testkit.time.Poll;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
@@ -198,7 +198,7 @@ final class TestNode implements AutoCloseable {
   /// Starts it and does not wait.
   void start() throws IOException {
     if (!isInProcess) {
-      start(Map.of(SoftToken.VARIABLE, softHsmConfig().toString()));
+      start(Map.of(SoftHsmToken.VARIABLE, softHsmConfig().toString()));
       return;
     }
     try {

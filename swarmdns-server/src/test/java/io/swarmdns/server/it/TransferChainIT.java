@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -148,7 +148,7 @@ final class TransferChainIT {
     from.ctl("zone", "import", zone, text.toString()).mustSucceed();
     try (var middle =
         RunningServer.start(
-            peer, directory.resolve(zone), port, List.of(new ZoneFile(zone, text)))) {
+            peer, directory.resolve(zone), port, List.of(new TestZoneFile(zone, text)))) {
       from.ctl("secondary", "add", "127.0.0.1:" + port, "--zone", zone, "--key", peer.algorithm())
           .mustSucceed();
       var follow =

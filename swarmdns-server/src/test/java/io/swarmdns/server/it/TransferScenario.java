@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ final class TransferScenario implements AutoCloseable {
             new BindTransferPeer(nodes.stream().map(TestNode::dns).toList(), outgoing.content.origin()),
             directory.resolve("bind"),
             FreePort.choose(),
-            List.of(new ZoneFile(incoming.content.origin(), file)));
+            List.of(new TestZoneFile(incoming.content.origin(), file)));
   }
 
   /// Has each take a zone from the other.

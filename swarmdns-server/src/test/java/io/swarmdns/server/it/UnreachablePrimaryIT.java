@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ final class UnreachablePrimaryIT {
     for (int i = 0; i < 20_000; i++) { // many messages
       text.append("h" + i + " A 192.0.2.1\n");
     }
-    var zone = new ZoneFile(ZONE, Files.writeString(directory.resolve("text"), text));
+    var zone = new TestZoneFile(ZONE, Files.writeString(directory.resolve("text"), text));
     try (var cluster = new TestCluster().inProcessExcept("n2")) {
       var leader = cluster.found("n1");
       var other = cluster.join(leader, "n2");

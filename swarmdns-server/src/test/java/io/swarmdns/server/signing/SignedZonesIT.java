@@ -7,7 +7,7 @@ import io.swarmdns.testkit.peer.FreePort;
 import io.swarmdns.testkit.peer.Nsd;
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.zone.Labels;
 import io.swarmdns.testkit.zone.Signing;
 import io.swarmdns.testkit.zone.TestZone;
@@ -60,9 +60,9 @@ final class SignedZonesIT {
   /// How many zones each program has taken, and how many answers each resolver.
   private final Map<String, Integer> checkCounts = new ConcurrentHashMap<>();
 
-  private record VerifiedZone(ZoneFile file, TestZone zone) {
+  private record VerifiedZone(TestZoneFile file, TestZone zone) {
     VerifiedZone withoutHidden() {
-      return new VerifiedZone(new ZoneFile(file.origin(), Path.of(file.file() + ".plain")), zone);
+      return new VerifiedZone(new TestZoneFile(file.origin(), Path.of(file.file() + ".plain")), zone);
     }
   }
 
@@ -114,7 +114,7 @@ final class SignedZonesIT {
     AnswerComparison.differences(
             zone.store(), zone.reloaded(), content, ROUNDS, new SplittableRandom(seed))
         .forEach(each -> failures.add(zone + ": edited and loaded, answers differ\n" + each));
-    return new VerifiedZone(new ZoneFile(origin, file), content);
+    return new VerifiedZone(new TestZoneFile(origin, file), content);
   }
 
   /// Has the zone looked at, and signed anew as a whole.

@@ -2,7 +2,7 @@ package io.swarmdns.server.signing;
 
 import io.swarmdns.server.it.JavaProgram;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ record SwarmDnsServer() implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var texts = Files.createDirectories(directory.resolve("zones"));
     for (var zone : zones) {
       Files.copy(zone.file(), texts.resolve(zone.origin() + "zone"));

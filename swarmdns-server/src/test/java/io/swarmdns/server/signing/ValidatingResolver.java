@@ -3,7 +3,7 @@ package io.swarmdns.server.signing;
 import io.swarmdns.testkit.peer.Bind;
 import io.swarmdns.testkit.peer.Program;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ record ValidatingResolver(Kind kind, int server, List<DNSKEYRecord> trusted) imp
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var file = directory.resolve("resolver.conf");
     return switch (kind) {
       case BIND -> {

@@ -1,6 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.wire.Reply;
 import io.swarmdns.testkit.wire.WireMessage;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class ComparisonRound implements AutoCloseable {
     int port = firstPort;
     try {
       for (Implementation kind : kinds) {
-        List<ZoneFile> files =
+        List<TestZoneFile> files =
             families.stream().flatMap(family -> family.files().stream()).toList();
         round.endpoints.add(kind.start(directory.resolve(kind.name()), port++, files));
       }

@@ -1,6 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.wire.Reply;
 import java.io.IOException;
 import java.util.List;
@@ -11,7 +11,7 @@ public interface DnsEndpoint extends AutoCloseable {
   String name();
 
   /// The zones that it has loaded; it may have refused others.
-  Set<ZoneFile> served();
+  Set<TestZoneFile> served();
 
   /// The replies to these queries, in the same order. At most [ComparisonRound#QUERIES_AT_ONCE].
   List<Reply> query(List<TestQuery> queries) throws IOException;

@@ -2,7 +2,7 @@ package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,7 @@ public record ExternalImplementation(ServerKind kind) implements Implementation 
   }
 
   @Override
-  public DnsEndpoint start(Path directory, int port, List<ZoneFile> zones)
+  public DnsEndpoint start(Path directory, int port, List<TestZoneFile> zones)
       throws IOException, InterruptedException {
     return new ProcessEndpoint(RunningServer.start(kind, directory, port, zones));
   }

@@ -1,6 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +15,6 @@ public interface Implementation {
   ///
   /// @param directory for its own files
   /// @param port on 127.0.0.1, if it needs one
-  DnsEndpoint start(Path directory, int port, List<ZoneFile> zones)
+  DnsEndpoint start(Path directory, int port, List<TestZoneFile> zones)
       throws IOException, InterruptedException;
 }

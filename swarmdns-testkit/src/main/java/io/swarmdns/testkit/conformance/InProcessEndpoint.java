@@ -1,6 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.wire.Reply;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Responder;
@@ -18,12 +18,12 @@ public final class InProcessEndpoint implements DnsEndpoint {
   private static final long LOOPBACK = 0x0000_ffff_7f00_0001L;
 
   private final Responder responder;
-  private final Set<ZoneFile> served;
+  private final Set<TestZoneFile> served;
   private final Arena arena = Arena.ofConfined();
   private final long queries = allocate(QUERY_SLOT_BYTES);
   private final long answers = allocate(ANSWER_SLOT_BYTES);
 
-  public InProcessEndpoint(Responder responder, Set<ZoneFile> served) {
+  public InProcessEndpoint(Responder responder, Set<TestZoneFile> served) {
     this.responder = responder;
     this.served = Set.copyOf(served);
   }
@@ -38,7 +38,7 @@ public final class InProcessEndpoint implements DnsEndpoint {
   }
 
   @Override
-  public Set<ZoneFile> served() {
+  public Set<TestZoneFile> served() {
     return served;
   }
 

@@ -1,6 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.answer.ResponderSettings;
 import io.swarmdns.zone.check.ZoneFileLoader;
@@ -27,12 +27,12 @@ public record InProcessImplementation() implements Implementation {
   }
 
   @Override
-  public DnsEndpoint start(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public DnsEndpoint start(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     Files.createDirectories(directory);
     var store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
-    Set<ZoneFile> served = new HashSet<>();
+    Set<TestZoneFile> served = new HashSet<>();
     var log = new StringBuilder();
-    for (ZoneFile zone : zones) {
+    for (TestZoneFile zone : zones) {
       var reader = new ZoneFileReader(zone.file().resolveSibling("."));
       var loader = new ZoneFileLoader(reader, store.hasher(), InstantSource.system());
       var loaded = loader.load(zone.file(), DomainName.parse(zone.origin()), _ -> {});

@@ -1,7 +1,7 @@
 package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.RunningServer;
-import io.swarmdns.testkit.peer.ZoneFile;
+import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.wire.Reply;
 import io.swarmdns.testkit.wire.TcpClient;
 import io.swarmdns.testkit.wire.UdpClient;
@@ -35,7 +35,7 @@ final class ProcessEndpoint implements DnsEndpoint {
   }
 
   @Override
-  public Set<ZoneFile> served() {
+  public Set<TestZoneFile> served() {
     return server.served();
   }
 

@@ -15,7 +15,7 @@ public record Bind() implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var text = new StringBuilder();
     text.append(
         """
@@ -44,7 +44,7 @@ public record Bind() implements ServerKind {
         controls { };
         """
             .formatted(directory, port, UDP_ANSWER_MAX_BYTES));
-    for (ZoneFile zone : zones) {
+    for (TestZoneFile zone : zones) {
       text.append(
           "zone \"%s\" { type primary; file \"%s\"; };\n".formatted(zone.origin(), zone.file()));
     }

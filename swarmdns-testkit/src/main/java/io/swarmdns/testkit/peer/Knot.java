@@ -17,7 +17,7 @@ public record Knot() implements ServerKind {
   /// Semantic checks are soft: Knot would refuse zones with names below a DNAME, which must be
   /// answered too.
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var text = new StringBuilder();
     text.append(
         """
@@ -49,7 +49,7 @@ public record Knot() implements ServerKind {
         zone:
         """
             .formatted(directory, port, UDP_ANSWER_MAX_BYTES));
-    for (ZoneFile zone : zones) {
+    for (TestZoneFile zone : zones) {
       text.append("  - domain: \"%s\"\n    file: \"%s\"\n".formatted(zone.origin(), zone.file()));
     }
     Path file = directory.resolve("knot.conf");

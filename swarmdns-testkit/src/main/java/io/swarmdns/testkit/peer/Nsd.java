@@ -15,7 +15,7 @@ public record Nsd() implements ServerKind {
   }
 
   @Override
-  public List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException {
+  public List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException {
     var text = new StringBuilder();
     text.append(
         """
@@ -40,7 +40,7 @@ public record Nsd() implements ServerKind {
           control-enable: no
         """
             .formatted(directory, port, UDP_ANSWER_MAX_BYTES));
-    for (ZoneFile zone : zones) {
+    for (TestZoneFile zone : zones) {
       text.append(
           "zone:\n  name: \"%s\"\n  zonefile: \"%s\"\n".formatted(zone.origin(), zone.file()));
     }

@@ -41,7 +41,7 @@ public record Program(String name, String debianPackage) {
   }
 
   /// How it ended, and what it wrote on both its outputs.
-  public record Ran(int code, String text) {
+  public record Result(int code, String text) {
     /// What it wrote, when it has succeeded.
     public String mustSucceed() throws IOException {
       if (code != 0) {
@@ -52,13 +52,13 @@ public record Program(String name, String debianPackage) {
   }
 
   /// Runs it to its end.
-  public Ran run(Path directory, List<String> arguments) throws IOException, InterruptedException {
+  public Result run(Path directory, List<String> arguments) throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(path()));
     command.addAll(arguments);
     var process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Ran(process.waitFor(), said);
+    return new Result(process.waitFor(), said);
   }
 
   /// The program's path.

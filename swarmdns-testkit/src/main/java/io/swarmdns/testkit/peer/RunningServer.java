@@ -42,7 +42,7 @@ public final class RunningServer implements AutoCloseable {
   private final InetSocketAddress address;
   private final Process process;
   private final Path log;
-  private Set<ZoneFile> served = Set.of();
+  private Set<TestZoneFile> served = Set.of();
 
   private RunningServer(ServerKind kind, InetSocketAddress address, Process process, Path log) {
     this.kind = kind;
@@ -55,7 +55,7 @@ public final class RunningServer implements AutoCloseable {
   ///
   /// @param directory for its configuration, state and log; made when missing
   /// @throws IOException when it ends, or serves no zone within [#START_MAX]; with its log's tail
-  public static RunningServer start(ServerKind kind, Path directory, int port, List<ZoneFile> zones)
+  public static RunningServer start(ServerKind kind, Path directory, int port, List<TestZoneFile> zones)
       throws IOException, InterruptedException {
     Path home = Files.createDirectories(directory).toAbsolutePath();
     Files.createDirectories(home.resolve("db"));
@@ -105,16 +105,16 @@ public final class RunningServer implements AutoCloseable {
   }
 
   /// The zones that the server answered for when it had started. It may have refused others.
-  public Set<ZoneFile> served() {
+  public Set<TestZoneFile> served() {
     return served;
   }
 
-  private void awaitZones(List<ZoneFile> zones) throws IOException, InterruptedException {
-    Set<ZoneFile> missing = new LinkedHashSet<>(zones);
+  private void awaitZones(List<TestZoneFile> zones) throws IOException, InterruptedException {
+    Set<TestZoneFile> missing = new LinkedHashSet<>(zones);
     long deadline = System.nanoTime() + START_MAX.toNanos();
     try (var client = new UdpClient(address, PROBE_TIMEOUT, 1)) {
       while (!missing.isEmpty() && System.nanoTime() < deadline) {
-        List<ZoneFile> ready = answered(client, missing);
+        List<TestZoneFile> ready = answered(client, missing);
         ready.forEach(missing::remove);
         if (!ready.isEmpty()) {
           deadline = System.nanoTime() + SETTLE.toNanos();
@@ -131,9 +131,9 @@ public final class RunningServer implements AutoCloseable {
     }
   }
 
-  private static List<ZoneFile> answered(UdpClient client, Set<ZoneFile> zones) throws IOException {
-    List<ZoneFile> answered = new ArrayList<>();
-    for (ZoneFile zone : zones) {
+  private static List<TestZoneFile> answered(UdpClient client, Set<TestZoneFile> zones) throws IOException {
+    List<TestZoneFile> answered = new ArrayList<>();
+    for (TestZoneFile zone : zones) {
       if (answers(client, soaQuery(zone.origin()))) {
         answered.add(zone);
       }

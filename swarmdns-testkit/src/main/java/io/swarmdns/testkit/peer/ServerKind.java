@@ -17,5 +17,5 @@ public interface ServerKind {
 
   /// Writes the configuration into `directory` and returns the command that runs the server in the
   /// foreground on 127.0.0.1.
-  List<String> prepare(Path directory, int port, List<ZoneFile> zones) throws IOException;
+  List<String> prepare(Path directory, int port, List<TestZoneFile> zones) throws IOException;
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.swarmdns.system.SystemCall;
-import io.swarmdns.testkit.peer.SoftToken;
+import io.swarmdns.testkit.peer.SoftHsmToken;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.sign.KeyData;
 import io.swarmdns.zone.sign.SigningAlgorithm;
@@ -31,15 +31,15 @@ final class HsmTest {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   @TempDir private static Path directory;
-  private static SoftToken token;
+  private static SoftHsmToken token;
 
   /// The library reads its variable from the environment that the process has by then.
   @BeforeAll
   static void createToken() throws Exception {
-    SoftToken.TOOL.assumeInstalled();
-    token = SoftToken.make(directory);
+    SoftHsmToken.TOOL.assumeInstalled();
+    token = SoftHsmToken.create(directory);
     try (var arena = Arena.ofConfined()) {
-      var name = arena.allocateFrom(SoftToken.VARIABLE);
+      var name = arena.allocateFrom(SoftHsmToken.VARIABLE);
       var value = arena.allocateFrom(token.configuration().toString());
       long _ = SystemCall.of("setenv").call(name.address(), value.address(), 1);
     }
@@ -52,7 +52,7 @@ final class HsmTest {
 
   private static Hsm hsm() throws IOException {
     return new Hsm(
-        Optional.of(options(SoftToken.LIBRARY, SoftToken.LABEL, SoftToken.PIN)));
+        Optional.of(options(SoftHsmToken.LIBRARY, SoftHsmToken.LABEL, SoftHsmToken.PIN)));
   }
 
   @ParameterizedTest
@@ -95,14 +95,14 @@ final class HsmTest {
     var missing = Path.of("/no/such.so");
     assertEquals(
         "there is no library /no/such.so, or it cannot be read",
-        checkError(missing, SoftToken.LABEL, SoftToken.PIN));
+        checkError(missing, SoftHsmToken.LABEL, SoftHsmToken.PIN));
     assertTrue(
-        checkError(token.configuration(), SoftToken.LABEL, SoftToken.PIN)
+        checkError(token.configuration(), SoftHsmToken.LABEL, SoftHsmToken.PIN)
             .contains("is no library for PKCS #11"));
     assertEquals(
         "the device has no token 'other', but 'dnssec'",
-        checkError(SoftToken.LIBRARY, "other", SoftToken.PIN));
+        checkError(SoftHsmToken.LIBRARY, "other", SoftHsmToken.PIN));
     assertTrue(
-        checkError(SoftToken.LIBRARY, SoftToken.LABEL, "9").contains("wrong for token 'dnssec'"));
+        checkError(SoftHsmToken.LIBRARY, SoftHsmToken.LABEL, "9").contains("wrong for token 'dnssec'"));
   }
 }

@@ -6,4 +6,4 @@ import java.nio.file.Path;
 ///
 /// @param origin the apex in presentation format, with the final dot
 /// @param file its master file
-public record ZoneFile(String origin, Path file) {}
+public record TestZoneFile(String origin, Path file) {}

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 ///
 /// @param configuration what `SOFTHSM2_CONF` names for the process that has made it
 /// @param tokens the directory of its files
-public record SoftToken(Path configuration, Path tokens) {
+public record SoftHsmToken(Path configuration, Path tokens) {
   public static final Program TOOL = new Program("softhsm2-util", "softhsm2");
   public static final Path LIBRARY = Path.of("/usr/lib/softhsm/libsofthsm2.so");
   public static final String VARIABLE = "SOFTHSM2_CONF";
@@ -18,9 +18,9 @@ public record SoftToken(Path configuration, Path tokens) {
   public static final String PIN = "1234";
 
   /// Makes an empty token.
-  public static SoftToken make(Path directory) throws IOException, InterruptedException {
+  public static SoftHsmToken create(Path directory) throws IOException, InterruptedException {
     var tokens = Files.createDirectories(directory.resolve("tokens"));
-    var made = new SoftToken(configure(directory.resolve("softhsm2.conf"), tokens), tokens);
+    var made = new SoftHsmToken(configure(directory.resolve("softhsm2.conf"), tokens), tokens);
     made.run("--init-token", "--free", "--label", LABEL, "--pin", PIN, "--so-pin", PIN);
     return made;
   }
