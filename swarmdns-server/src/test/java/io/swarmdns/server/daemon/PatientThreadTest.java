@@ -3,7 +3,7 @@ package io.swarmdns.server.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.system.LowPriorityThread;
-import io.swarmdns.testkit.thread.ThisThread;
+import io.swarmdns.testkit.thread.CurrentThread;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 final class PatientThreadTest {
   @Test
   void theThreadHasTheLowestPriority() throws Exception {
-    var nice = new FutureTask<>(ThisThread::nice);
+    var nice = new FutureTask<>(CurrentThread::nice);
     LowPriorityThread.start("patient", nice);
     assertEquals(19, nice.get());
   }

@@ -3,7 +3,7 @@ package io.swarmdns.server.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.swarmdns.transport.Frontends;
-import io.swarmdns.testkit.thread.ThisThread;
+import io.swarmdns.testkit.thread.CurrentThread;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -21,11 +21,11 @@ class ThreadPrioritiesTest {
   void eventLoopsHaveTheHighestPriority() throws Exception {
     try (ExecutorService loop = thread(Frontends.LOOP_NAME + "-1");
         ExecutorService other = thread("zone-load-1")) {
-      int before = on(loop, ThisThread::nice);
+      int before = on(loop, CurrentThread::nice);
       on(loop, ThreadPrioritiesTest::lowerCurrentThread);
       on(other, ThreadPrioritiesTest::lowerCurrentThread);
-      assertEquals(before, on(loop, ThisThread::nice));
-      assertEquals(before + 10, on(other, ThisThread::nice));
+      assertEquals(before, on(loop, CurrentThread::nice));
+      assertEquals(before + 10, on(other, CurrentThread::nice));
       assertEquals(before + 10, on(other, ThreadPrioritiesTest::niceOfAChild));
     }
   }
@@ -35,13 +35,13 @@ class ThreadPrioritiesTest {
     try (ExecutorService log = thread("n1.1@group-0882");
         ExecutorService other = thread("n12.1@group-088");
         ExecutorService gossip = thread("sc-cluster-n1@127.0.0.1")) {
-      int before = on(log, ThisThread::nice);
+      int before = on(log, CurrentThread::nice);
       on(log, ThreadPrioritiesTest::lowerCurrentThread);
       on(gossip, ThreadPrioritiesTest::lowerCurrentThread);
       on(other, ThreadPrioritiesTest::lowerCurrentThread);
-      assertEquals(before + 4, on(log, ThisThread::nice));
-      assertEquals(before + 4, on(gossip, ThisThread::nice));
-      assertEquals(before + 10, on(other, ThisThread::nice));
+      assertEquals(before + 4, on(log, CurrentThread::nice));
+      assertEquals(before + 4, on(gossip, CurrentThread::nice));
+      assertEquals(before + 10, on(other, CurrentThread::nice));
     }
   }
 
@@ -62,7 +62,7 @@ class ThreadPrioritiesTest {
 
   private static int niceOfAChild() throws Exception {
     try (ExecutorService child = thread("zone-load-2")) {
-      return on(child, ThisThread::nice);
+      return on(child, CurrentThread::nice);
     }
   }
 }
