@@ -87,7 +87,7 @@ record BenchXfrClient(int port, String origin) {
     byte[] notify = new BenchQuery(origin, BenchQuery.SOA).message();
     ByteBuffer.wrap(notify).putShort(2, (short) NOTIFY_FLAGS);
     try (var client = client()) {
-      if (client.ask(notify).isEmpty()) {
+      if (client.query(notify).isEmpty()) {
         throw new IOException("port " + port + " does not take a NOTIFY");
       }
     }
@@ -114,7 +114,7 @@ record BenchXfrClient(int port, String origin) {
 
   /// The serial that the server answers with; empty when it gives none.
   private OptionalInt serial(UdpClient client) throws IOException {
-    var answer = client.ask(new BenchQuery(origin, BenchQuery.SOA).message());
+    var answer = client.query(new BenchQuery(origin, BenchQuery.SOA).message());
     return answer.isEmpty() || answer.get()[7] == 0
         ? OptionalInt.empty()
         : OptionalInt.of(serial(ByteBuffer.wrap(answer.get())));

@@ -105,7 +105,7 @@ final class EditLoad {
 
   /// Asks for a host's address; without EDNS it is the end of the answer.
   private void verifyByQuery(RRsetEdit edit, long begun, Outcome outcome) throws IOException {
-    var answer = client.ask(new BenchQuery(edit.owner().toString(), BenchQuery.A).message());
+    var answer = client.query(new BenchQuery(edit.owner().toString(), BenchQuery.A).message());
     if (answer.isEmpty()) {
       outcome.unanswered++;
       return;

@@ -38,7 +38,7 @@ record SmallZones(Path directory, int count) {
     try (var client = new UdpClient(server, ANSWER_TIMEOUT, 3)) {
       for (int i = 0; i < count; i++) {
         var question = new BenchQuery("www." + origin(i), BenchQuery.A);
-        byte[] answer = client.ask(question.message()).orElse(new byte[ADDRESS_BYTES]);
+        byte[] answer = client.query(question.message()).orElse(new byte[ADDRESS_BYTES]);
         int from = answer.length - ADDRESS_BYTES; // without EDNS the address comes last
         if (!Arrays.equals(
             address(i, generation), Arrays.copyOfRange(answer, from, from + ADDRESS_BYTES))) {

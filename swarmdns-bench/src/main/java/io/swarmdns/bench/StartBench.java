@@ -145,7 +145,7 @@ final class StartBench implements Callable<Integer> {
   private static long querySerial(BenchNode node) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(LARGE), Type.SOA, DClass.IN));
     try (var client = new UdpClient(node.home().dns(), ANSWER_MAX, 1)) {
-      var bytes = client.ask(query.toWire());
+      var bytes = client.query(query.toWire());
       return bytes.isEmpty()
           ? NO_RESPONSE
           : new Message(bytes.get())

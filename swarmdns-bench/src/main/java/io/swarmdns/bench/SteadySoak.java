@@ -185,7 +185,7 @@ final class SteadySoak implements Callable<Integer> {
     private void queryLoop(InetSocketAddress server, byte[] query) {
       while (!ended) {
         try (var client = new TcpClient(server, TCP_TIMEOUT)) {
-          if (client.ask(query).isEmpty()) {
+          if (client.query(query).isEmpty()) {
             lost.incrementAndGet();
           }
           Thread.sleep(TCP_PAUSE_MILLIS);

@@ -86,7 +86,7 @@ final class XfrInteropTest {
     message.getHeader().setFlag(Flags.AA);
     message.getHeader().unsetFlag(Flags.RD);
     try (var client = new UdpClient(secondary.address(), Duration.ofSeconds(5), 1)) {
-      assertTrue(client.ask(message.toWire()).isPresent(), "no answer to the NOTIFY");
+      assertTrue(client.query(message.toWire()).isPresent(), "no answer to the NOTIFY");
     }
   }
 

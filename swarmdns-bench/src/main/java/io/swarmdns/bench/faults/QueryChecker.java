@@ -104,7 +104,7 @@ final class QueryChecker implements AutoCloseable {
     long begun = System.nanoTime();
     List<Optional<byte[]>> answers;
     try {
-      answers = client.ask(questions.stream().map(SoakQuery::message).toList());
+      answers = client.query(questions.stream().map(SoakQuery::message).toList());
     } catch (IOException e) {
       answers = questions.stream().map(_ -> Optional.<byte[]>empty()).toList(); // nobody listens
     }

@@ -213,7 +213,7 @@ public final class BenchNode implements AutoCloseable {
   public boolean answers(String origin) throws IOException {
     try (var client = new UdpClient(home.dns(), ANSWER_TIMEOUT, 1)) {
       return client
-          .ask(soaQuery(origin))
+          .query(soaQuery(origin))
           .filter(answer -> answer[2] < 0 && (answer[3] & 15) == 0 && answer[7] > 0)
           .isPresent();
     } catch (PortUnreachableException e) {

@@ -120,7 +120,7 @@ public record HostedZones(int count, int records) {
     try (var client = new UdpClient(server, ANSWER_TIMEOUT, 1)) {
       for (int from = 0; from < zones.size(); from += QUERY_BATCH_SIZE) {
         var asked = zones.subList(from, Math.min(from + QUERY_BATCH_SIZE, zones.size()));
-        var answers = client.ask(asked.stream().map(this::question).toList());
+        var answers = client.query(asked.stream().map(this::question).toList());
         for (int i = 0; i < asked.size(); i++) {
           byte[] answer = answers.get(i).orElse(new byte[ADDRESS_BYTES]);
           byte[] address = Arrays.copyOfRange(answer, answer.length - 4, answer.length);

@@ -125,7 +125,7 @@ class LeaderlessZoneExpiryTest {
   private static Message query(UdpClient client, String owner) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(owner), Type.SOA, DClass.IN));
     query.addRecord(new OPTRecord(1232, 0, 0), Section.ADDITIONAL);
-    return new Message(client.ask(query.toWire()).orElseThrow());
+    return new Message(client.query(query.toWire()).orElseThrow());
   }
 
   @Test

@@ -296,7 +296,7 @@ final class TestNode implements AutoCloseable {
   Optional<List<String>> query(String owner, int type) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(owner), type, DClass.IN));
     try (var client = new UdpClient(dns(), QUERY_TIMEOUT, 1)) {
-      var bytes = client.ask(query.toWire());
+      var bytes = client.query(query.toWire());
       if (bytes.isEmpty()) {
         return Optional.empty();
       }
@@ -314,7 +314,7 @@ final class TestNode implements AutoCloseable {
   int rcode(String owner) throws IOException {
     var query = Message.newQuery(Record.newRecord(Name.fromString(owner), Type.SOA, DClass.IN));
     try (var client = new UdpClient(dns(), QUERY_TIMEOUT, 1)) {
-      var bytes = client.ask(query.toWire());
+      var bytes = client.query(query.toWire());
       return bytes.isEmpty() ? -1 : new Message(bytes.get()).getRcode();
     } catch (PortUnreachableException e) {
       return -1; // not listening yet

@@ -107,7 +107,7 @@ final class UpdateClientsIT {
     }
     SIGNER.apply(update, null);
     try (var client = new UdpClient(node.dns(), Duration.ofSeconds(10), 1)) {
-      var answer = client.ask(update.toWire());
+      var answer = client.query(update.toWire());
       assertEquals(Rcode.NOERROR, new Message(answer.orElseThrow()).getRcode());
     }
   }

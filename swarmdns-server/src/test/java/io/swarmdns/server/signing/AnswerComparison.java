@@ -3,7 +3,7 @@ package io.swarmdns.server.signing;
 import io.swarmdns.testkit.conformance.InProcessEndpoint;
 import io.swarmdns.testkit.conformance.QueryGenerator;
 import io.swarmdns.testkit.conformance.TestQuery;
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
 import io.swarmdns.testkit.wire.WireRecord;
 import io.swarmdns.testkit.zone.TestZone;
@@ -26,8 +26,8 @@ final class AnswerComparison {
   /// What matters of an answer: RRsets are sets (RFC 2181 §5).
   private record Answer(
       int flags, Set<WireRecord> answer, Set<WireRecord> authority, Set<WireRecord> additional) {
-    static Optional<Answer> of(Reply reply) {
-      return reply instanceof Reply.Answered(WireMessage message)
+    static Optional<Answer> of(WireReply reply) {
+      return reply instanceof WireReply.Answered(WireMessage message)
           ? Optional.of(
               new Answer(
                   message.flags(),

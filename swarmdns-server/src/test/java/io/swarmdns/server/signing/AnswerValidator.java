@@ -101,7 +101,7 @@ final class AnswerValidator implements AutoCloseable {
     Message answer(byte[] query, Optional<byte[]> byUdp) throws IOException {
       var answer = new Message(byUdp.orElseThrow(() -> new IOException("no answer")));
       return answer.getHeader().getFlag(Flags.TC)
-          ? new Message(tcp.ask(query).orElseThrow(() -> new IOException("no answer by TCP")))
+          ? new Message(tcp.query(query).orElseThrow(() -> new IOException("no answer by TCP")))
           : answer;
     }
 
@@ -120,7 +120,7 @@ final class AnswerValidator implements AutoCloseable {
       queries.add(query.toWire());
     }
     var exchange = new ArrayList<Exchange>();
-    var answers = peer.udp().ask(queries);
+    var answers = peer.udp().query(queries);
     for (int i = 0; i < answers.size(); i++) {
       exchange.add(new Exchange(questions.get(i), peer.answer(queries.get(i), answers.get(i))));
     }

@@ -1,7 +1,7 @@
 package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.ServerKind;
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
 import io.swarmdns.testkit.zone.TestZone;
 import java.util.List;
@@ -21,12 +21,12 @@ final class AnswerComparison {
   ///
   /// @param replies by server, the judged one first
   static Optional<Difference> compare(
-      List<TestZone> family, TestQuery query, Map<String, Reply> replies) {
+      List<TestZone> family, TestQuery query, Map<String, WireReply> replies) {
     var each = replies.values().iterator();
-    Reply judged = each.next();
+    WireReply judged = each.next();
     NormalisedAnswer normal = normalise(query, judged);
     while (each.hasNext()) {
-      Reply peer = each.next();
+      WireReply peer = each.next();
       NormalisedAnswer other = normalise(query, peer);
       if (other.equals(normal)
           || differByGlueOfWildcards(family, normal, other)
@@ -63,9 +63,9 @@ final class AnswerComparison {
   /// Whether one of two answers is truncated and the other came close to the limit: how tightly
   /// names are compressed is a server's own affair (RFC 1035 §4.1.4). The query is asked again over
   /// TCP, where the whole answers are compared.
-  private static boolean differByTruncation(TestQuery query, Reply one, Reply other) {
-    return one instanceof Reply.Answered(WireMessage first)
-        && other instanceof Reply.Answered(WireMessage second)
+  private static boolean differByTruncation(TestQuery query, WireReply one, WireReply other) {
+    return one instanceof WireReply.Answered(WireMessage first)
+        && other instanceof WireReply.Answered(WireMessage second)
         && first.is(WireMessage.TC) != second.is(WireMessage.TC)
         && (first.is(WireMessage.TC) ? second : first).lengthBytes()
             > Math.min(query.udpMaxBytes(), ServerKind.UDP_ANSWER_MAX_BYTES)
@@ -73,7 +73,7 @@ final class AnswerComparison {
   }
 
   /// What is compared of a reply.
-  static NormalisedAnswer normalise(TestQuery query, Reply reply) {
+  static NormalisedAnswer normalise(TestQuery query, WireReply reply) {
     return Normalisation.applyAll(query, NormalisedAnswer.of(reply));
   }
 }

@@ -1,7 +1,7 @@
 package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,13 +84,13 @@ final class ComparisonRound implements AutoCloseable {
   private void compare(ZoneFamily family, List<DnsEndpoint> servers, List<TestQuery> queries)
       throws IOException {
     List<DnsEndpoint> asked = servers.subList(0, 1 + PEERS_COMPARED);
-    List<List<Reply>> replies = new ArrayList<>();
+    List<List<WireReply>> replies = new ArrayList<>();
     for (DnsEndpoint server : asked) {
       replies.add(server.query(queries));
     }
     report.addQueries(queries.size());
     for (int i = 0; i < queries.size(); i++) {
-      Map<String, Reply> byServer = new LinkedHashMap<>();
+      Map<String, WireReply> byServer = new LinkedHashMap<>();
       for (int server = 0; server < asked.size(); server++) {
         byServer.put(asked.get(server).name(), replies.get(server).get(i));
       }
@@ -104,7 +104,7 @@ final class ComparisonRound implements AutoCloseable {
   /// RFC 7766 §5: whoever got a truncated answer asks again over TCP.
   private void retryOverTcp(ZoneFamily family, List<DnsEndpoint> servers, TestQuery query)
       throws IOException {
-    Map<String, Reply> byServer = new LinkedHashMap<>();
+    Map<String, WireReply> byServer = new LinkedHashMap<>();
     for (DnsEndpoint server : servers.subList(0, 1 + PEERS_COMPARED)) {
       byServer.put(server.name(), server.query(List.of(query)).getFirst());
     }
@@ -114,7 +114,7 @@ final class ComparisonRound implements AutoCloseable {
   /// Judges the replies; before it reports a difference it asks the servers that were not asked
   /// yet.
   private void judge(
-      ZoneFamily family, List<DnsEndpoint> servers, TestQuery query, Map<String, Reply> replies)
+      ZoneFamily family, List<DnsEndpoint> servers, TestQuery query, Map<String, WireReply> replies)
       throws IOException {
     if (AnswerComparison.compare(family.zones(), query, replies).isEmpty()) {
       return;
@@ -125,8 +125,8 @@ final class ComparisonRound implements AutoCloseable {
     AnswerComparison.compare(family.zones(), query, replies).ifPresent(report::add);
   }
 
-  private static boolean isTruncated(Reply reply) {
-    return reply instanceof Reply.Answered(WireMessage message) && message.is(WireMessage.TC);
+  private static boolean isTruncated(WireReply reply) {
+    return reply instanceof WireReply.Answered(WireMessage message) && message.is(WireMessage.TC);
   }
 
   @Override

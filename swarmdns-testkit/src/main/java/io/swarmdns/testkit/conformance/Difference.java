@@ -1,6 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
 import io.swarmdns.testkit.wire.WireRecord;
 import io.swarmdns.testkit.zone.TestZone;
@@ -16,7 +16,7 @@ import org.xbill.DNS.Type;
 ///
 /// @param family the zones the query was aimed at
 /// @param replies by server, the judged one first
-record Difference(List<TestZone> family, TestQuery query, Map<String, Reply> replies) {
+record Difference(List<TestZone> family, TestQuery query, Map<String, WireReply> replies) {
   /// Types that servers treat in their own way; others count as one.
   private static final Set<Integer> SPECIAL_TYPES =
       Set.of(Type.ANY, Type.RRSIG, Type.NSEC, Type.NSEC3, Type.DS, Type.CNAME, Type.DNAME);
@@ -43,11 +43,11 @@ record Difference(List<TestZone> family, TestQuery query, Map<String, Reply> rep
         .toString();
   }
 
-  private static String shape(Reply reply) {
+  private static String shape(WireReply reply) {
     return switch (reply) {
-      case Reply.Silent() -> "silent";
-      case Reply.Malformed(String why) -> "malformed(" + why + ")";
-      case Reply.Answered(WireMessage message) ->
+      case WireReply.Silent() -> "silent";
+      case WireReply.Malformed(String why) -> "malformed(" + why + ")";
+      case WireReply.Answered(WireMessage message) ->
           Rcode.string(message.rcode())
               + flags(message)
               + "("
@@ -82,9 +82,9 @@ record Difference(List<TestZone> family, TestQuery query, Map<String, Reply> rep
     return text.toString();
   }
 
-  private static void append(StringBuilder text, String server, Reply reply) {
+  private static void append(StringBuilder text, String server, WireReply reply) {
     text.append("\n=== ").append(server).append(": ").append(shape(reply)).append('\n');
-    if (reply instanceof Reply.Answered(WireMessage message)) {
+    if (reply instanceof WireReply.Answered(WireMessage message)) {
       text.append("flags 0x").append(Integer.toHexString(message.flags()));
       text.append(", ").append(message.lengthBytes()).append(" bytes, ");
       text.append(message.opt().isPresent() ? "OPT\n" : "no OPT\n");

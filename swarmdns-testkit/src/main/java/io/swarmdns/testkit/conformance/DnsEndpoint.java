@@ -1,7 +1,7 @@
 package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +14,7 @@ public interface DnsEndpoint extends AutoCloseable {
   Set<TestZoneFile> served();
 
   /// The replies to these queries, in the same order. At most [ComparisonRound#QUERIES_AT_ONCE].
-  List<Reply> query(List<TestQuery> queries) throws IOException;
+  List<WireReply> query(List<TestQuery> queries) throws IOException;
 
   @Override
   void close() throws IOException;

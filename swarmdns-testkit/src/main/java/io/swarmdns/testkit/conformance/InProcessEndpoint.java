@@ -1,7 +1,7 @@
 package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.zone.answer.Batch;
 import io.swarmdns.zone.answer.Responder;
 import io.swarmdns.zone.memory.Memory;
@@ -43,7 +43,7 @@ public final class InProcessEndpoint implements DnsEndpoint {
   }
 
   @Override
-  public List<Reply> query(List<TestQuery> asked) {
+  public List<WireReply> query(List<TestQuery> asked) {
     var udp = new Batch(Batch.Transport.UDP, ComparisonRound.QUERIES_AT_ONCE);
     var tcp = new Batch(Batch.Transport.TCP, ComparisonRound.QUERIES_AT_ONCE);
     for (int i = 0; i < asked.size(); i++) {
@@ -51,7 +51,7 @@ public final class InProcessEndpoint implements DnsEndpoint {
     }
     responder.answer(udp);
     responder.answer(tcp);
-    List<Reply> replies = new ArrayList<>(asked.size());
+    List<WireReply> replies = new ArrayList<>(asked.size());
     int udpSlot = 0;
     int tcpSlot = 0;
     for (TestQuery query : asked) {
@@ -67,14 +67,14 @@ public final class InProcessEndpoint implements DnsEndpoint {
     batch.add(at, query.length, answer, ANSWER_MAX_BYTES, 0, LOOPBACK, 53);
   }
 
-  private static Reply reply(Batch batch, int slot) {
+  private static WireReply reply(Batch batch, int slot) {
     int length = batch.answerLength(slot);
     if (length == 0) {
-      return new Reply.Silent();
+      return new WireReply.Silent();
     }
     byte[] bytes = new byte[length];
     Memory.copyToArray(batch.answerAddress(slot), bytes, 0, length);
-    return Reply.of(bytes);
+    return WireReply.of(bytes);
   }
 
   @Override

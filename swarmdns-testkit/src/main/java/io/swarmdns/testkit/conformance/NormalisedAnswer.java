@@ -1,6 +1,6 @@
 package io.swarmdns.testkit.conformance;
 
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.WireMessage;
 import io.swarmdns.testkit.wire.WireRecord;
 import java.util.ArrayList;
@@ -33,11 +33,11 @@ record NormalisedAnswer(
   private static final long DO = 0x8000;
 
   /// The reply before any normalisation but that of order: RRsets are sets (RFC 2181 §5).
-  static NormalisedAnswer of(Reply reply) {
+  static NormalisedAnswer of(WireReply reply) {
     return switch (reply) {
-      case Reply.Answered(WireMessage message) -> of(message);
-      case Reply.Malformed(String why) -> empty("malformed: " + why);
-      case Reply.Silent() -> empty("silent");
+      case WireReply.Answered(WireMessage message) -> of(message);
+      case WireReply.Malformed(String why) -> empty("malformed: " + why);
+      case WireReply.Silent() -> empty("silent");
     };
   }
 

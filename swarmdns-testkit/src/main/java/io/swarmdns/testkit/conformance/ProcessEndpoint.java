@@ -2,7 +2,7 @@ package io.swarmdns.testkit.conformance;
 
 import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.TestZoneFile;
-import io.swarmdns.testkit.wire.Reply;
+import io.swarmdns.testkit.wire.WireReply;
 import io.swarmdns.testkit.wire.TcpClient;
 import io.swarmdns.testkit.wire.UdpClient;
 import java.io.IOException;
@@ -40,27 +40,27 @@ final class ProcessEndpoint implements DnsEndpoint {
   }
 
   @Override
-  public List<Reply> query(List<TestQuery> queries) throws IOException {
+  public List<WireReply> query(List<TestQuery> queries) throws IOException {
     List<byte[]> overUdp = new ArrayList<>();
     for (TestQuery query : queries) {
       if (!query.overTcp()) {
         overUdp.add(query.wire());
       }
     }
-    var answers = udp.ask(overUdp).iterator();
-    List<Reply> replies = new ArrayList<>(queries.size());
+    var answers = udp.query(overUdp).iterator();
+    List<WireReply> replies = new ArrayList<>(queries.size());
     for (TestQuery query : queries) {
       replies.add(query.overTcp() ? queryTcp(query) : reply(answers.next()));
     }
     return replies;
   }
 
-  private Reply queryTcp(TestQuery query) throws IOException {
-    return reply(tcp.ask(query.wire()));
+  private WireReply queryTcp(TestQuery query) throws IOException {
+    return reply(tcp.query(query.wire()));
   }
 
-  private static Reply reply(Optional<byte[]> bytes) {
-    return bytes.map(Reply::of).orElseGet(Reply.Silent::new);
+  private static WireReply reply(Optional<byte[]> bytes) {
+    return bytes.map(WireReply::of).orElseGet(WireReply.Silent::new);
   }
 
   @Override

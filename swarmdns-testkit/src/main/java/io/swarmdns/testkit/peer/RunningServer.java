@@ -148,7 +148,7 @@ public final class RunningServer implements AutoCloseable {
 
   private static boolean answers(UdpClient client, byte[] query) throws IOException {
     try {
-      var answer = client.ask(query);
+      var answer = client.query(query);
       if (answer.isEmpty()) {
         return false;
       }

@@ -25,7 +25,7 @@ public final class TcpClient implements Closeable {
   }
 
   /// Asks one query; empty when the server closes the connection or says nothing, twice.
-  public Optional<byte[]> ask(byte[] query) throws IOException {
+  public Optional<byte[]> query(byte[] query) throws IOException {
     for (int attempt = 0; attempt < 2; attempt++) {
       try {
         return Optional.of(exchange(connected(), query));

@@ -45,8 +45,8 @@ public final class UdpClient implements Closeable {
   }
 
   /// Asks one query; empty when no answer came.
-  public Optional<byte[]> ask(byte[] query) throws IOException {
-    return ask(List.of(query)).get(0);
+  public Optional<byte[]> query(byte[] query) throws IOException {
+    return query(List.of(query)).get(0);
   }
 
   /// Asks all queries at once and returns their answers in the same order. At most 4096, so that
@@ -54,7 +54,7 @@ public final class UdpClient implements Closeable {
   ///
   /// @param queries at least two bytes each; their ids are overwritten
   /// @throws PortUnreachableException when nothing listens there
-  public List<Optional<byte[]>> ask(List<byte[]> queries) throws IOException {
+  public List<Optional<byte[]>> query(List<byte[]> queries) throws IOException {
     if (queries.size() > 4096) {
       throw new IllegalArgumentException("more than 4096 queries at once");
     }
