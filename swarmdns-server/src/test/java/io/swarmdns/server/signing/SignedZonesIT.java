@@ -9,7 +9,7 @@ import io.swarmdns.testkit.peer.RunningServer;
 import io.swarmdns.testkit.peer.ServerKind;
 import io.swarmdns.testkit.peer.TestZoneFile;
 import io.swarmdns.testkit.zone.Labels;
-import io.swarmdns.testkit.zone.Signing;
+import io.swarmdns.testkit.zone.DenialMode;
 import io.swarmdns.testkit.zone.TestZone;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -110,7 +110,7 @@ final class SignedZonesIT {
     verify(zone, file);
     compare(zone, Files.createDirectory(home.resolve(origin + "others")));
     var records = NsecChain.records(Files.readString(file), origin);
-    var content = new TestZone(seed, Labels.name(origin), Signing.NSEC, records);
+    var content = new TestZone(seed, Labels.name(origin), DenialMode.NSEC, records);
     AnswerComparison.differences(
             zone.store(), zone.reloaded(), content, ROUNDS, new SplittableRandom(seed))
         .forEach(each -> failures.add(zone + ": edited and loaded, answers differ\n" + each));

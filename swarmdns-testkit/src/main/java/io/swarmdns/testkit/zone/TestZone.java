@@ -7,7 +7,7 @@ import org.xbill.DNS.Record;
 /// A random zone: its records, and the seed that makes it again.
 ///
 /// @param seed the seed of the [ZoneGenerator#family] it came from
-public record TestZone(long seed, Name origin, Signing signing, List<Record> records) {
+public record TestZone(long seed, Name origin, DenialMode signing, List<Record> records) {
   public TestZone {
     records = List.copyOf(records);
   }

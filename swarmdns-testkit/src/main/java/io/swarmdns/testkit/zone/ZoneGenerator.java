@@ -16,24 +16,24 @@ import org.xbill.DNS.SOARecord;
 /// Zones come in families: one zone, or a parent and a child that are served by the same server.
 /// Stateless.
 public final class ZoneGenerator {
-  private static final List<Name> ELSEWHERE =
+  private static final List<Name> EXTERNAL_NAMES =
       List.of(
           Labels.name("host.example."), Labels.name("nowhere.invalid."), Labels.name("x.test."));
 
-  private record Portion(int percent, int times, Ingredient ingredient) {}
+  private record FeatureRate(int percent, int times, ZoneFeature feature) {}
 
   /// How often each ingredient goes into a zone of middling size.
-  private static final List<Portion> RECIPE =
+  private static final List<FeatureRate> FEATURES =
       List.of(
-          new Portion(90, 6, zone -> Data.some(zone, zone.anyName())),
-          new Portion(60, 3, zone -> Data.pointer(zone, zone.anyName())),
-          new Portion(60, 4, new Wildcards()),
-          new Portion(60, 4, new Delegations(40)),
-          new Portion(50, 3, Aliases::single),
-          new Portion(20, 2, Aliases::chain),
-          new Portion(20, 2, Aliases::loop),
-          new Portion(35, 3, Aliases::dname),
-          new Portion(10, 1, Data::big));
+          new FeatureRate(90, 6, zone -> RandomData.some(zone, zone.anyName())),
+          new FeatureRate(60, 3, zone -> RandomData.pointer(zone, zone.anyName())),
+          new FeatureRate(60, 4, new RandomWildcards()),
+          new FeatureRate(60, 4, new RandomDelegations(40)),
+          new FeatureRate(50, 3, RandomAliases::single),
+          new FeatureRate(20, 2, RandomAliases::chain),
+          new FeatureRate(20, 2, RandomAliases::loop),
+          new FeatureRate(35, 3, RandomAliases::dname),
+          new FeatureRate(10, 1, RandomData::big));
 
   private ZoneGenerator() {}
 
@@ -62,21 +62,21 @@ public final class ZoneGenerator {
 
   private static TestZone ordinary(
       long seed, Name origin, RandomGenerator random, List<Name> children) {
-    var elsewhere = new ArrayList<>(ELSEWHERE);
+    var elsewhere = new ArrayList<>(EXTERNAL_NAMES);
     elsewhere.add(Labels.parent(origin));
     for (Name child : children) {
       elsewhere.add(Labels.child("www", child));
     }
-    var zone = new ZoneDraft(origin, random, elsewhere);
+    var zone = new RandomZoneBuilder(origin, random, elsewhere);
     apex(zone);
     for (Name child : children) {
       delegate(zone, child);
     }
-    for (Portion portion : RECIPE) {
+    for (FeatureRate portion : FEATURES) {
       if (zone.chance(portion.percent())) {
         int times = 1 + random.nextInt(portion.times());
         for (int i = 0; i < times; i++) {
-          portion.ingredient().addTo(zone);
+          portion.feature().addTo(zone);
         }
       }
     }
@@ -85,9 +85,9 @@ public final class ZoneGenerator {
 
   /// A zone of many delegations and little else.
   private static TestZone topLevel(long seed, Name origin, RandomGenerator random) {
-    var zone = new ZoneDraft(origin, random, ELSEWHERE);
+    var zone = new RandomZoneBuilder(origin, random, EXTERNAL_NAMES);
     apex(zone);
-    var delegation = new Delegations(10);
+    var delegation = new RandomDelegations(10);
     int cuts = 10 + random.nextInt(40);
     for (int i = 0; i < cuts; i++) {
       delegation.addTo(zone);
@@ -95,13 +95,13 @@ public final class ZoneGenerator {
     return signed(seed, zone);
   }
 
-  private static void delegate(ZoneDraft zone, Name child) {
+  private static void delegate(RandomZoneBuilder zone, Name child) {
     Name server = Labels.child("ns1", child);
     zone.add(ttl -> new NSRecord(child, IN, ttl, server));
-    zone.add(ttl -> Data.address(server, ttl, 1));
+    zone.add(ttl -> RandomData.address(server, ttl, 1));
   }
 
-  private static void apex(ZoneDraft zone) {
+  private static void apex(RandomZoneBuilder zone) {
     Name origin = zone.origin();
     Name mail = Labels.child("hostmaster", origin);
     Name primary = Labels.child("ns0", origin);
@@ -111,23 +111,23 @@ public final class ZoneGenerator {
         ttl -> new SOARecord(origin, IN, ttl, primary, mail, serial, 3600, 600, 86400, minimum));
     int servers = 1 + zone.random().nextInt(3);
     for (int i = 0; i < servers; i++) {
-      Name host = zone.chance(70) ? Labels.child("ns" + i, origin) : zone.someElsewhere();
+      Name host = zone.chance(70) ? Labels.child("ns" + i, origin) : zone.someExternalName();
       zone.add(ttl -> new NSRecord(origin, IN, ttl, host));
       if (zone.chance(80)) {
         int number = i;
-        zone.add(ttl -> Data.address(host, ttl, number));
+        zone.add(ttl -> RandomData.address(host, ttl, number));
       }
     }
     if (zone.chance(40)) {
-      Data.some(zone, origin);
+      RandomData.some(zone, origin);
     }
   }
 
-  private static TestZone signed(long seed, ZoneDraft zone) {
-    Signing[] all = Signing.values();
-    Signing signing = zone.chance(35) ? Signing.UNSIGNED : all[1 + zone.random().nextInt(3)];
+  private static TestZone signed(long seed, RandomZoneBuilder zone) {
+    DenialMode[] all = DenialMode.values();
+    DenialMode signing = zone.chance(35) ? DenialMode.UNSIGNED : all[1 + zone.random().nextInt(3)];
     List<Record> unsigned = zone.chance(10) ? zone.records() : zone.recordsOutsideDnames();
-    List<Record> records = Signer.sign(zone.origin(), unsigned, signing, zone.random());
+    List<Record> records = FakeSigner.sign(zone.origin(), unsigned, signing, zone.random());
     return new TestZone(seed, zone.origin(), signing, records);
   }
 }

@@ -12,10 +12,10 @@ import org.xbill.DNS.Type;
 
 /// The NSEC records of a zone (RFC 4034 §4, RFC 4035 §2.3): one for each name that is authoritative
 /// or a cut, none for empty non-terminals, glue and occluded names.
-final class NsecChain {
-  private NsecChain() {}
+final class TestNsecChain {
+  private TestNsecChain() {}
 
-  static List<Record> of(ZoneShape zone, long ttl) {
+  static List<Record> of(ZoneStructure zone, long ttl) {
     List<Name> names = zone.owners().stream().filter(name -> !zone.isOccluded(name)).toList();
     List<Record> chain = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
@@ -27,7 +27,7 @@ final class NsecChain {
   }
 
   /// RFC 4034 §4.1.2: at a cut the bitmap names NS and DS, not the occluded rest.
-  private static int[] types(ZoneShape zone, Name name) {
+  private static int[] types(ZoneStructure zone, Name name) {
     var present =
         zone.sets(name).keySet().stream()
             .mapToInt(type -> type)

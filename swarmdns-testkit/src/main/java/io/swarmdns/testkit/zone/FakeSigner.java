@@ -22,19 +22,19 @@ import org.xbill.DNS.Type;
 ///
 /// The signatures are not valid. An authoritative server serves them as they are, and thousands of
 /// zones are made in seconds.
-public final class Signer {
+public final class FakeSigner {
   private static final int ALGORITHM = 13;
   private static final int KEY_BYTES = 64;
   private static final int KEY_TAG = 12345;
   private static final Instant INCEPTION = Instant.parse("2020-01-01T00:00:00Z");
   private static final Instant EXPIRATION = Instant.parse("2037-01-01T00:00:00Z");
 
-  private Signer() {}
+  private FakeSigner() {}
 
   /// The records of the signed zone.
   static List<Record> sign(
-      Name origin, List<Record> unsigned, Signing signing, RandomGenerator random) {
-    if (signing == Signing.UNSIGNED) {
+      Name origin, List<Record> unsigned, DenialMode signing, RandomGenerator random) {
+    if (signing == DenialMode.UNSIGNED) {
       return unsigned;
     }
     long ttl = negativeTtl(origin, unsigned);
@@ -42,17 +42,17 @@ public final class Signer {
     byte[] key = new byte[KEY_BYTES];
     random.nextBytes(key);
     records.add(new DNSKEYRecord(origin, IN, 300, DNSKEYRecord.Flags.ZONE_KEY, 3, ALGORITHM, key));
-    if (signing == Signing.NSEC) {
-      records.addAll(NsecChain.of(new ZoneShape(origin, records), ttl));
+    if (signing == DenialMode.NSEC) {
+      records.addAll(TestNsecChain.of(new ZoneStructure(origin, records), ttl));
     } else {
       byte[] salt = new byte[random.nextInt(3) * 4];
       random.nextBytes(salt);
-      var hash = new Nsec3Hash(random.nextInt(4), salt);
+      var hash = new TestNsec3Hash(random.nextInt(4), salt);
       records.add(new NSEC3PARAMRecord(origin, IN, 0, 1, 0, hash.iterations(), hash.salt()));
-      var shape = new ZoneShape(origin, records);
-      records.addAll(Nsec3Chain.of(shape, ttl, hash, signing == Signing.NSEC3_OPT_OUT));
+      var shape = new ZoneStructure(origin, records);
+      records.addAll(TestNsec3Chain.of(shape, ttl, hash, signing == DenialMode.NSEC3_OPT_OUT));
     }
-    records.addAll(signatures(new ZoneShape(origin, records)));
+    records.addAll(signatures(new ZoneStructure(origin, records)));
     return records;
   }
 
@@ -66,7 +66,7 @@ public final class Signer {
     throw new IllegalArgumentException("no SOA at " + origin);
   }
 
-  private static List<Record> signatures(ZoneShape zone) {
+  private static List<Record> signatures(ZoneStructure zone) {
     List<Record> signatures = new ArrayList<>();
     for (Name owner : zone.owners()) {
       if (!zone.isOccluded(owner)) {

@@ -9,17 +9,17 @@ import org.xbill.DNS.Name;
 
 /// CNAMEs alone, in chains and in loops; DNAMEs with data below them, into themselves and towards
 /// names too long to be made.
-final class Aliases {
+final class RandomAliases {
   private static final int CHAIN_MAX = 8;
   private static final int LONG_LABELS = 3;
 
-  private Aliases() {}
+  private RandomAliases() {}
 
-  static void single(ZoneDraft zone) {
+  static void single(RandomZoneBuilder zone) {
     alias(zone, zone.freshName(), zone.target());
   }
 
-  static void chain(ZoneDraft zone) {
+  static void chain(RandomZoneBuilder zone) {
     int length = 2 + zone.random().nextInt(CHAIN_MAX - 1);
     Name next = zone.target();
     for (int i = 0; i < length; i++) {
@@ -29,7 +29,7 @@ final class Aliases {
     }
   }
 
-  static void loop(ZoneDraft zone) {
+  static void loop(RandomZoneBuilder zone) {
     int length = 1 + zone.random().nextInt(3);
     List<Name> owners = new ArrayList<>();
     for (int i = 0; i < length; i++) {
@@ -40,30 +40,30 @@ final class Aliases {
     }
   }
 
-  private static void alias(ZoneDraft zone, Name owner, Name target) {
+  private static void alias(RandomZoneBuilder zone, Name owner, Name target) {
     zone.add(ttl -> new CNAMERecord(owner, DClass.IN, ttl, target));
   }
 
-  static void dname(ZoneDraft zone) {
+  static void dname(RandomZoneBuilder zone) {
     Name owner = zone.chance(10) ? zone.origin() : zone.anyName();
     Name target = dnameTarget(zone, owner);
     zone.add(ttl -> new DNAMERecord(owner, DClass.IN, ttl, target));
     if (zone.chance(30)) { // RFC 6672 §2.3: data beside a DNAME is fine
-      Data.some(zone, owner);
+      RandomData.some(zone, owner);
     }
     if (zone.chance(30)) { // RFC 6672 §2.4: data below is not, and must not be seen
-      Data.some(zone, Labels.child(Labels.random(zone.random()), owner));
+      RandomData.some(zone, Labels.child(Labels.random(zone.random()), owner));
     }
     if (zone.chance(40)) {
       alias(zone, zone.freshName(), Labels.child(Labels.random(zone.random()), owner));
     }
   }
 
-  private static Name dnameTarget(ZoneDraft zone, Name owner) {
+  private static Name dnameTarget(RandomZoneBuilder zone, Name owner) {
     return switch (zone.random().nextInt(8)) {
       case 0 -> Labels.child(Labels.random(zone.random()), owner); // grows until it is too long
       case 1 -> longName();
-      case 2 -> zone.someElsewhere();
+      case 2 -> zone.someExternalName();
       case 3 -> zone.origin();
       default -> zone.target();
     };

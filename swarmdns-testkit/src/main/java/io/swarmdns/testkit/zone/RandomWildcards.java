@@ -6,29 +6,29 @@ import org.xbill.DNS.Name;
 
 /// A wildcard and what surrounds it (RFC 4592): siblings that block it, empty non-terminals beside
 /// it, wildcards below wildcards, `*` as a label in the middle.
-final class Wildcards implements Ingredient {
+final class RandomWildcards implements ZoneFeature {
   @Override
-  public void addTo(ZoneDraft zone) {
+  public void addTo(RandomZoneBuilder zone) {
     Name parent = zone.chance(30) ? zone.origin() : zone.anyName();
     Name wildcard = Labels.child(Labels.WILDCARD, parent);
     if (zone.chance(20)) {
       Name target = zone.target();
       zone.add(ttl -> new CNAMERecord(wildcard, DClass.IN, ttl, target));
     } else {
-      Data.some(zone, wildcard);
+      RandomData.some(zone, wildcard);
     }
     if (zone.chance(40)) {
-      Data.some(zone, Labels.child(Labels.random(zone.random()), parent));
+      RandomData.some(zone, Labels.child(Labels.random(zone.random()), parent));
     }
     if (zone.chance(40)) { // RFC 4592 §2.2.2: an empty non-terminal stops the wildcard too
       Name empty = Labels.child(Labels.random(zone.random()), parent);
-      Data.some(zone, Labels.child(Labels.random(zone.random()), empty));
+      RandomData.some(zone, Labels.child(Labels.random(zone.random()), empty));
     }
     if (zone.chance(15)) {
-      Data.some(zone, Labels.child(Labels.WILDCARD, wildcard));
+      RandomData.some(zone, Labels.child(Labels.WILDCARD, wildcard));
     }
     if (zone.chance(15)) { // RFC 4592 §2.1.1: no wildcard, only an odd name
-      Data.some(zone, Labels.child(Labels.random(zone.random()), wildcard));
+      RandomData.some(zone, Labels.child(Labels.random(zone.random()), wildcard));
     }
   }
 }

@@ -12,7 +12,7 @@ import org.xbill.DNS.Type;
 
 /// A zone that is being made up. It takes what may stand in a zone and leaves out what servers
 /// refuse, so that the makers of its parts need not look at each other. For one thread.
-public final class ZoneDraft {
+public final class RandomZoneBuilder {
   /// Largest number of records in a zone, before it is signed.
   public static final int RECORDS_MAX = 2000;
 
@@ -23,16 +23,16 @@ public final class ZoneDraft {
 
   private final Name origin;
   private final RandomGenerator random;
-  private final List<Name> elsewhere;
+  private final List<Name> externalNames;
   private final Map<Name, Map<Integer, List<Record>>> sets = new LinkedHashMap<>();
   private final List<Name> owners = new ArrayList<>();
   private int size;
 
-  /// @param elsewhere names outside the zone that its records may point to, at least one
-  public ZoneDraft(Name origin, RandomGenerator random, List<Name> elsewhere) {
+  /// @param externalNames names outside the zone that its records may point to, at least one
+  public RandomZoneBuilder(Name origin, RandomGenerator random, List<Name> externalNames) {
     this.origin = origin;
     this.random = random;
-    this.elsewhere = List.copyOf(elsewhere);
+    this.externalNames = List.copyOf(externalNames);
   }
 
   public Name origin() {
@@ -128,13 +128,13 @@ public final class ZoneDraft {
       case 6 -> freshName();
       case 7 -> Labels.parent(someOwner());
       case 8 -> Labels.child(Labels.random(random), Labels.parent(someOwner()));
-      default -> someElsewhere();
+      default -> someExternalName();
     };
   }
 
   /// A name outside the zone.
-  public Name someElsewhere() {
-    return elsewhere.get(random.nextInt(elsewhere.size()));
+  public Name someExternalName() {
+    return externalNames.get(random.nextInt(externalNames.size()));
   }
 
   /// All records in the order they were added, grouped by owner and type.

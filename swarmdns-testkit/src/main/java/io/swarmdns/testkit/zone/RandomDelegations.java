@@ -10,18 +10,18 @@ import org.xbill.DNS.Name;
 
 /// A zone cut with name servers above, at, below and beside it, some without an address, some
 /// elsewhere; with names below it that only look like data.
-final class Delegations implements Ingredient {
+final class RandomDelegations implements ZoneFeature {
   private static final int DS_DIGEST_BYTES = 32;
 
   private final int occludedPercent;
 
   /// @param occludedPercent how often there is data below the cut
-  Delegations(int occludedPercent) {
+  RandomDelegations(int occludedPercent) {
     this.occludedPercent = occludedPercent;
   }
 
   @Override
-  public void addTo(ZoneDraft zone) {
+  public void addTo(RandomZoneBuilder zone) {
     Name cut = zone.chance(70) ? belowApex(zone) : zone.freshName();
     if (cut.equals(zone.origin())) {
       return;
@@ -38,46 +38,46 @@ final class Delegations implements Ingredient {
     }
   }
 
-  private static Name belowApex(ZoneDraft zone) {
+  private static Name belowApex(RandomZoneBuilder zone) {
     return Labels.child(Labels.random(zone.random()), zone.origin());
   }
 
-  private static void server(ZoneDraft zone, Name cut) {
+  private static void server(RandomZoneBuilder zone, Name cut) {
     Name host =
         switch (zone.random().nextInt(8)) {
           case 0, 1 -> Labels.child("ns1", cut);
           case 2 -> Labels.child("deep", Labels.child("ns", cut));
           case 3 -> cut;
           case 4 -> Labels.child("ns" + zone.random().nextInt(3), zone.origin());
-          case 5 -> zone.someElsewhere();
+          case 5 -> zone.someExternalName();
           case 6 -> Labels.child("ns1", zone.someOwner()); // perhaps below another cut: a sibling's
           default -> zone.target();
         };
     zone.add(ttl -> new NSRecord(cut, IN, ttl, host));
     if (zone.chance(80)) {
       int number = zone.random().nextInt(1 << 16);
-      zone.add(ttl -> Data.address(host, ttl, number));
+      zone.add(ttl -> RandomData.address(host, ttl, number));
     }
     if (zone.chance(40)) {
       int number = zone.random().nextInt(1 << 16);
-      zone.add(ttl -> Data.address6(host, ttl, number));
+      zone.add(ttl -> RandomData.address6(host, ttl, number));
     }
   }
 
-  private static void secure(ZoneDraft zone, Name cut) {
+  private static void secure(RandomZoneBuilder zone, Name cut) {
     byte[] digest = new byte[DS_DIGEST_BYTES];
     zone.random().nextBytes(digest);
     int tag = zone.random().nextInt(1 << 16);
     zone.add(ttl -> new DSRecord(cut, IN, ttl, tag, 13, 2, digest));
   }
 
-  private static void occlude(ZoneDraft zone, Name cut) {
+  private static void occlude(RandomZoneBuilder zone, Name cut) {
     RandomGenerator random = zone.random();
     Name below = Labels.child(Labels.random(random), cut);
     switch (random.nextInt(5)) {
-      case 0 -> Data.some(zone, cut);
-      case 1 -> Data.some(zone, below);
-      case 2 -> Data.some(zone, Labels.child(Labels.WILDCARD, cut));
+      case 0 -> RandomData.some(zone, cut);
+      case 1 -> RandomData.some(zone, below);
+      case 2 -> RandomData.some(zone, Labels.child(Labels.WILDCARD, cut));
       case 3 -> server(zone, below); // a cut below the cut
       default -> {
         Name target = zone.target();

@@ -22,7 +22,7 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.UNKRecord;
 
 /// Ordinary data: addresses, services, text, rare and unknown types.
-final class Data {
+final class RandomData {
   /// Types that have no names in them, as a zone file writes them.
   private static final List<String> RARE =
       List.of(
@@ -38,7 +38,7 @@ final class Data {
           "RP a.example. b.example.",
           "AFSDB 1 afs.example.");
 
-  private Data() {}
+  private RandomData() {}
 
   static Record address(Name owner, long ttl, int number) {
     byte[] v4 = {(byte) 192, 0, (byte) (number >> 8), (byte) number};
@@ -63,14 +63,14 @@ final class Data {
   }
 
   /// One to three records of random types at a name.
-  static void some(ZoneDraft zone, Name owner) {
+  static void some(RandomZoneBuilder zone, Name owner) {
     int count = 1 + zone.random().nextInt(3);
     for (int i = 0; i < count; i++) {
       one(zone, owner);
     }
   }
 
-  private static void one(ZoneDraft zone, Name owner) {
+  private static void one(RandomZoneBuilder zone, Name owner) {
     RandomGenerator random = zone.random();
     int number = random.nextInt(1 << 16);
     switch (random.nextInt(10)) {
@@ -92,7 +92,7 @@ final class Data {
   }
 
   /// A record that points to a host, whose addresses a server may add to its answer.
-  static void pointer(ZoneDraft zone, Name owner) {
+  static void pointer(RandomZoneBuilder zone, Name owner) {
     Name target = zone.target();
     int preference = zone.random().nextInt(3);
     switch (zone.random().nextInt(6)) {
@@ -106,7 +106,7 @@ final class Data {
   }
 
   /// A set too large for a UDP answer, or nearly so.
-  static void big(ZoneDraft zone) {
+  static void big(RandomZoneBuilder zone) {
     Name owner = zone.anyName();
     int count = 20 + zone.random().nextInt(80);
     boolean text = zone.chance(30);

@@ -13,11 +13,11 @@ import org.xbill.DNS.Type;
 /// What a zone's records make of its names: where the cuts are, what is authoritative, what is
 /// occluded. A plain reading of RFC 1034 §4.2 and RFC 6672 §2.4, for signing and for aiming
 /// queries.
-final class ZoneShape {
+final class ZoneStructure {
   private final Name origin;
   private final SortedMap<Name, Map<Integer, List<Record>>> sets = new TreeMap<>();
 
-  ZoneShape(Name origin, List<Record> records) {
+  ZoneStructure(Name origin, List<Record> records) {
     this.origin = origin;
     for (Record record : records) {
       sets.computeIfAbsent(record.getName(), _ -> new LinkedHashMap<>())

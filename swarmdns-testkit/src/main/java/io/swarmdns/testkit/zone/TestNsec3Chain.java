@@ -17,13 +17,13 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.utils.base32;
 
 /// The NSEC3 records of a zone (RFC 5155 §7.1).
-final class Nsec3Chain {
+final class TestNsec3Chain {
   private static final int SHA1 = 1;
   private static final base32 BASE32HEX = new base32(base32.Alphabet.BASE32HEX, false, true);
 
-  private Nsec3Chain() {}
+  private TestNsec3Chain() {}
 
-  static List<Record> of(ZoneShape zone, long ttl, Nsec3Hash hash, boolean optOut) {
+  static List<Record> of(ZoneStructure zone, long ttl, TestNsec3Hash hash, boolean optOut) {
     var hashed = new TreeMap<String, Name>();
     for (Name name : names(zone, optOut)) {
       hashed.put(BASE32HEX.toString(hash.of(name)), name);
@@ -49,7 +49,7 @@ final class Nsec3Chain {
   }
 
   /// Authoritative names and cuts, with the empty non-terminals above them.
-  private static Set<Name> names(ZoneShape zone, boolean optOut) {
+  private static Set<Name> names(ZoneStructure zone, boolean optOut) {
     Set<Name> names = new HashSet<>();
     for (Name owner : zone.owners()) {
       boolean leftOut = optOut && zone.isCut(owner) && !zone.has(owner, Type.DS);
@@ -62,7 +62,7 @@ final class Nsec3Chain {
     return names;
   }
 
-  private static int[] types(ZoneShape zone, Name name) {
+  private static int[] types(ZoneStructure zone, Name name) {
     boolean cut = zone.isCut(name);
     var present =
         zone.sets(name).keySet().stream()

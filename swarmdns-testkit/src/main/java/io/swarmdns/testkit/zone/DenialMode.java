@@ -1,7 +1,7 @@
 package io.swarmdns.testkit.zone;
 
 /// How a zone denies existence.
-public enum Signing {
+public enum DenialMode {
   UNSIGNED,
   NSEC,
   NSEC3,
