@@ -62,7 +62,7 @@ public final class Frontends implements AutoCloseable {
   private final IoTransport transport;
   private final NettyChannels channels;
   private final MultiThreadIoEventLoopGroup group;
-  private final ExecutorService handshakes;
+  private final ExecutorService handshakeExecutor;
 
   /// What the names of the event loops' threads begin with.
   public static final String LOOP_NAME = "dns-loop";
@@ -77,13 +77,13 @@ public final class Frontends implements AutoCloseable {
   private final List<TlsIdentity> identities = new ArrayList<>();
 
   private final Relay relay;
-  private final Runnable whenLoopIsLost;
+  private final Runnable onLoopFailure;
   private volatile boolean closing;
 
-  private Frontends(FrontendOptions wanted, Relay relay, Runnable whenLoopIsLost)
+  private Frontends(FrontendOptions wanted, Relay relay, Runnable onLoopFailure)
       throws IOException {
     this.relay = relay;
-    this.whenLoopIsLost = whenLoopIsLost;
+    this.onLoopFailure = onLoopFailure;
     options = wanted.withStreams(OpenFiles.cut(wanted.streams()));
     transport = options.transport().resolve();
     channels = new NettyChannels(transport);
@@ -92,21 +92,21 @@ public final class Frontends implements AutoCloseable {
             options.eventLoops(), new DefaultThreadFactory(LOOP_NAME), channels.ioHandlers());
     // Half of the processors at most: a flood of handshakes must leave room for UDP.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    handshakes = Executors.newFixedThreadPool(threads, new DefaultThreadFactory("tls", true));
+    handshakeExecutor = Executors.newFixedThreadPool(threads, new DefaultThreadFactory("tls", true));
   }
 
   /// Opens all sockets and starts to answer.
   ///
   /// @param responders called once on each event loop's thread; what it gives is closed at the end
   /// @param relay takes the queries that only other nodes can answer
-  /// @param whenLoopIsLost runs when an event loop has ended that was not told to: its sockets are
+  /// @param onLoopFailure runs when an event loop has ended that was not told to: its sockets are
   ///   there, and nobody reads them
   /// @throws IOException when an address cannot be had (a [java.net.BindException] that names it),
   ///   a TLS file cannot be used, or the transport does not work here; then nothing stays open
   public static Frontends start(
-      FrontendOptions options, Supplier<Responder> responders, Relay relay, Runnable whenLoopIsLost)
+      FrontendOptions options, Supplier<Responder> responders, Relay relay, Runnable onLoopFailure)
       throws IOException {
-    Frontends frontends = new Frontends(options, relay, whenLoopIsLost);
+    Frontends frontends = new Frontends(options, relay, onLoopFailure);
     try {
       frontends.open(responders);
     } catch (IOException | RuntimeException e) {
@@ -131,7 +131,7 @@ public final class Frontends implements AutoCloseable {
       ServingLoop loop = new ServingLoop(eventLoop, responder, relay);
       loops.add(loop);
       tables.add(new ConnectionTable(loop, limits, options.streams(), options.eventLoops()));
-      var _ = eventLoop.terminationFuture().addListener(_ -> loopEnded());
+      var _ = eventLoop.terminationFuture().addListener(_ -> onLoopTerminated());
     }
     List<InetSocketAddress> bound = openStreams(tcpOpener(), options.listen(), tcp);
     openUdp(bound);
@@ -153,10 +153,10 @@ public final class Frontends implements AutoCloseable {
     }
   }
 
-  private void loopEnded() {
+  private void onLoopTerminated() {
     if (!closing) {
       LOG.error("an event loop has ended, and its sockets with it");
-      whenLoopIsLost.run();
+      onLoopFailure.run();
     }
   }
 
@@ -233,10 +233,10 @@ public final class Frontends implements AutoCloseable {
   }
 
   private void openNativeUdp(List<InetSocketAddress> addresses) throws IOException {
-    boolean joining =
+    boolean gsoEnabled =
         options.udp().segmentation() && LinuxUdpSocket.cutsMessages(addresses.getFirst());
     for (ServingLoop loop : loops) {
-      DatagramRing ring = new DatagramRing(joining);
+      DatagramRing ring = new DatagramRing(gsoEnabled);
       for (InetSocketAddress address : addresses) {
         NativeUdp opened = NativeUdp.open(loop, ring, address, options.udp());
         udp.add(opened);
@@ -294,12 +294,12 @@ public final class Frontends implements AutoCloseable {
   }
 
   private TlsIdentity identity(TlsOptions wanted, TlsIdentity.Use use) throws IOException {
-    identities.add(new TlsIdentity(wanted, handshakes, use).watched(group));
+    identities.add(new TlsIdentity(wanted, handshakeExecutor, use).watched(group));
     return identities.getLast();
   }
 
   /// When the first TLS certificate expires; empty without TLS.
-  public Optional<Instant> certificateEnd() {
+  public Optional<Instant> certificateExpiry() {
     return identities.stream().map(TlsIdentity::end).min(Comparator.naturalOrder());
   }
 
@@ -346,14 +346,14 @@ public final class Frontends implements AutoCloseable {
   /// under way, then closes everything. A client that waits by UDP for another node's answer does
   /// not get it, and has to ask again.
   ///
-  /// @param patience how long to wait for connections that have not finished
-  public void drain(Duration patience) {
+  /// @param timeout how long to wait for connections that have not finished
+  public void drain(Duration timeout) {
     long start = System.nanoTime();
     stopListening();
     for (int i = 0; i < loops.size(); i++) {
       loops.get(i).eventLoop().submit(tables.get(i)::drain).syncUninterruptibly();
     }
-    while (hasConnections() && System.nanoTime() - start < patience.toNanos()) {
+    while (hasConnections() && System.nanoTime() - start < timeout.toNanos()) {
       try {
         Thread.sleep(DRAIN_POLL);
       } catch (InterruptedException e) {
@@ -399,7 +399,7 @@ public final class Frontends implements AutoCloseable {
       var _ = group.shutdownGracefully(0, SHUTDOWN_MAX.toSeconds(), TimeUnit.SECONDS);
     }
     group.terminationFuture().awaitUninterruptibly();
-    handshakes.shutdown();
+    handshakeExecutor.shutdown();
     loops.forEach(ServingLoop::closeEngine);
   }
 }

@@ -18,25 +18,25 @@ public final class Engines {
   /// Where the zone is that is elsewhere.
   static final int GROUP = 7;
 
-  private static final AtomicInteger LOST = new AtomicInteger();
+  private static final AtomicInteger LOOP_FAILURES = new AtomicInteger();
 
   private Engines() {}
 
   public static Responder withoutZones() {
-    assert LOST.get() == 0 : "an event loop has ended in an earlier test";
+    assert LOOP_FAILURES.get() == 0 : "an event loop has ended in an earlier test";
     ZoneStore store = new ZoneStore(NameHash.random(), ZoneValidator.NONE);
     return new Responder(store, ResponderSettings.DEFAULT);
   }
 
   /// For tests of what comes later.
-  public static Responder withZonesElsewhere() {
+  public static Responder withRemoteZones() {
     ServedZones zones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
     zones.placed(Map.of(DomainName.parse("example"), GROUP));
     return new Responder(zones, ResponderSettings.DEFAULT, new QueryCounters(), QueryTap.NONE);
   }
 
   /// For tests in which no event loop ends by itself.
-  public static void neverLost() {
-    LOST.incrementAndGet();
+  public static void recordLoopFailure() {
+    LOOP_FAILURES.incrementAndGet();
   }
 }

@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 
 /// Keeps the queries that it is given until the test says what comes of them.
 public final class FakeRelay implements Relay {
-  private static final int PATIENCE_SECONDS = 10;
+  private static final int TIMEOUT_SECONDS = 10;
 
   /// A query that waits.
-  public record Asked(int group, Exchange exchange) {
+  public record PendingQuery(int group, Exchange exchange) {
     int id() {
       return Queries.id(exchange.query());
     }
@@ -22,22 +22,22 @@ public final class FakeRelay implements Relay {
     }
   }
 
-  final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
-  volatile int roomForUnproven = Integer.MAX_VALUE;
+  final BlockingQueue<PendingQuery> pending = new LinkedBlockingQueue<>();
+  volatile int unverifiedCapacity = Integer.MAX_VALUE;
 
   @Override
-  public int roomForUnproven() {
-    return roomForUnproven;
+  public int unverifiedCapacity() {
+    return unverifiedCapacity;
   }
 
   @Override
   public void relay(int group, Exchange exchange) {
-    asked.add(new Asked(group, exchange));
+    pending.add(new PendingQuery(group, exchange));
   }
 
   /// The query that has waited longest.
-  public Asked next() throws InterruptedException {
-    var next = asked.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+  public PendingQuery next() throws InterruptedException {
+    var next = pending.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     if (next == null) {
       throw new AssertionError("no query was relayed");
     }

@@ -63,7 +63,7 @@ final class NoIpv6Test {
   }
 
   @Test
-  void itsWildcardIsLeftOutAndNothingElse() throws Exception {
+  void onlyTheIpv6WildcardIsSkipped() throws Exception {
     var _ = IoTransport.NATIVE.resolve(); // loads what closes sockets
     var withoutIpv6 =
         new FutureTask<List<List<InetSocketAddress>>>(() -> {

@@ -46,7 +46,7 @@ public abstract class TcpContract {
             .withStreams(streams),
         Engines::withoutZones,
         Relay.NONE,
-        Engines::neverLost);
+        Engines::recordLoopFailure);
   }
 
   public Frontends start(StreamOptions streams, Relay relay) throws IOException {
@@ -55,9 +55,9 @@ public abstract class TcpContract {
             .withTransport(transport())
             .withEventLoops(2)
             .withStreams(streams),
-        Engines::withZonesElsewhere,
+        Engines::withRemoteZones,
         relay,
-        Engines::neverLost);
+        Engines::recordLoopFailure);
   }
 
   private Frontends start() throws IOException {
@@ -91,7 +91,7 @@ public abstract class TcpContract {
     FrontendOptions options =
         FrontendOptions.on(address("::1", 0)).withTransport(transport()).withEventLoops(2);
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         StreamClient client = connect(frontends)) {
       assertAnswered(client, 1);
     }
@@ -125,7 +125,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void queriesCutAtEveryByteAreAnswered() throws Exception {
+  void queriesSplitAtEveryByteAreAnswered() throws Exception {
     try (Frontends frontends = start();
         StreamClient client = connect(frontends)) {
       byte[] two = Queries.pipeline(1, 2);
@@ -140,7 +140,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void theLongestMessageIsTaken() throws IOException {
+  void theLongestMessageIsAccepted() throws IOException {
     try (Frontends frontends = start();
         StreamClient client = connect(frontends)) {
       byte[] longest = new byte[2 + 0xffff];
@@ -189,7 +189,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void halfAMessageAndSilenceIsClosed() throws IOException {
+  void aPartialMessageTimesOut() throws IOException {
     try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
         StreamClient client = connect(frontends)) {
       client.send((byte) 0, (byte) 40, (byte) 1);
@@ -229,7 +229,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void aReaderThatNeverReadsIsNotReadFromAndIsClosedInTheEnd() throws Exception {
+  void aClientThatNeverReadsIsPausedAndThenClosed() throws Exception {
     try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
         StreamClient client = connect(frontends)) {
       byte[] queries = Queries.pipeline(0, 1000);
@@ -273,7 +273,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void halfMessagesThatFillTheMemoryAreClosedAndSmallOnesAreNot() throws Exception {
+  void onlyLargePartialMessagesAreEvictedForMemory() throws Exception {
     FrontendOptions options =
         FrontendOptions.on(address("127.0.0.1", 0))
             .withTransport(transport())
@@ -283,7 +283,7 @@ public abstract class TcpContract {
     half[0] = (byte) 0xff;
     List<StreamClient> large = new ArrayList<>();
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         StreamClient small = connect(frontends)) {
       byte[] query = Queries.framed(7);
       small.send(Arrays.copyOf(query, 9));
@@ -310,7 +310,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void aClientHasOnlySoManyConnections() throws IOException {
+  void connectionsPerClientAreLimited() throws IOException {
     try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(2))) {
       StreamClient first = connect(frontends);
       assertAnswered(first, 1);
@@ -331,7 +331,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void otherAddressesAreOtherClients() throws IOException {
+  void theClientLimitAppliesPerAddress() throws IOException {
     try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(1));
         StreamClient first = connect(frontends)) {
       assertAnswered(first, 1);
@@ -357,7 +357,7 @@ public abstract class TcpContract {
             .withStreams(StreamOptions.DEFAULTS.withMaxConnections(3));
     List<StreamClient> clients = new ArrayList<>();
     try (Frontends frontends =
-        Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost)) {
+        Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure)) {
       for (int i = 0; i < 3; i++) {
         clients.add(connect(frontends));
         assertAnswered(clients.get(i), i);
@@ -378,7 +378,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void aConnectionHasOnlySoManyQueries() throws IOException {
+  void queriesPerConnectionAreLimited() throws IOException {
     try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxQueriesPerConnection(5));
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, 8));
@@ -428,12 +428,12 @@ public abstract class TcpContract {
   }
 
   @Test
-  void anAnswerOfAnotherNodeMayOvertakeOthers() throws Exception {
+  void relayedAnswersMayArriveOutOfOrder() throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = start(StreamOptions.DEFAULTS, relay);
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, 3));
-      List<FakeRelay.Asked> asked = List.of(relay.next(), relay.next(), relay.next());
+      List<FakeRelay.PendingQuery> asked = List.of(relay.next(), relay.next(), relay.next());
       assertEquals(Engines.GROUP, asked.getFirst().group());
       assertEquals(Batch.Transport.TCP, asked.getFirst().exchange().client().transport());
       for (int id : new int[] {1, 2, 0}) {
@@ -445,7 +445,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void whatOtherNodesDoNotSayIsSaidHereOrNotAtAll() throws Exception {
+  void aFailedRelayGetsServfailAndAnUnansweredOneNothing() throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = start(StreamOptions.DEFAULTS, relay);
         StreamClient client = connect(frontends)) {
@@ -459,17 +459,17 @@ public abstract class TcpContract {
   }
 
   @Test
-  void whoWaitsForManyAnswersIsNotReadFromAndGetsThemAll() throws Exception {
+  void manyPendingQueriesPauseReadingAndAreAllAnswered() throws Exception {
     int count = 1000;
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = start(StreamOptions.DEFAULTS, relay);
         StreamClient client = connect(frontends)) {
       client.send(Queries.pipeline(0, count));
-      FakeRelay.Asked first = relay.next();
+      FakeRelay.PendingQuery first = relay.next();
       Poll.throughout(
           Duration.ofMillis(SILENCE_MILLIS),
           "fewer than 100 queries are pending",
-          () -> relay.asked.size() < 100);
+          () -> relay.pending.size() < 100);
       first.answer();
       for (int i = 1; i < count; i++) {
         relay.next().answer();
@@ -483,7 +483,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void aConnectionEndsWhenItsLastAnswerHasCome() throws Exception {
+  void aConnectionClosesAfterItsLastRelayedAnswer() throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = start(StreamOptions.DEFAULTS.withMaxQueriesPerConnection(5), relay);
         StreamClient halfClosed = connect(frontends);
@@ -492,7 +492,7 @@ public abstract class TcpContract {
       halfClosed.endOutput();
       full.send(Queries.pipeline(2, 8));
       for (int i = 0; i < 7; i++) {
-        FakeRelay.Asked asked = relay.next();
+        FakeRelay.PendingQuery asked = relay.next();
         Thread.sleep(10);
         asked.answer();
         assertEquals(asked.id(), Queries.id((asked.id() < 2 ? halfClosed : full).receive()));
@@ -503,12 +503,12 @@ public abstract class TcpContract {
   }
 
   @Test
-  void aConnectionThatIsGoneHasForgottenWhatItAskedFor() throws Exception {
+  void answersForAClosedConnectionAreDropped() throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = start(StreamOptions.DEFAULTS, relay)) {
       StreamClient gone = connect(frontends);
       gone.send(Queries.pipeline(1, 2));
-      List<FakeRelay.Asked> asked = List.of(relay.next(), relay.next());
+      List<FakeRelay.PendingQuery> asked = List.of(relay.next(), relay.next());
       gone.reset();
       awaitOpen(frontends, 0);
       asked.getFirst().answer();
@@ -523,7 +523,7 @@ public abstract class TcpContract {
   }
 
   @Test
-  void whoWaitsForAnAnswerIsNotIdle() throws Exception {
+  void aConnectionWithAPendingQueryIsNotIdle() throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = start(StreamOptions.DEFAULTS.withIdleTimeout(SHORT), relay);
         StreamClient client = connect(frontends)) {
@@ -537,12 +537,12 @@ public abstract class TcpContract {
   }
 
   @Test
-  void drainingWaitsForOtherNodesAnswers() throws Exception {
+  void drainingWaitsForRelayedAnswers() throws Exception {
     FakeRelay relay = new FakeRelay();
     Frontends frontends = start(StreamOptions.DEFAULTS, relay);
     try (StreamClient client = connect(frontends)) {
       client.send(Queries.framed(1));
-      FakeRelay.Asked asked = relay.next();
+      FakeRelay.PendingQuery asked = relay.next();
       CompletableFuture<Void> drained =
           CompletableFuture.runAsync(() -> frontends.drain(Duration.ofSeconds(10)));
       Thread.sleep(SILENCE_MILLIS);

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 public abstract class TlsContract {
   private static final int LONG_MILLIS = 10_000;
   private static final int SHORT_MILLIS = 1_000;
-  private static final TlsOptions.Identity MADE_UP = new TlsOptions.SelfSigned("ns1.example");
+  private static final TlsOptions.Identity SELF_SIGNED = new TlsOptions.SelfSigned("ns1.example");
 
   private final TlsOptions.Engine engine;
 
@@ -81,7 +81,7 @@ public abstract class TlsContract {
         options(identity, transport, streams, handshakeTimeout),
         Engines::withoutZones,
         Relay.NONE,
-        Engines::neverLost);
+        Engines::recordLoopFailure);
   }
 
   private FrontendOptions options(
@@ -120,7 +120,7 @@ public abstract class TlsContract {
   @ParameterizedTest
   @EnumSource(names = {"NATIVE", "NIO"})
   void pipelinedQueriesAreAnswered(IoTransport transport) throws Exception {
-    try (Frontends frontends = start(MADE_UP, transport);
+    try (Frontends frontends = start(SELF_SIGNED, transport);
         StreamClient client = new StreamClient(connect(frontends, trusting()))) {
       client.send(Queries.pipeline(0, 1000));
       Set<Integer> answered = new HashSet<>();
@@ -135,12 +135,12 @@ public abstract class TlsContract {
 
   @ParameterizedTest
   @EnumSource(names = {"NATIVE", "NIO"})
-  void answersOfOtherNodesComeLater(IoTransport transport) throws Exception {
+  void relayedQueriesAreAnswered(IoTransport transport) throws Exception {
     FakeRelay relay = new FakeRelay();
     FrontendOptions options =
-        options(MADE_UP, transport, StreamOptions.DEFAULTS, Duration.ofSeconds(5));
+        options(SELF_SIGNED, transport, StreamOptions.DEFAULTS, Duration.ofSeconds(5));
     try (Frontends frontends =
-            Frontends.start(options, Engines::withZonesElsewhere, relay, Engines::neverLost);
+            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         StreamClient client = new StreamClient(connect(frontends, trusting()))) {
       client.send(Queries.pipeline(0, 1000));
       if (engine == TlsOptions.Engine.JDK) {
@@ -148,7 +148,7 @@ public abstract class TlsContract {
       }
       Set<Integer> answered = new HashSet<>();
       for (int i = 0; i < 1000; i++) {
-        FakeRelay.Asked asked = relay.next();
+        FakeRelay.PendingQuery asked = relay.next();
         assertEquals(Batch.Transport.TLS, asked.exchange().client().transport());
         asked.answer();
         answered.add(Queries.id(client.receive()));
@@ -160,8 +160,8 @@ public abstract class TlsContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
-  void protocolAndApplicationProtocolAreAgreedOn(String version) throws Exception {
-    try (Frontends frontends = start(MADE_UP, IoTransport.AUTO);
+  void tlsVersionAndAlpnAreNegotiated(String version) throws Exception {
+    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO);
         SSLSocket socket = connect(frontends, trusting(), version)) {
       socket.startHandshake();
       assertEquals(version, socket.getSession().getProtocol());
@@ -170,8 +170,8 @@ public abstract class TlsContract {
   }
 
   @Test
-  void aMadeUpCertificateBearsTheHostName() throws Exception {
-    try (Frontends frontends = start(MADE_UP, IoTransport.AUTO)) {
+  void aSelfSignedCertificateHasTheHostName() throws Exception {
+    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO)) {
       assertEquals("CN=ns1.example", presented(frontends));
     }
   }
@@ -179,7 +179,7 @@ public abstract class TlsContract {
   @Test
   void aSessionIsResumed() throws Exception {
     SSLContext context = trusting();
-    try (Frontends frontends = start(MADE_UP, IoTransport.AUTO)) {
+    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO)) {
       long first;
       try (SSLSocket socket = connect(frontends, context);
           StreamClient client = new StreamClient(socket)) {
@@ -222,7 +222,7 @@ public abstract class TlsContract {
   }
 
   @Test
-  void aRunningServerPresentsChangedFilesByItself() throws Exception {
+  void aRunningServerReloadsChangedFiles() throws Exception {
     TlsOptions.PemFiles files = write("old.example", "old.example");
     try (Frontends frontends = start(files, IoTransport.AUTO)) {
       Files.delete(files.privateKey());
@@ -238,7 +238,7 @@ public abstract class TlsContract {
   }
 
   @Test
-  void changedFilesAreNoticedThoughTheirTimeIsFixed() throws Exception {
+  void changedFilesAreNoticedDespiteTheSameMtime() throws Exception {
     TlsOptions.PemFiles files = write("one.example", "one.example");
     FileTime time = FileTime.fromMillis(1_000_000);
     Files.setLastModifiedTime(files.certificateChain(), time);
@@ -285,7 +285,7 @@ public abstract class TlsContract {
   }
 
   @Test
-  void aKeyThatIsNotTheCertificatesIsRefused() throws Exception {
+  void aMismatchedKeyIsRejected() throws Exception {
     TlsOptions.PemFiles files = write("one.example", "other.example");
     IOException refused =
         assertThrows(IOException.class, () -> start(files, IoTransport.AUTO).close());
@@ -293,10 +293,10 @@ public abstract class TlsContract {
   }
 
   @Test
-  void aHandshakeThatDoesNotComeIsEnded() throws Exception {
+  void aMissingHandshakeTimesOut() throws Exception {
     try (Frontends frontends =
             start(
-                MADE_UP,
+                SELF_SIGNED,
                 IoTransport.AUTO,
                 StreamOptions.DEFAULTS,
                 TlsOptions.HANDSHAKE_TIMEOUT_MIN);
@@ -308,7 +308,7 @@ public abstract class TlsContract {
 
   @Test
   void plainDnsIsNotAnsweredOnTheTlsPort() throws Exception {
-    try (Frontends frontends = start(MADE_UP, IoTransport.AUTO);
+    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO);
         StreamClient plain = StreamClient.connect(frontends.tlsAddresses().getFirst())) {
       plain.send(Queries.framed(1));
       assertTrue(plain.isClosedWithin(LONG_MILLIS));
@@ -317,9 +317,9 @@ public abstract class TlsContract {
   }
 
   @Test
-  void anIdleConnectionIsClosedInOrder() throws Exception {
+  void anIdleConnectionIsClosedGracefully() throws Exception {
     StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofMillis(300));
-    try (Frontends frontends = start(MADE_UP, IoTransport.AUTO, streams, Duration.ofSeconds(5));
+    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO, streams, Duration.ofSeconds(5));
         StreamClient client = new StreamClient(connect(frontends, trusting()))) {
       client.send(Queries.framed(1));
       assertEquals(1, Queries.id(client.receive()));
@@ -329,8 +329,8 @@ public abstract class TlsContract {
   }
 
   @Test
-  void aSecondHandshakeOnOneConnectionIsRefused() throws Exception {
-    try (Frontends frontends = start(MADE_UP, IoTransport.AUTO);
+  void renegotiationIsRefused() throws Exception {
+    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO);
         SSLSocket socket = connect(frontends, trusting(), "TLSv1.2");
         StreamClient client = new StreamClient(socket)) {
       client.send(Queries.framed(1));
@@ -347,7 +347,7 @@ public abstract class TlsContract {
 
   @Test
   void onlyAuthenticatedEncryptionWithForwardSecrecyIsOffered() throws Exception {
-    List<String> suites = new TlsIdentity(tls(MADE_UP), Runnable::run).context().cipherSuites();
+    List<String> suites = new TlsIdentity(tls(SELF_SIGNED), Runnable::run).context().cipherSuites();
     assertTrue(suites.size() >= 6, suites.toString());
     for (String suite : suites) {
       assertTrue(suite.contains("_GCM_") || suite.contains("_CHACHA20_"), suite);
@@ -357,7 +357,7 @@ public abstract class TlsContract {
 
   @Test
   void anOldProtocolIsRefused() throws Exception {
-    try (Frontends frontends = start(MADE_UP, IoTransport.AUTO);
+    try (Frontends frontends = start(SELF_SIGNED, IoTransport.AUTO);
         SSLSocket socket = connect(frontends, trusting(), "TLSv1.1")) {
       assertThrows(SSLException.class, socket::startHandshake);
     }

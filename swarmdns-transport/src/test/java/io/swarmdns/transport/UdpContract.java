@@ -54,7 +54,7 @@ public abstract class UdpContract {
   }
 
   private Frontends start(Relay relay, String... addresses) throws IOException {
-    return start(Engines::withZonesElsewhere, relay, addresses);
+    return start(Engines::withRemoteZones, relay, addresses);
   }
 
   private Frontends start(Supplier<Responder> responders, Relay relay, String... addresses)
@@ -65,7 +65,7 @@ public abstract class UdpContract {
             .toArray(InetSocketAddress[]::new);
     FrontendOptions options =
         FrontendOptions.on(listen).withTransport(transport()).withEventLoops(2);
-    return Frontends.start(options, responders, relay, Engines::neverLost);
+    return Frontends.start(options, responders, relay, Engines::recordLoopFailure);
   }
 
   public static InetSocketAddress address(String literal, int port) {
@@ -77,7 +77,7 @@ public abstract class UdpContract {
   }
 
   @Test
-  void theTransportAskedForRuns() throws IOException {
+  void theConfiguredTransportIsUsed() throws IOException {
     try (Frontends frontends = start("127.0.0.1")) {
       assertEquals(transport(), frontends.transport());
     }
@@ -136,7 +136,7 @@ public abstract class UdpContract {
   }
 
   @Test
-  void aWildcardAnswersFromTheAddressAsked() throws IOException {
+  void aWildcardAnswersFromTheQueriedAddress() throws IOException {
     try (Frontends frontends = start("0.0.0.0");
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(RECEIVE_MILLIS);
@@ -146,7 +146,7 @@ public abstract class UdpContract {
   }
 
   @Test
-  void anIpv6WildcardAnswersFromTheAddressAsked() throws IOException {
+  void anIpv6WildcardAnswersFromTheQueriedAddress() throws IOException {
     try (Frontends frontends = start("::");
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(RECEIVE_MILLIS);
@@ -171,7 +171,7 @@ public abstract class UdpContract {
   }
 
   @Test
-  void whatTheEngineDoesNotAnswerStaysUnanswered() throws IOException {
+  void responsesAndShortDatagramsAreNotAnswered() throws IOException {
     try (Frontends frontends = start("127.0.0.1");
         DatagramSocket client = new DatagramSocket()) {
       byte[] response = Queries.query(1);
@@ -194,21 +194,21 @@ public abstract class UdpContract {
           assertThrows(
               BindException.class,
               () ->
-                  Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost));
+                  Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
       assertTrue(refused.toString().contains("127.0.0.1"), refused.toString());
     }
   }
 
   @Test
-  void aPortTakenForUdpAloneIsRefused() throws IOException {
+  void aPortInUseOnlyForUdpIsRefused() throws IOException {
     BindException refused;
     do {
-      refused = refusalWhereUdpIsTaken();
+      refused = bindFailureWithUdpInUse();
     } while (refused.toString().contains("TCP")); // somebody has that port for TCP
     assertTrue(refused.toString().contains("UDP"), refused.toString());
   }
 
-  private BindException refusalWhereUdpIsTaken() throws IOException {
+  private BindException bindFailureWithUdpInUse() throws IOException {
     try (DatagramSocket other = new DatagramSocket(null)) {
       other.setOption(StandardSocketOptions.SO_REUSEPORT, true);
       other.bind(address("127.0.0.1", 0));
@@ -216,25 +216,25 @@ public abstract class UdpContract {
       FrontendOptions options = FrontendOptions.on(taken).withTransport(transport());
       return assertThrows(
           BindException.class,
-          () -> Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost));
+          () -> Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure));
     }
   }
 
   @Test
-  void theSameAddressCanBeHadAgainAfterClosing() throws IOException {
+  void anAddressCanBeReboundAfterClosing() throws IOException {
     Frontends first = start("127.0.0.1");
     InetSocketAddress address = first.udpAddresses().getFirst();
     first.close();
     FrontendOptions options = FrontendOptions.on(address).withTransport(transport());
     try (Frontends second =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       assertAnswered(client, "127.0.0.1", port(second), 1);
     }
   }
 
   @Test
-  void drainingAnswersWhatHasComeIn() throws IOException {
+  void drainingAnswersReceivedQueries() throws IOException {
     Frontends frontends = start("127.0.0.1");
     int port = port(frontends);
     try (DatagramSocket client = new DatagramSocket()) {
@@ -250,14 +250,14 @@ public abstract class UdpContract {
   }
 
   @Test
-  void anotherNodesAnswerComesBackAsItIs() throws Exception {
+  void aRelayedAnswerIsSentUnchanged() throws Exception {
     for (String host : new String[] {"127.0.0.1", "::1"}) {
       FakeRelay relay = new FakeRelay();
       try (Frontends frontends = start(relay, host);
           DatagramSocket client = new DatagramSocket()) {
         client.setSoTimeout(RECEIVE_MILLIS);
         send(client, Queries.query(5), host, port(frontends));
-        FakeRelay.Asked asked = relay.next();
+        FakeRelay.PendingQuery asked = relay.next();
         assertEquals(Engines.GROUP, asked.group());
         assertArrayEquals(Queries.query(5), asked.exchange().query());
         ClientPrefix address = ClientPrefix.of(InetAddress.ofLiteral(host));
@@ -280,13 +280,13 @@ public abstract class UdpContract {
   }
 
   @Test
-  void lateAnswersFindTheirClientsInWhateverOrderTheyCome() throws Exception {
+  void relayedAnswersReachTheirClientsInAnyOrder() throws Exception {
     int clients = 10;
     int queries = 500;
     FakeRelay relay = new FakeRelay();
     List<DatagramSocket> sockets = new ArrayList<>();
     try (Frontends frontends = start(relay, "127.0.0.1", "::1")) {
-      List<FakeRelay.Asked> asked = new ArrayList<>();
+      List<FakeRelay.PendingQuery> asked = new ArrayList<>();
       for (int i = 0; i < clients; i++) {
         sockets.add(new DatagramSocket());
       }
@@ -297,7 +297,7 @@ public abstract class UdpContract {
         asked.add(relay.next());
       }
       Collections.shuffle(asked, new Random(1));
-      asked.parallelStream().forEach(FakeRelay.Asked::answer);
+      asked.parallelStream().forEach(FakeRelay.PendingQuery::answer);
       Set<Integer> answered = new HashSet<>();
       for (int i = 0; i < queries; i++) {
         DatagramSocket client = sockets.get(i % clients);
@@ -312,7 +312,7 @@ public abstract class UdpContract {
   }
 
   @Test
-  void aWildcardSendsLateAnswersFromTheAddressAsked() throws Exception {
+  void aWildcardSendsRelayedAnswersFromTheQueriedAddress() throws Exception {
     for (String[] addresses : new String[][] {{"0.0.0.0", "127.0.0.1"}, {"::", "::1"}}) {
       FakeRelay relay = new FakeRelay();
       try (Frontends frontends = start(relay, addresses[0]);
@@ -326,8 +326,8 @@ public abstract class UdpContract {
   }
 
   @Test
-  void aRelayMayAnswerAtOnce() throws IOException {
-    Relay relay = atOnce(exchange -> exchange.answered(Queries.answer(exchange.query())));
+  void aRelayMayAnswerSynchronously() throws IOException {
+    Relay relay = synchronousRelay(exchange -> exchange.answered(Queries.answer(exchange.query())));
     try (Frontends frontends = start(relay, "127.0.0.1");
         DatagramSocket client = new DatagramSocket()) {
       for (int id = 0; id < 100; id++) {
@@ -338,13 +338,13 @@ public abstract class UdpContract {
   }
 
   @Test
-  void whatNobodyAnswersFails() throws IOException {
+  void aFailedRelayGetsServfail() throws IOException {
     List<Relay> failing =
         List.of(
             Relay.NONE,
-            atOnce(Exchange::failed),
-            atOnce(exchange -> exchange.answered(new byte[DatagramRing.ANSWER_BYTES + 1])),
-            atOnce(_ -> {
+            synchronousRelay(Exchange::failed),
+            synchronousRelay(exchange -> exchange.answered(new byte[DatagramRing.ANSWER_BYTES + 1])),
+            synchronousRelay(_ -> {
               throw new IllegalStateException("no relay");
             }));
     for (Relay relay : failing) {
@@ -361,8 +361,8 @@ public abstract class UdpContract {
   }
 
   @Test
-  void whatAnotherNodeDoesNotAnswerStaysUnanswered() throws IOException {
-    try (Frontends frontends = start(atOnce(Exchange::unanswered), "127.0.0.1");
+  void aQueryDroppedByThePeerIsNotAnswered() throws IOException {
+    try (Frontends frontends = start(synchronousRelay(Exchange::unanswered), "127.0.0.1");
         DatagramSocket client = new DatagramSocket()) {
       send(client, Queries.query(3), "127.0.0.1", port(frontends));
       assertSilence(client);
@@ -371,13 +371,13 @@ public abstract class UdpContract {
   }
 
   @Test
-  void oneMessageIsAllThatUdpCarries() throws Exception {
+  void aUdpQueryGetsOnlyOneMessage() throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = start(relay, "127.0.0.1");
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(RECEIVE_MILLIS);
       send(client, Queries.query(3), "127.0.0.1", port(frontends));
-      FakeRelay.Asked asked = relay.next();
+      FakeRelay.PendingQuery asked = relay.next();
       byte[] one = Queries.answer(Queries.query(3));
       assertThrows(IllegalStateException.class, () -> asked.exchange().send(one));
       asked.answer();
@@ -390,9 +390,9 @@ public abstract class UdpContract {
   }
 
   @Test
-  void withoutRoomForThemClientsAreToldToComeByTcp() throws IOException {
+  void answersAreTruncatedWithoutRelayCapacity() throws IOException {
     FakeRelay relay = new FakeRelay();
-    relay.roomForUnproven = 0;
+    relay.unverifiedCapacity = 0;
     try (Frontends frontends = start(relay, "127.0.0.1");
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(RECEIVE_MILLIS);
@@ -402,15 +402,15 @@ public abstract class UdpContract {
   }
 
   @Test
-  void anEventLoopWaitsForSoManyAnswersAndNoMore() throws Exception {
+  void relayedQueriesPerEventLoopAreLimited() throws Exception {
     FakeRelay relay = new FakeRelay();
     FrontendOptions options =
         FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
     try (Frontends frontends =
-            Frontends.start(options, Engines::withZonesElsewhere, relay, Engines::neverLost);
+            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(RECEIVE_MILLIS);
-      List<FakeRelay.Asked> asked = new ArrayList<>();
+      List<FakeRelay.PendingQuery> asked = new ArrayList<>();
       for (int id = 0; id < ServingLoop.RELAYED_MAX; id++) {
         send(client, Queries.query(id), "127.0.0.1", port(frontends));
         asked.add(relay.next());
@@ -425,12 +425,12 @@ public abstract class UdpContract {
   }
 
   @Test
-  void anAnswerThatComesAfterTheEndHarmsNobody() throws Exception {
+  void anAnswerAfterShutdownIsDropped() throws Exception {
     FakeRelay relay = new FakeRelay();
     try (DatagramSocket client = new DatagramSocket()) {
       Frontends frontends = start(relay, "127.0.0.1");
       send(client, Queries.query(1), "127.0.0.1", port(frontends));
-      FakeRelay.Asked asked = relay.next();
+      FakeRelay.PendingQuery asked = relay.next();
       frontends.close();
       asked.answer();
       assertSilence(client);
@@ -438,10 +438,10 @@ public abstract class UdpContract {
   }
 
   /// A relay that has decided when it is asked.
-  static Relay atOnce(Consumer<Exchange> decision) {
+  static Relay synchronousRelay(Consumer<Exchange> decision) {
     return new Relay() {
       @Override
-      public int roomForUnproven() {
+      public int unverifiedCapacity() {
         return Integer.MAX_VALUE;
       }
 

@@ -79,7 +79,7 @@ final class QueryServer implements AutoCloseable {
 
   /// Of DNS over TLS; empty without.
   Optional<Instant> certificateExpiry() {
-    return Optional.ofNullable(frontends).flatMap(Frontends::certificateEnd);
+    return Optional.ofNullable(frontends).flatMap(Frontends::certificateExpiry);
   }
 
   private List<FrontendCounters> frontendCounters() {

@@ -76,7 +76,7 @@ class ExchangeTest {
                     Duration.ofSeconds(5),
                     Duration.ofSeconds(5)));
       }
-      return Frontends.start(options, Engines::withZonesElsewhere, relay, Engines::neverLost);
+      return Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
     }
 
     StreamClient connect(Frontends frontends) throws Exception {

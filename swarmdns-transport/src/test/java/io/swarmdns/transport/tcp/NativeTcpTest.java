@@ -61,7 +61,7 @@ class NativeTcpTest extends TcpContract {
             .withEventLoops(1)
             .withStreams(StreamOptions.DEFAULTS.withMaxConnectionsPerClient(CONNECTIONS));
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.connect(frontends.udpAddresses().getFirst());
       client.setSoTimeout(5000);
@@ -115,7 +115,7 @@ class NativeTcpTest extends TcpContract {
                   return Engines.withoutZones();
                 },
                 Relay.NONE,
-                Engines::neverLost);
+                Engines::recordLoopFailure);
         StreamClient client = StreamClient.connect(frontends.tcpAddresses().getFirst())) {
       long each = Long.MAX_VALUE;
       for (int round = 0; round < ROUNDS_MAX && each > bytesMax; round++) {

@@ -64,7 +64,7 @@ class NativeUdpTest extends UdpContract {
   void aWildcardAnswersFromAddressesThatNoInterfaceLists() throws IOException {
     FrontendOptions options = FrontendOptions.on(address("0.0.0.0", 0)).withTransport(transport());
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       int port = frontends.udpAddresses().getFirst().getPort();
       client.setSoTimeout(5000);
@@ -83,7 +83,7 @@ class NativeUdpTest extends UdpContract {
             .withTransport(transport())
             .withEventLoops(1);
     try (Frontends frontends =
-            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+            Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket one = new DatagramSocket();
         DatagramSocket other = new DatagramSocket()) {
       for (int round = 0; round < 50; round++) {
@@ -130,7 +130,7 @@ class NativeUdpTest extends UdpContract {
     FakeRelay relay = new FakeRelay();
     FrontendOptions options = FrontendOptions.on(address("0.0.0.0", 0)).withTransport(transport());
     try (Frontends frontends =
-            Frontends.start(options, Engines::withZonesElsewhere, relay, Engines::neverLost);
+            Frontends.start(options, Engines::withRemoteZones, relay, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       int port = frontends.udpAddresses().getFirst().getPort();
       client.setSoTimeout(5000);
@@ -147,11 +147,11 @@ class NativeUdpTest extends UdpContract {
             FrontendOptions.on(address("0.0.0.0", 0)),
             Engines::withoutZones,
             Relay.NONE,
-            Engines::neverLost)) {
+            Engines::recordLoopFailure)) {
       int port = v4.udpAddresses().getFirst().getPort();
       FrontendOptions options = FrontendOptions.on(address("::", port));
       try (Frontends v6 =
-              Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::neverLost);
+              Frontends.start(options, Engines::withoutZones, Relay.NONE, Engines::recordLoopFailure);
           DatagramSocket client = new DatagramSocket()) {
         assertAnswered(client, "127.0.0.1", port, 1);
         assertAnswered(client, "::1", port, 2);
@@ -180,7 +180,7 @@ class NativeUdpTest extends UdpContract {
         FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
     AtomicLong thread = new AtomicLong();
     try (Frontends frontends =
-            Frontends.start(options, () -> onThread(thread), Relay.NONE, Engines::neverLost);
+            Frontends.start(options, () -> onThread(thread), Relay.NONE, Engines::recordLoopFailure);
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(5000);
       int port = frontends.udpAddresses().getFirst().getPort();
@@ -229,7 +229,7 @@ class NativeUdpTest extends UdpContract {
                 _ -> stalled.acquireUninterruptibly());
     var options =
         FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
-    try (var frontends = Frontends.start(options, engines, Relay.NONE, Engines::neverLost);
+    try (var frontends = Frontends.start(options, engines, Relay.NONE, Engines::recordLoopFailure);
         var client = new DatagramSocket()) {
       int sent = 100_000;
       try {
