@@ -4,7 +4,7 @@ import java.util.List;
 
 /// A part of the way from a datagram to its answer, and the code that belongs to it.
 enum QueryStage {
-  RECEIVE("recvmmsg", "LinuxCalls.recvmmsg"),
+  RECEIVE("recvmmsg", "LinuxSyscalls.recvmmsg"),
   UNPACK("headers of datagrams", "DatagramRing", "LinuxAddress"),
   PARSE("parse the query", "Query", "ParsedName", "Responder.locate"),
   HASH("hash its name", "NameHash"),
@@ -30,7 +30,7 @@ enum QueryStage {
       "RateAccount",
       "RateLimits"),
   COUNT("count", "Responder.counted", "QueryCounters", "FrontendCounters", "LatencyBuckets"),
-  SEND("sendmmsg", "LinuxCalls.sendmmsg"),
+  SEND("sendmmsg", "LinuxSyscalls.sendmmsg"),
   LOOP("the rest of the event loop");
 
   private final String label;

@@ -1,6 +1,6 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.ConnectionLimits;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendOptions;
@@ -10,9 +10,9 @@ import io.swarmdns.transport.core.LinuxUdpSocket;
 import io.swarmdns.transport.core.Listener;
 import io.swarmdns.transport.core.LocalAddresses;
 import io.swarmdns.transport.core.NettyChannels;
-import io.swarmdns.transport.core.OpenFiles;
+import io.swarmdns.transport.core.OpenFileLimit;
 import io.swarmdns.transport.core.Relay;
-import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.transport.http.HttpVersions;
 import io.swarmdns.transport.tcp.ConnectionTable;
@@ -67,7 +67,7 @@ public final class Frontends implements AutoCloseable {
   /// What the names of the event loops' threads begin with.
   public static final String LOOP_NAME = "dns-loop";
 
-  private final List<ServingLoop> loops = new ArrayList<>();
+  private final List<DnsEventLoop> loops = new ArrayList<>();
   private final List<ConnectionTable> tables = new ArrayList<>();
   private final List<Listener> udp = new ArrayList<>();
   private final List<Listener> tcp = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class Frontends implements AutoCloseable {
       throws IOException {
     this.relay = relay;
     this.onLoopFailure = onLoopFailure;
-    options = wanted.withStreams(OpenFiles.cut(wanted.streams()));
+    options = wanted.withStreams(OpenFileLimit.capConnections(wanted.streams()));
     transport = options.transport().resolve();
     channels = new NettyChannels(transport);
     group =
@@ -128,7 +128,7 @@ public final class Frontends implements AutoCloseable {
     for (EventExecutor executor : group) {
       IoEventLoop eventLoop = (IoEventLoop) executor;
       Responder responder = eventLoop.submit(responders::get).syncUninterruptibly().getNow();
-      ServingLoop loop = new ServingLoop(eventLoop, responder, relay);
+      DnsEventLoop loop = new DnsEventLoop(eventLoop, responder, relay);
       loops.add(loop);
       tables.add(new ConnectionTable(loop, limits, options.streams(), options.eventLoops()));
       var _ = eventLoop.terminationFuture().addListener(_ -> onLoopTerminated());
@@ -142,9 +142,9 @@ public final class Frontends implements AutoCloseable {
         "answering with {} event loops, transport {}, on UDP {}, TCP {}, TLS {}",
         loops.size(),
         transport,
-        AddressText.of(udpAddresses()),
-        AddressText.of(tcpAddresses()),
-        AddressText.of(tlsAddresses()));
+        SocketAddressText.of(udpAddresses()),
+        SocketAddressText.of(tcpAddresses()),
+        SocketAddressText.of(tlsAddresses()));
     if (!options.https().listen().isEmpty()) {
       openHttps(options.https());
     }
@@ -187,7 +187,7 @@ public final class Frontends implements AutoCloseable {
   private Map<IoEventLoop, StreamService> services(StreamProtocol protocol) {
     Map<IoEventLoop, StreamService> services = new LinkedHashMap<>();
     for (int i = 0; i < loops.size(); i++) {
-      ServingLoop loop = loops.get(i);
+      DnsEventLoop loop = loops.get(i);
       services.put(
           loop.eventLoop(), new StreamService(loop, protocol, tables.get(i), options.streams()));
     }
@@ -211,7 +211,7 @@ public final class Frontends implements AutoCloseable {
       }
     }
     if (bound.isEmpty()) {
-      throw new IOException("this machine has none of the addresses " + AddressText.of(addresses));
+      throw new IOException("this machine has none of the addresses " + SocketAddressText.of(addresses));
     }
     return bound;
   }
@@ -234,8 +234,8 @@ public final class Frontends implements AutoCloseable {
 
   private void openNativeUdp(List<InetSocketAddress> addresses) throws IOException {
     boolean gsoEnabled =
-        options.udp().segmentation() && LinuxUdpSocket.cutsMessages(addresses.getFirst());
-    for (ServingLoop loop : loops) {
+        options.udp().segmentation() && LinuxUdpSocket.supportsGso(addresses.getFirst());
+    for (DnsEventLoop loop : loops) {
       DatagramRing ring = new DatagramRing(gsoEnabled);
       for (InetSocketAddress address : addresses) {
         NativeUdp opened = NativeUdp.open(loop, ring, address, options.udp());
@@ -249,9 +249,9 @@ public final class Frontends implements AutoCloseable {
 
   private void openNettyUdp(List<InetSocketAddress> addresses) throws IOException {
     for (int i = 0; i < addresses.size(); i++) {
-      List<ServingLoop> serving =
-          channels.sharesPorts() ? loops : List.of(loops.get(i % loops.size()));
-      for (ServingLoop loop : serving) {
+      List<DnsEventLoop> serving =
+          channels.supportsReusePort() ? loops : List.of(loops.get(i % loops.size()));
+      for (DnsEventLoop loop : serving) {
         udp.add(NettyUdp.open(loop, channels, addresses.get(i), options.udp()));
       }
     }
@@ -274,7 +274,7 @@ public final class Frontends implements AutoCloseable {
     LOG.info(
         "answering at /dns-query, {} TLS, on {}",
         http.tls().isPresent() ? "with" : "without",
-        AddressText.of(addresses(https)));
+        SocketAddressText.of(addresses(https)));
   }
 
   private void openQuic() throws IOException {
@@ -290,7 +290,7 @@ public final class Frontends implements AutoCloseable {
         quic.add(server.open(loop.getKey(), loop.getValue(), channels, address));
       }
     }
-    LOG.info("answering by QUIC on {}", AddressText.of(addresses(quic)));
+    LOG.info("answering by QUIC on {}", SocketAddressText.of(addresses(quic)));
   }
 
   private TlsIdentity identity(TlsOptions wanted, TlsIdentity.Use use) throws IOException {
@@ -320,7 +320,7 @@ public final class Frontends implements AutoCloseable {
 
   /// What each event loop has counted.
   public List<FrontendCounters> counters() {
-    return loops.stream().map(ServingLoop::counters).toList();
+    return loops.stream().map(DnsEventLoop::counters).toList();
   }
 
   /// Where UDP queries are answered, with real ports.
@@ -365,7 +365,7 @@ public final class Frontends implements AutoCloseable {
   }
 
   /// For tests.
-  public List<ServingLoop> loops() {
+  public List<DnsEventLoop> loops() {
     return loops;
   }
 
@@ -400,6 +400,6 @@ public final class Frontends implements AutoCloseable {
     }
     group.terminationFuture().awaitUninterruptibly();
     handshakeExecutor.shutdown();
-    loops.forEach(ServingLoop::closeEngine);
+    loops.forEach(DnsEventLoop::closeEngine);
   }
 }

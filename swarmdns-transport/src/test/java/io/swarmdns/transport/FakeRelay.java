@@ -1,6 +1,6 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -11,7 +11,7 @@ public final class FakeRelay implements Relay {
   private static final int TIMEOUT_SECONDS = 10;
 
   /// A query that waits.
-  public record PendingQuery(int group, Exchange exchange) {
+  public record PendingQuery(int group, DeferredQuery exchange) {
     int id() {
       return Queries.id(exchange.query());
     }
@@ -31,7 +31,7 @@ public final class FakeRelay implements Relay {
   }
 
   @Override
-  public void relay(int group, Exchange exchange) {
+  public void relay(int group, DeferredQuery exchange) {
     pending.add(new PendingQuery(group, exchange));
   }
 

@@ -2,7 +2,7 @@ package io.swarmdns.transport;
 
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.LinuxAddress;
-import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LocalAddresses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -24,7 +24,7 @@ final class NoIpv6Test {
   private static final int PR_SET_SECCOMP = 22;
   private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int SECCOMP_MODE_FILTER = 2;
-  private static final int REFUSE = 0x50000 | LinuxCalls.EAFNOSUPPORT;
+  private static final int REFUSE = 0x50000 | LinuxSyscalls.EAFNOSUPPORT;
   private static final int ALLOW = 0x7fff0000;
 
   /// Numbers of socket(2).

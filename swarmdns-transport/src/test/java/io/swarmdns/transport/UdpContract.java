@@ -1,13 +1,13 @@
 package io.swarmdns.transport;
 
-import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.IoTransport;
 import io.swarmdns.transport.core.Relay;
-import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.udp.DatagramRing;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -262,7 +262,7 @@ public abstract class UdpContract {
         assertArrayEquals(Queries.query(5), asked.exchange().query());
         ClientPrefix address = ClientPrefix.of(InetAddress.ofLiteral(host));
         assertEquals(
-            new Client(Batch.Transport.UDP, address.high(), address.low(), client.getLocalPort()),
+            new ClientAddress(Batch.Transport.UDP, address.high(), address.low(), client.getLocalPort()),
             asked.exchange().client());
         asked.answer();
         assertArrayEquals(Queries.answer(Queries.query(5)), receive(client));
@@ -342,7 +342,7 @@ public abstract class UdpContract {
     List<Relay> failing =
         List.of(
             Relay.NONE,
-            synchronousRelay(Exchange::failed),
+            synchronousRelay(DeferredQuery::failed),
             synchronousRelay(exchange -> exchange.answered(new byte[DatagramRing.ANSWER_BYTES + 1])),
             synchronousRelay(_ -> {
               throw new IllegalStateException("no relay");
@@ -362,7 +362,7 @@ public abstract class UdpContract {
 
   @Test
   void aQueryDroppedByThePeerIsNotAnswered() throws IOException {
-    try (Frontends frontends = start(synchronousRelay(Exchange::unanswered), "127.0.0.1");
+    try (Frontends frontends = start(synchronousRelay(DeferredQuery::unanswered), "127.0.0.1");
         DatagramSocket client = new DatagramSocket()) {
       send(client, Queries.query(3), "127.0.0.1", port(frontends));
       assertSilence(client);
@@ -411,7 +411,7 @@ public abstract class UdpContract {
         DatagramSocket client = new DatagramSocket()) {
       client.setSoTimeout(RECEIVE_MILLIS);
       List<FakeRelay.PendingQuery> asked = new ArrayList<>();
-      for (int id = 0; id < ServingLoop.RELAYED_MAX; id++) {
+      for (int id = 0; id < DnsEventLoop.RELAYED_MAX; id++) {
         send(client, Queries.query(id), "127.0.0.1", port(frontends));
         asked.add(relay.next());
       }
@@ -438,7 +438,7 @@ public abstract class UdpContract {
   }
 
   /// A relay that has decided when it is asked.
-  static Relay synchronousRelay(Consumer<Exchange> decision) {
+  static Relay synchronousRelay(Consumer<DeferredQuery> decision) {
     return new Relay() {
       @Override
       public int unverifiedCapacity() {
@@ -446,7 +446,7 @@ public abstract class UdpContract {
       }
 
       @Override
-      public void relay(int group, Exchange exchange) {
+      public void relay(int group, DeferredQuery exchange) {
         decision.accept(exchange);
       }
     };

@@ -8,8 +8,8 @@ import io.swarmdns.gossip.relay.PeerPheromone;
 import io.swarmdns.gossip.relay.QueryRelay;
 import io.swarmdns.gossip.relay.RelayPeer;
 import io.swarmdns.gossip.relay.RelayService;
-import io.swarmdns.transport.core.Client;
-import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.ClientAddress;
+import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.cluster.status.RelayMetrics;
 import io.swarmdns.zone.answer.Responder;
@@ -95,7 +95,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
   }
 
   @Override
-  public void relay(int group, Exchange exchange) {
+  public void relay(int group, DeferredQuery exchange) {
     var client = exchange.client();
     outbound.relay(
         group,
@@ -103,7 +103,7 @@ public final class RelayEndpoints implements Relay, AutoCloseable {
         exchange);
   }
 
-  private static ClientQuery.Transport transport(Client client) {
+  private static ClientQuery.Transport transport(ClientAddress client) {
     return switch (client.transport()) {
       case UDP -> ClientQuery.Transport.UDP;
       case TCP -> ClientQuery.Transport.TCP;

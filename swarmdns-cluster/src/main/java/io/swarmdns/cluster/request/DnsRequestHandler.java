@@ -10,7 +10,7 @@ import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.authority.xfrout.XfrRequest;
 import io.swarmdns.authority.xfrout.XfrResponder;
 import io.swarmdns.proto.Grant.Verb;
-import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.zone.answer.Batch.Transport;
 import io.swarmdns.zone.name.DomainName;
@@ -59,7 +59,7 @@ public record DnsRequestHandler(
   @FunctionalInterface
   public interface QueryResponder {
     /// @return empty when the client gets none, or this node has no zone for it
-    Optional<byte[]> answer(byte[] message, Client client);
+    Optional<byte[]> answer(byte[] message, ClientAddress client);
   }
 
   /// Takes what primaries say of their zones.
@@ -83,7 +83,7 @@ public record DnsRequestHandler(
   ///
   /// @param message as it came
   /// @param sink takes the messages of the answer
-  public Outcome handle(byte[] message, Client client, XfrSink sink) throws InterruptedException {
+  public Outcome handle(byte[] message, ClientAddress client, XfrSink sink) throws InterruptedException {
     var now = settings.get();
     var received = TsigSession.verifyRequest(message, name -> TsigSharedKey.of(now, name), nowSeconds());
     var forwarded = forwards.forward(message, received, client);
@@ -116,7 +116,7 @@ public record DnsRequestHandler(
   }
 
   /// The engine answers malformed questions. Updates it would have sent again.
-  private Outcome handleMalformed(byte[] message, Client client, XfrSink sink)
+  private Outcome handleMalformed(byte[] message, ClientAddress client, XfrSink sink)
       throws InterruptedException {
     if (!DnsRequest.isUpdate(message)) {
       return Outcome.FAILED;
@@ -130,7 +130,7 @@ public record DnsRequestHandler(
   }
 
   /// With a signature an answer may be too large for a datagram.
-  private static byte[] truncateToFit(byte[] answer, byte[] query, Client client, TsigSharedKey key) {
+  private static byte[] truncateToFit(byte[] answer, byte[] query, ClientAddress client, TsigSharedKey key) {
     return client.transport() == Transport.UDP
         ? DnsRequest.parse(query).map(it -> it.truncateToFit(answer, key.recordBytes())).orElse(answer)
         : answer;
@@ -140,7 +140,7 @@ public record DnsRequestHandler(
     return clock.millis() / 1_000;
   }
 
-  private Outcome handle(byte[] message, byte[] plain, Client client, Requester requester, XfrSink sink)
+  private Outcome handle(byte[] message, byte[] plain, ClientAddress client, Requester requester, XfrSink sink)
       throws InterruptedException {
     var read = DnsRequest.parse(plain);
     if (read.isEmpty()) {
@@ -210,7 +210,7 @@ public record DnsRequestHandler(
         .orElse(true);
   }
 
-  private Outcome handleTransfer(DnsRequest request, Client client, Requester requester, XfrSink sink)
+  private Outcome handleTransfer(DnsRequest request, ClientAddress client, Requester requester, XfrSink sink)
       throws InterruptedException {
     boolean single = client.transport() == Transport.UDP;
     if (single && request.requestType() == DnsRequest.RequestType.AXFR) {

@@ -11,7 +11,7 @@ import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestAnswer;
 import io.swarmdns.proto.RequestsGrpc;
 import io.swarmdns.gossip.channel.ResponseStream;
-import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.answer.Batch.Transport;
 import java.util.function.Supplier;
@@ -40,16 +40,16 @@ public final class ForwardedRequestService extends RequestsGrpc.RequestsImplBase
 
   /// Whoever is root at a backup node could name any client, and so get any zone: only signatures
   /// count there, and no grant fits the address `::`.
-  private Client client(RelayedQuery query, String node) {
+  private ClientAddress client(RelayedQuery query, String node) {
     boolean isBelieved = !NodePermissions.isRestricted(settings.get(), node);
-    return new Client(
+    return new ClientAddress(
         Transport.valueOf(query.getWay().name()),
         isBelieved ? query.getClientHigh() : 0,
         isBelieved ? query.getClientLow() : 0,
         query.getClientPort());
   }
 
-  private void answer(RelayedQuery query, Client client, ResponseStream<RequestAnswer> responses) {
+  private void answer(RelayedQuery query, ClientAddress client, ResponseStream<RequestAnswer> responses) {
     try {
       var end =
           handler.get()

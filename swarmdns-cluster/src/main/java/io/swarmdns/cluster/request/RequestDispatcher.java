@@ -1,7 +1,7 @@
 package io.swarmdns.cluster.request;
 
 import io.swarmdns.authority.xfrout.XfrSink;
-import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.system.RateLimitedLogger;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
@@ -45,11 +45,11 @@ public final class RequestDispatcher implements Relay {
 
   @Override
   public int unverifiedCapacity() {
-    return queries.roomForUnproven();
+    return queries.unverifiedCapacity();
   }
 
   @Override
-  public void relay(int group, Exchange exchange) {
+  public void relay(int group, DeferredQuery exchange) {
     queries.relay(group, exchange);
   }
 
@@ -59,7 +59,7 @@ public final class RequestDispatcher implements Relay {
   }
 
   @Override
-  public void handleRequest(Exchange exchange) {
+  public void handleRequest(DeferredQuery exchange) {
     var now = handlers;
     if (now == null || !permits.tryAcquire()) {
       if (now != null) {
@@ -79,7 +79,7 @@ public final class RequestDispatcher implements Relay {
         });
   }
 
-  private static void dispatch(Handlers handlers, Exchange exchange) {
+  private static void dispatch(Handlers handlers, DeferredQuery exchange) {
     try {
       if (exchange.client().transport() == Transport.UDP) {
         var only = new SingleMessageSink();
@@ -96,7 +96,7 @@ public final class RequestDispatcher implements Relay {
     }
   }
 
-  private static Outcome dispatch(Handlers handlers, Exchange exchange, XfrSink sink)
+  private static Outcome dispatch(Handlers handlers, DeferredQuery exchange, XfrSink sink)
       throws InterruptedException {
     byte[] query = exchange.query();
     for (var node : handlers.forwarder().targets(query)) {
@@ -108,7 +108,7 @@ public final class RequestDispatcher implements Relay {
     return handlers.local().handle(query, exchange.client(), sink);
   }
 
-  private static void complete(Exchange exchange, Outcome end, @Nullable SingleMessageSink only) {
+  private static void complete(DeferredQuery exchange, Outcome end, @Nullable SingleMessageSink only) {
     switch (end) {
       case FAILED -> exchange.failed();
       case UNANSWERED -> exchange.unanswered();

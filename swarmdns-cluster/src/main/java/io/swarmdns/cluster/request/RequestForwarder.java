@@ -9,7 +9,7 @@ import io.grpc.stub.ClientCalls;
 import io.swarmdns.authority.xfrout.XfrSink;
 import io.swarmdns.proto.RelayedQuery;
 import io.swarmdns.proto.RequestsGrpc;
-import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.cluster.request.DnsRequestHandler.Outcome;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.store.Freshness;
@@ -46,7 +46,7 @@ public record RequestForwarder(ServedZones zones, IntFunction<List<Channel>> rem
   /// Has a node answer. Blocks.
   ///
   /// @return empty when it has not said anything, and another one can be asked
-  static Optional<Outcome> forward(Channel node, byte[] message, Client client, XfrSink sink)
+  static Optional<Outcome> forward(Channel node, byte[] message, ClientAddress client, XfrSink sink)
       throws InterruptedException {
     var query =
         RelayedQuery.newBuilder()

@@ -6,7 +6,7 @@ import io.swarmdns.authority.state.Settings;
 import io.swarmdns.authority.update.UpdateForwarder;
 import io.swarmdns.authority.update.UpdateMessage;
 import io.swarmdns.authority.update.UpdateRefused;
-import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public record UpdateForwardHandler(
 
   /// @param message as it came
   /// @return what the client gets; empty when the message is not for another server
-  Optional<byte[]> forward(byte[] message, Received received, Client client) {
+  Optional<byte[]> forward(byte[] message, Received received, ClientAddress client) {
     var request = DnsRequest.isUpdate(message) ? DnsRequest.parse(message) : Optional.<DnsRequest>empty();
     var source = request.flatMap(it -> settings.get().primarySource(it.name()));
     if (source.isEmpty()) {

@@ -14,7 +14,7 @@ import io.swarmdns.proto.Refused;
 import io.swarmdns.proto.SubmitRequest;
 import io.swarmdns.proto.TextProblem;
 import io.swarmdns.proto.ZoneEdit;
-import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.Rcode;
 import io.swarmdns.zone.name.RrType;
@@ -57,7 +57,7 @@ public record UpdateHandler(Supplier<Settings> settings, IntFunction<Optional<Gr
   /// @param withoutTsig the message without a signature
   /// @param asReceived the message as it came
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  record UpdateRequest(byte[] withoutTsig, byte[] asReceived, Client client, Requester requester) {}
+  record UpdateRequest(byte[] withoutTsig, byte[] asReceived, ClientAddress client, Requester requester) {}
 
   /// What became of an update.
   ///

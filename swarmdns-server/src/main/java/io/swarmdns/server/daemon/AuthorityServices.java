@@ -27,7 +27,7 @@ import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.authority.client.TransferLimits;
 import io.swarmdns.gossip.relay.RelayedQueryHandler.Outcome;
 import io.swarmdns.gossip.relay.ClientQuery;
-import io.swarmdns.transport.core.Client;
+import io.swarmdns.transport.core.ClientAddress;
 import io.swarmdns.server.observe.SecondarySummary;
 import io.swarmdns.cluster.relay.RelayedQueryResponder;
 import io.swarmdns.cluster.request.TransferProxyService;
@@ -156,7 +156,7 @@ final class AuthorityServices {
     };
   }
 
-  private static Optional<byte[]> answer(RelayedQueryResponder responder, byte[] message, Client client) {
+  private static Optional<byte[]> answer(RelayedQueryResponder responder, byte[] message, ClientAddress client) {
     var transport = ClientQuery.Transport.valueOf(client.transport().name());
     var query = new ClientQuery(message, client.high(), client.low(), client.port(), transport);
     return responder.answer(List.of(query)).getFirst() instanceof Outcome.Answer(byte[] answer)

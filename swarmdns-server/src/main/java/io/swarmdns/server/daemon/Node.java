@@ -5,7 +5,7 @@ import io.swarmdns.authority.xfrin.RefreshScheduler;
 import io.swarmdns.admin.http.ApiMetrics;
 import io.swarmdns.cluster.backup.BackupScheduler;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.server.log.Logging;
 import io.swarmdns.server.observe.BackupMetrics;
 import io.swarmdns.server.observe.JournalMetrics;
@@ -213,7 +213,7 @@ public final class Node implements AutoCloseable {
       statusServer =
           StatusServer.start(
               address, shown, queries.topQueries(), () -> loadStatus.status(state, readiness()));
-      LOG.info("metrics and health at http://{}", AddressText.of(statusServer.address()));
+      LOG.info("metrics and health at http://{}", SocketAddressText.of(statusServer.address()));
     }
     mode.start();
     if (WebServices.areEnabled(startupConfig)) {

@@ -12,7 +12,7 @@ import io.swarmdns.server.config.ListenSection;
 import io.swarmdns.server.config.ClusterSection;
 import io.swarmdns.server.config.TcpSection;
 import io.swarmdns.server.config.TlsSection;
-import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.FrontendOptions;
 import io.swarmdns.transport.core.HttpOptions;
 import io.swarmdns.transport.core.IoTransport;
@@ -72,7 +72,7 @@ public record NodeOptions(Configuration configuration) {
     var place =
         first.getAddress().isAnyLocalAddress()
             ? nodeName() + ":" + first.getPort()
-            : AddressText.of(first);
+            : SocketAddressText.of(first);
     var url =
         api.url().isEmpty()
             ? (api.port().isEncrypted() ? "https://" : "http://") + place
@@ -146,7 +146,7 @@ public record NodeOptions(Configuration configuration) {
         cluster.profile() == ClusterSection.Profile.WAN,
         seeds,
         cluster.adminSocket().orElseGet(files::adminSocket),
-        configuration.listen().addresses().stream().map(AddressText::of).toList(),
+        configuration.listen().addresses().stream().map(SocketAddressText::of).toList(),
         cluster.follow(),
         cluster.freeBytesMin(),
         configuration.signing().hsm(),

@@ -17,7 +17,7 @@ import io.swarmdns.admin.http.own.WebUiFiles;
 import io.swarmdns.admin.http.own.SessionRoutes;
 import io.swarmdns.admin.http.pdns.PowerDnsRoutes;
 import io.swarmdns.server.config.Configuration;
-import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.http.WebServer;
 import io.swarmdns.cluster.node.ClusterContext;
 import java.io.IOException;
@@ -97,7 +97,7 @@ final class WebServices implements AutoCloseable {
       LOG.info(
           "/nic/update {} TLS on {}",
           dyndns.isEncrypted() ? "with" : "without",
-          dyndns.addresses().stream().map(AddressText::of).toList());
+          dyndns.addresses().stream().map(SocketAddressText::of).toList());
     }
   }
 

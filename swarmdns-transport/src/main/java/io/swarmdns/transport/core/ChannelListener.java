@@ -29,7 +29,7 @@ public record ChannelListener(Channel channel) implements Listener {
           "cannot listen on "
               + protocol
               + " "
-              + AddressText.of(address)
+              + SocketAddressText.of(address)
               + ": "
               + binding.cause().getMessage();
       throw (IOException) new BindException(message).initCause(binding.cause());

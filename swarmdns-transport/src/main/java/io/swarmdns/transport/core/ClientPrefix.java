@@ -25,7 +25,7 @@ public record ClientPrefix(long high, long low) {
   }
 
   /// The prefix that the limits of connections count by.
-  ClientPrefix cut(StreamOptions options) {
+  ClientPrefix truncate(StreamOptions options) {
     boolean v4 = high == 0 && low >>> 32 == 0xffffL;
     int bits = v4 ? MAPPED_BITS + options.clientPrefixBitsV4() : options.clientPrefixBitsV6();
     return new ClientPrefix(high & mask(bits), low & mask(bits - Long.SIZE));

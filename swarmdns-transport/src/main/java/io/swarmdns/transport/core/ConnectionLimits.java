@@ -15,7 +15,7 @@ public final class ConnectionLimits {
 
   /// Counts a new connection unless its client has too many.
   public boolean admit(ClientPrefix client) {
-    int now = byClient.merge(client.cut(options), 1, Integer::sum);
+    int now = byClient.merge(client.truncate(options), 1, Integer::sum);
     open.incrementAndGet();
     if (now > options.maxConnectionsPerClient()) {
       release(client);
@@ -27,11 +27,11 @@ public final class ConnectionLimits {
   /// Forgets an admitted connection.
   public void release(ClientPrefix client) {
     open.decrementAndGet();
-    byClient.computeIfPresent(client.cut(options), (key, count) -> count == 1 ? null : count - 1);
+    byClient.computeIfPresent(client.truncate(options), (key, count) -> count == 1 ? null : count - 1);
   }
 
   /// Whether there are more connections than there may be in total.
-  public boolean isOverfull() {
+  public boolean isOverLimit() {
     return open.get() > options.maxConnections();
   }
 }

@@ -89,7 +89,7 @@ public final class FrontendCounters {
   }
 
   /// Of so many datagrams one is measured for how long it waits.
-  public static final int MEASURED_EVERY = 256;
+  public static final int SAMPLE_INTERVAL = 256;
 
   private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(long[].class);
   private static final Counter[] ALL = Counter.values();
@@ -120,7 +120,7 @@ public final class FrontendCounters {
   }
 
   /// A query was in this machine for so long. Called by the owning event loop only.
-  void waited(long nanos) {
+  void recordWait(long nanos) {
     add(WAITS_AT + LatencyBuckets.indexOf(nanos), 1);
     add(WAIT_NANOS_AT, nanos);
   }
@@ -132,7 +132,7 @@ public final class FrontendCounters {
 
   /// About how many queries have waited longer than this.
   public long waitedLongerThan(Duration time) {
-    return MEASURED_EVERY
+    return SAMPLE_INTERVAL
         * IntStream.range(LatencyBuckets.indexOf(time.toNanos()) + 1, LatencyBuckets.COUNT)
             .mapToLong(this::waits)
             .sum();

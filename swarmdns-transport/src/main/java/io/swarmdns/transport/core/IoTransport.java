@@ -26,7 +26,7 @@ public enum IoTransport {
     return switch (this) {
       case AUTO -> fastest();
       case NATIVE -> {
-        if (!LinuxCalls.isAvailable()) {
+        if (!LinuxSyscalls.isAvailable()) {
           throw new IOException(
               "transport native needs 64-bit Linux on x86-64 or ARM; use auto, netty or nio");
         }
@@ -43,9 +43,9 @@ public enum IoTransport {
 
   private static IoTransport fastest() {
     if (Epoll.isAvailable()) {
-      return LinuxCalls.isAvailable() ? NATIVE : NETTY;
+      return LinuxSyscalls.isAvailable() ? NATIVE : NETTY;
     }
-    if (LinuxCalls.isAvailable()) {
+    if (LinuxSyscalls.isAvailable()) {
       LOG.warn(
           "transport nio, which answers far fewer queries a second, as Netty's library for epoll"
               + " cannot be loaded: {}",

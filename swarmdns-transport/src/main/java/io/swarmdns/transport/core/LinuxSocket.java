@@ -28,22 +28,22 @@ final class LinuxSocket {
   private LinuxSocket() {}
 
   /// Whether the kernel knows the family of the address: there are some without IPv6.
-  static boolean isFamilyKnown(InetSocketAddress address) {
-    MemorySegment errno = LinuxCalls.newErrno();
+  static boolean isFamilySupported(InetSocketAddress address) {
+    MemorySegment errno = LinuxSyscalls.newErrno();
     try {
       create(errno, Kind.UDP, address).close();
       return true;
     } catch (IOException e) {
-      return LinuxCalls.errno(errno) != LinuxCalls.EAFNOSUPPORT; // else whoever needs one is told
+      return LinuxSyscalls.errno(errno) != LinuxSyscalls.EAFNOSUPPORT; // else whoever needs one is told
     }
   }
 
   /// A nonblocking socket for the family of the address.
   static FileDescriptor create(MemorySegment errno, Kind kind, InetSocketAddress address)
       throws IOException {
-    int type = kind.type | LinuxCalls.SOCK_NONBLOCK | LinuxCalls.SOCK_CLOEXEC;
+    int type = kind.type | LinuxSyscalls.SOCK_NONBLOCK | LinuxSyscalls.SOCK_CLOEXEC;
     try {
-      return new FileDescriptor(LinuxCalls.socket(errno, LinuxAddress.family(address), type));
+      return new FileDescriptor(LinuxSyscalls.socket(errno, LinuxAddress.family(address), type));
     } catch (IOException e) {
       throw cannotListen(kind, address, e); // a machine without IPv6, say
     }
@@ -54,9 +54,9 @@ final class LinuxSocket {
     try {
       if (!isV4(address)) {
         // IPv4 has sockets of its own, so that no client shows up with a mapped address.
-        LinuxCalls.setsockopt(errno, socket.intValue(), IPPROTO_IPV6, IPV6_V6ONLY, 1);
+        LinuxSyscalls.setsockopt(errno, socket.intValue(), IPPROTO_IPV6, IPV6_V6ONLY, 1);
       }
-      LinuxCalls.bind(errno, socket.intValue(), LinuxAddress.encode(address));
+      LinuxSyscalls.bind(errno, socket.intValue(), LinuxAddress.encode(address));
     } catch (IOException e) {
       throw cannotListen(kind, address, e);
     }
@@ -64,7 +64,7 @@ final class LinuxSocket {
 
   private static IOException cannotListen(Kind kind, InetSocketAddress address, IOException cause) {
     String message =
-        "cannot listen on " + kind + " " + AddressText.of(address) + ": " + cause.getMessage();
+        "cannot listen on " + kind + " " + SocketAddressText.of(address) + ": " + cause.getMessage();
     return (IOException) new BindException(message).initCause(cause);
   }
 

@@ -23,17 +23,17 @@ public final class LinuxTcpSocket {
 
   /// A nonblocking socket that listens, without SO_REUSEPORT: nobody else can listen there.
   public static FileDescriptor listen(InetSocketAddress address) throws IOException {
-    MemorySegment errno = LinuxCalls.newErrno();
+    MemorySegment errno = LinuxSyscalls.newErrno();
     FileDescriptor socket = LinuxSocket.create(errno, LinuxSocket.Kind.TCP, address);
     try {
       int fd = socket.intValue();
-      LinuxCalls.setsockopt(errno, fd, LinuxSocket.SOL_SOCKET, SO_REUSEADDR, 1);
+      LinuxSyscalls.setsockopt(errno, fd, LinuxSocket.SOL_SOCKET, SO_REUSEADDR, 1);
       // Connections inherit these, and need no calls of their own.
       int buffer = NettyChannels.STREAM_RECEIVE_BUFFER_BYTES;
-      LinuxCalls.setsockopt(errno, fd, LinuxSocket.SOL_SOCKET, SO_RCVBUF, buffer);
-      LinuxCalls.setsockopt(errno, fd, IPPROTO_TCP, TCP_NODELAY, 1);
+      LinuxSyscalls.setsockopt(errno, fd, LinuxSocket.SOL_SOCKET, SO_RCVBUF, buffer);
+      LinuxSyscalls.setsockopt(errno, fd, IPPROTO_TCP, TCP_NODELAY, 1);
       LinuxSocket.bind(errno, LinuxSocket.Kind.TCP, socket, address);
-      LinuxCalls.listen(errno, fd, NettyChannels.BACKLOG);
+      LinuxSyscalls.listen(errno, fd, NettyChannels.BACKLOG);
       return socket;
     } catch (IOException e) {
       socket.close();
@@ -45,7 +45,7 @@ public final class LinuxTcpSocket {
   public static InetSocketAddress boundAddress(FileDescriptor socket, InetSocketAddress asked)
       throws IOException {
     MemorySegment name = LinuxAddress.encode(asked);
-    LinuxCalls.getsockname(LinuxCalls.newErrno(), socket.intValue(), name);
+    LinuxSyscalls.getsockname(LinuxSyscalls.newErrno(), socket.intValue(), name);
     return new InetSocketAddress(asked.getAddress(), LinuxAddress.port(name.address()));
   }
 
@@ -53,8 +53,8 @@ public final class LinuxTcpSocket {
   public static void limitUnsent(FileDescriptor socket) {
     try {
       int bytes = NettyChannels.STREAM_UNSENT_BYTES;
-      LinuxCalls.setsockopt(
-          LinuxCalls.newErrno(), socket.intValue(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, bytes);
+      LinuxSyscalls.setsockopt(
+          LinuxSyscalls.newErrno(), socket.intValue(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, bytes);
     } catch (IOException e) {
       LOG.debug("a connection holds more than it should", e);
     }
@@ -65,8 +65,8 @@ public final class LinuxTcpSocket {
   public static void resetOnClose(FileDescriptor socket) {
     try {
       // struct linger: on, for 0 seconds
-      LinuxCalls.setsockopt(
-          LinuxCalls.newErrno(), socket.intValue(), LinuxSocket.SOL_SOCKET, SO_LINGER, 1, 0);
+      LinuxSyscalls.setsockopt(
+          LinuxSyscalls.newErrno(), socket.intValue(), LinuxSocket.SOL_SOCKET, SO_LINGER, 1, 0);
     } catch (IOException e) {
       LOG.debug("a connection is closed without a reset", e);
     }

@@ -44,7 +44,7 @@ public final class LinuxUdpSocket {
   /// pass, but the TCP listener of the same address is bound before, without SO_REUSEPORT, and the
   /// kernel gives that one to only one of them.
   public static void requireFree(InetSocketAddress address) throws IOException {
-    MemorySegment errno = LinuxCalls.newErrno();
+    MemorySegment errno = LinuxSyscalls.newErrno();
     FileDescriptor probe = LinuxSocket.create(errno, Kind.UDP, address);
     try {
       LinuxSocket.bind(errno, Kind.UDP, probe, address);
@@ -55,16 +55,16 @@ public final class LinuxUdpSocket {
 
   /// A nonblocking socket, bound with SO_REUSEPORT beside those of the other event loops.
   public static FileDescriptor open(InetSocketAddress address, UdpOptions options) throws IOException {
-    MemorySegment errno = LinuxCalls.newErrno();
+    MemorySegment errno = LinuxSyscalls.newErrno();
     FileDescriptor socket = LinuxSocket.create(errno, Kind.UDP, address);
     try {
       int fd = socket.intValue();
-      LinuxCalls.setsockopt(errno, fd, SOL_SOCKET, SO_REUSEPORT, 1);
+      LinuxSyscalls.setsockopt(errno, fd, SOL_SOCKET, SO_REUSEPORT, 1);
       setBuffer(errno, fd, SO_RCVBUFFORCE, SO_RCVBUF, options.receiveBufferBytes());
       setBuffer(errno, fd, SO_SNDBUFFORCE, SO_SNDBUF, options.sendBufferBytes());
       ignorePathMtu(errno, fd, address);
       if (address.getAddress().isAnyLocalAddress()) {
-        askForDestination(errno, fd, address);
+        enablePacketInfo(errno, fd, address);
       }
       LinuxSocket.bind(errno, Kind.UDP, socket, address);
       return socket;
@@ -75,11 +75,11 @@ public final class LinuxUdpSocket {
   }
 
   /// Whether the kernel cuts a message into datagrams (since 4.18). Older ones would send it whole.
-  public static boolean cutsMessages(InetSocketAddress address) throws IOException {
-    MemorySegment errno = LinuxCalls.newErrno();
+  public static boolean supportsGso(InetSocketAddress address) throws IOException {
+    MemorySegment errno = LinuxSyscalls.newErrno();
     FileDescriptor probe = LinuxSocket.create(errno, Kind.UDP, address);
     try {
-      LinuxCalls.setsockopt(errno, probe.intValue(), SOL_UDP, UDP_SEGMENT, 0);
+      LinuxSyscalls.setsockopt(errno, probe.intValue(), SOL_UDP, UDP_SEGMENT, 0);
       return true;
     } catch (IOException e) {
       return false;
@@ -92,9 +92,9 @@ public final class LinuxUdpSocket {
   private static void setBuffer(MemorySegment errno, int fd, int force, int option, int bytes)
       throws IOException {
     try {
-      LinuxCalls.setsockopt(errno, fd, SOL_SOCKET, force, bytes);
+      LinuxSyscalls.setsockopt(errno, fd, SOL_SOCKET, force, bytes);
     } catch (IOException e) {
-      LinuxCalls.setsockopt(errno, fd, SOL_SOCKET, option, bytes);
+      LinuxSyscalls.setsockopt(errno, fd, SOL_SOCKET, option, bytes);
     }
   }
 
@@ -118,11 +118,11 @@ public final class LinuxUdpSocket {
 
   /// What the kernel has granted. It says double, for its own bookkeeping.
   static SocketBuffers granted(FileDescriptor socket) throws IOException {
-    MemorySegment errno = LinuxCalls.newErrno();
+    MemorySegment errno = LinuxSyscalls.newErrno();
     int fd = socket.intValue();
     return new SocketBuffers(
-        LinuxCalls.getsockopt(errno, fd, SOL_SOCKET, SO_RCVBUF) / 2,
-        LinuxCalls.getsockopt(errno, fd, SOL_SOCKET, SO_SNDBUF) / 2);
+        LinuxSyscalls.getsockopt(errno, fd, SOL_SOCKET, SO_RCVBUF) / 2,
+        LinuxSyscalls.getsockopt(errno, fd, SOL_SOCKET, SO_SNDBUF) / 2);
   }
 
   /// Sizes of a socket's buffers.
@@ -134,20 +134,20 @@ public final class LinuxUdpSocket {
   private static void ignorePathMtu(MemorySegment errno, int fd, InetSocketAddress address)
       throws IOException {
     if (LinuxSocket.isV4(address)) {
-      LinuxCalls.setsockopt(errno, fd, IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_OMIT);
+      LinuxSyscalls.setsockopt(errno, fd, IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_OMIT);
     } else {
-      LinuxCalls.setsockopt(errno, fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, IPV6_PMTUDISC_OMIT);
-      LinuxCalls.setsockopt(errno, fd, IPPROTO_IPV6, IPV6_MTU, IPV6_MTU_MIN_BYTES);
+      LinuxSyscalls.setsockopt(errno, fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, IPV6_PMTUDISC_OMIT);
+      LinuxSyscalls.setsockopt(errno, fd, IPPROTO_IPV6, IPV6_MTU, IPV6_MTU_MIN_BYTES);
     }
   }
 
   /// Makes the kernel tell to which of its addresses each query was sent.
-  private static void askForDestination(MemorySegment errno, int fd, InetSocketAddress address)
+  private static void enablePacketInfo(MemorySegment errno, int fd, InetSocketAddress address)
       throws IOException {
     if (LinuxSocket.isV4(address)) {
-      LinuxCalls.setsockopt(errno, fd, IPPROTO_IP, IP_PKTINFO, 1);
+      LinuxSyscalls.setsockopt(errno, fd, IPPROTO_IP, IP_PKTINFO, 1);
     } else {
-      LinuxCalls.setsockopt(errno, fd, IPPROTO_IPV6, IPV6_RECVPKTINFO, 1);
+      LinuxSyscalls.setsockopt(errno, fd, IPPROTO_IPV6, IPV6_RECVPKTINFO, 1);
     }
   }
 }

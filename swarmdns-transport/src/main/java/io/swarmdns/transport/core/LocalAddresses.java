@@ -29,11 +29,11 @@ public final class LocalAddresses {
     var addresses =
         transport != IoTransport.NATIVE
             ? ofInterfaces(configured)
-            : Stream.of(configured).filter(LinuxSocket::isFamilyKnown).toList();
+            : Stream.of(configured).filter(LinuxSocket::isFamilySupported).toList();
     if (addresses.isEmpty()) {
       LOG.info(
           "{} is left out: this machine has no {}",
-          AddressText.of(configured),
+          SocketAddressText.of(configured),
           configured.getAddress() instanceof Inet4Address ? "IPv4" : "IPv6");
     }
     return addresses;

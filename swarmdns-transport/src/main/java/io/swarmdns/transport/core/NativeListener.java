@@ -33,13 +33,13 @@ public abstract class NativeListener implements EpollIoHandle, Listener {
             () -> {
               registration = registered.getNow();
               // Level-triggered: what a wakeup leaves unread wakes the loop again.
-              watch(EpollIoOps.EPOLLIN);
+              setInterestOps(EpollIoOps.EPOLLIN);
             })
         .syncUninterruptibly();
   }
 
   /// Changes what the loop is to tell of.
-  public final void watch(EpollIoOps wanted) {
+  public final void setInterestOps(EpollIoOps wanted) {
     if (registration != null && socket.isOpen()) {
       registration.submit(wanted);
     }

@@ -88,7 +88,7 @@ public final class NettyChannels {
   }
 
   /// Whether several event loops can each have a UDP socket for one address.
-  public boolean sharesPorts() {
+  public boolean supportsReusePort() {
     return epoll;
   }
 

@@ -12,12 +12,12 @@ public interface Relay {
         }
 
         @Override
-        public int roomForUnproven() {
+        public int unverifiedCapacity() {
           return 0;
         }
 
         @Override
-        public void relay(int group, Exchange exchange) {
+        public void relay(int group, DeferredQuery exchange) {
           exchange.failed();
         }
       };
@@ -29,23 +29,23 @@ public interface Relay {
 
   /// How many more queries may be relayed for clients whose address may be forged, 0 or more. Asked
   /// once for each batch of queries.
-  int roomForUnproven();
+  int unverifiedCapacity();
 
   /// Has a query answered by another node that holds the placement group.
   ///
   /// @param exchange may end before this returns
-  void relay(int group, Exchange exchange);
+  void relay(int group, DeferredQuery exchange);
 
   /// Whether somebody takes requests: transfers, changes that primaries tell of, and whatever is
   /// signed. Asked once for each batch of queries.
-  default boolean takesRequests() {
+  default boolean acceptsRequests() {
     return false;
   }
 
   /// Has a request answered. Comes only while they are taken, or a moment later.
   ///
   /// @param exchange may end before this returns
-  default void request(Exchange exchange) {
+  default void handleRequest(DeferredQuery exchange) {
     exchange.failed();
   }
 }

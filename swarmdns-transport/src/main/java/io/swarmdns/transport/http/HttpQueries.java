@@ -1,11 +1,11 @@
 package io.swarmdns.transport.http;
 
 import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.Exchange;
+import io.swarmdns.transport.core.DeferredQuery;
 import io.swarmdns.transport.core.HttpOptions;
-import io.swarmdns.transport.core.MessageGlance;
+import io.swarmdns.transport.core.DohMessages;
 import io.swarmdns.transport.core.MessageLimits;
-import io.swarmdns.transport.core.WayBack;
+import io.swarmdns.transport.core.ReturnPath;
 import io.swarmdns.transport.tcp.NettyStream;
 import io.swarmdns.transport.tcp.StreamProtocol;
 import io.swarmdns.transport.tcp.StreamService;
@@ -90,7 +90,7 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
       reply.refuse(HttpResponseStatus.BAD_REQUEST);
       return;
     }
-    if (MessageGlance.asksForTransfer(query.nioBuffer().slice())) {
+    if (DohMessages.isTransferQuery(query.nioBuffer().slice())) {
       reply.refuse(HttpResponseStatus.NOT_IMPLEMENTED); // a response has room for one message
       return;
     }
@@ -108,7 +108,7 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   /// The response to one request. It leaves when all that was read is answered.
-  private final class Reply implements WayBack {
+  private final class Reply implements ReturnPath {
     private final ChannelHandlerContext ctx;
     private final int stream;
     private boolean isSent;
@@ -127,7 +127,7 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
           .set(HttpHeaderNames.CONTENT_TYPE, MESSAGE)
           .set(
               HttpHeaderNames.CACHE_CONTROL,
-              "max-age=" + MessageGlance.cacheSeconds(message.nioBuffer().slice()));
+              "max-age=" + DohMessages.minTtlSeconds(message.nioBuffer().slice()));
       send(response);
       socket.service().connections().touch(socket.connection());
     }
@@ -148,7 +148,7 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     @Override
-    public void began(Exchange exchange) {
+    public void began(DeferredQuery exchange) {
       underWay++;
       socket.connection().began(exchange);
     }
@@ -162,7 +162,7 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     @Override
-    public void ended(Exchange exchange) {
+    public void ended(DeferredQuery exchange) {
       underWay--;
       socket.connection().ended(exchange);
       if (!isSent) {

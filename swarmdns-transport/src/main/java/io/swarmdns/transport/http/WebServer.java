@@ -109,7 +109,7 @@ public final class WebServer implements AutoCloseable {
       return false;
     }
     var _ = channel.closeFuture().addListener(_ -> limits.release(client));
-    return !limits.isOverfull();
+    return !limits.isOverLimit();
   }
 
   /// When the first certificate expires; empty without TLS.

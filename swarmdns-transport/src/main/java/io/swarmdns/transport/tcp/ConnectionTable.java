@@ -1,7 +1,7 @@
 package io.swarmdns.transport.tcp;
 
 import io.swarmdns.transport.core.ConnectionLimits;
-import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.StreamOptions;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +27,7 @@ public final class ConnectionTable {
   private static final long SWEEP_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
   private static final long DRAIN_SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final ServingLoop loop;
+  private final DnsEventLoop loop;
   private final ConnectionLimits limits;
   private final long timeoutNanos;
   private final long heldBytesMax;
@@ -40,7 +40,7 @@ public final class ConnectionTable {
 
   /// @param eventLoops among how many the memory for connections is divided
   public ConnectionTable(
-      ServingLoop loop, ConnectionLimits limits, StreamOptions options, int eventLoops) {
+      DnsEventLoop loop, ConnectionLimits limits, StreamOptions options, int eventLoops) {
     this.loop = loop;
     this.limits = limits;
     this.timeoutNanos = options.idleTimeout().toNanos();
@@ -58,7 +58,7 @@ public final class ConnectionTable {
       loop.counters().add(Counter.STREAM_REFUSED_CLIENT_LIMIT, 1);
       return false;
     }
-    if (limits.isOverfull() && !evict()) {
+    if (limits.isOverLimit() && !evict()) {
       limits.release(connection.client());
       loop.counters().add(Counter.STREAM_REFUSED_TOTAL_LIMIT, 1);
       return false;

@@ -1,7 +1,7 @@
 package io.swarmdns.transport.tcp;
 
 import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxTcpSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.IoEvent;
@@ -158,7 +158,7 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
 
   private boolean mayComeFree() {
     int errno = streams.errno();
-    return errno == LinuxCalls.EAGAIN || errno == LinuxCalls.EINTR;
+    return errno == LinuxSyscalls.EAGAIN || errno == LinuxSyscalls.EINTR;
   }
 
   /// Tells epoll what is waited for, if that has changed.

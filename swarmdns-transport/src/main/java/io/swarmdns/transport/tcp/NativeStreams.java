@@ -1,6 +1,6 @@
 package io.swarmdns.transport.tcp;
 
-import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxSyscalls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.IoEventLoop;
@@ -17,7 +17,7 @@ public final class NativeStreams {
 
   private final IoEventLoop eventLoop;
   private final StreamService service;
-  private final MemorySegment errno = LinuxCalls.newErrno();
+  private final MemorySegment errno = LinuxSyscalls.newErrno();
   private final MemorySegment memory = Arena.ofAuto().allocate(READ_BYTES, ALIGNMENT_BYTES);
   private final ByteBuf input = Unpooled.wrappedBuffer(memory.asByteBuffer());
 
@@ -38,7 +38,7 @@ public final class NativeStreams {
   ///
   /// @return how many bytes [#input] has then; 0 at the end of the stream; -1 with [#errno]
   int receive(int fd) {
-    return LinuxCalls.recv(errno, fd, memory.address(), READ_BYTES);
+    return LinuxSyscalls.recv(errno, fd, memory.address(), READ_BYTES);
   }
 
   /// What was received, until the next time; to be released.
@@ -48,12 +48,12 @@ public final class NativeStreams {
 
   /// @return how many bytes were sent, or -1 with [#errno]
   int send(int fd, ByteBuf from) {
-    return LinuxCalls.send(
+    return LinuxSyscalls.send(
         errno, fd, from.memoryAddress() + from.readerIndex(), from.readableBytes());
   }
 
   /// The reason of the last -1.
   int errno() {
-    return LinuxCalls.errno(errno);
+    return LinuxSyscalls.errno(errno);
   }
 }

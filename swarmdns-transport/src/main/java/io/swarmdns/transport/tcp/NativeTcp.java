@@ -1,7 +1,7 @@
 package io.swarmdns.transport.tcp;
 
 import io.swarmdns.transport.core.LinuxAddress;
-import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxTcpSocket;
 import io.swarmdns.transport.core.NativeListener;
 import io.netty.channel.IoEvent;
@@ -33,7 +33,7 @@ public final class NativeTcp extends NativeListener {
 
   private final List<NativeStreams> loops;
   private final NativeStreams own;
-  private final MemorySegment errno = LinuxCalls.newErrno();
+  private final MemorySegment errno = LinuxSyscalls.newErrno();
   private final MemorySegment client = Arena.ofAuto().allocate(LinuxAddress.BYTES_MAX, Long.BYTES);
   private final MemorySegment clientLength = Arena.ofAuto().allocate(ValueLayout.JAVA_INT);
   private int next;
@@ -67,9 +67,9 @@ public final class NativeTcp extends NativeListener {
 
   private boolean acceptOne() {
     clientLength.set(ValueLayout.JAVA_INT, 0, LinuxAddress.BYTES_MAX);
-    int fd = LinuxCalls.accept(errno, fd().intValue(), client.address(), clientLength.address());
+    int fd = LinuxSyscalls.accept(errno, fd().intValue(), client.address(), clientLength.address());
     if (fd < 0) {
-      if (LinuxCalls.isFull(LinuxCalls.errno(errno))) {
+      if (LinuxSyscalls.isResourceExhausted(LinuxSyscalls.errno(errno))) {
         pause();
       }
       return false;
@@ -94,11 +94,11 @@ public final class NativeTcp extends NativeListener {
   private void pause() {
     LOG.warn(
         "a TCP connection cannot be accepted: {}; trying again in a second",
-        LinuxCalls.message(LinuxCalls.errno(errno)));
-    watch(EpollIoOps.EPOLLERR);
+        LinuxSyscalls.message(LinuxSyscalls.errno(errno)));
+    setInterestOps(EpollIoOps.EPOLLERR);
     var _ =
         own.eventLoop()
-            .schedule(() -> watch(EpollIoOps.EPOLLIN), FULL_MILLIS, TimeUnit.MILLISECONDS);
+            .schedule(() -> setInterestOps(EpollIoOps.EPOLLIN), FULL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override

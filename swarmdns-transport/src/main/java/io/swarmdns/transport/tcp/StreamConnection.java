@@ -1,8 +1,8 @@
 package io.swarmdns.transport.tcp;
 
 import io.swarmdns.transport.core.ClientPrefix;
-import io.swarmdns.transport.core.Exchange;
-import io.swarmdns.transport.core.WayBack;
+import io.swarmdns.transport.core.DeferredQuery;
+import io.swarmdns.transport.core.ReturnPath;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// when they come, each whole, between others (RFC 7766 §7). While the client is behind in reading
 /// its answers, or waits for too many, no more of its queries are read, and exchanges send no more
 /// either. Runs on its event loop's thread.
-public final class StreamConnection implements WayBack {
+public final class StreamConnection implements ReturnPath {
   /// Exchanges under way from which on no more queries are read.
   private static final int EXCHANGES_MAX = 64;
 
@@ -39,7 +39,7 @@ public final class StreamConnection implements WayBack {
   /// Received and not yet answered: the beginning of a message, or more while [#paused].
   private @Nullable ByteBuf rest;
 
-  private List<Exchange> exchanges = List.of(); // under way: most connections never have one
+  private List<DeferredQuery> exchanges = List.of(); // under way: most connections never have one
   private long queries;
   private boolean admitted;
   private boolean paused;
@@ -86,7 +86,7 @@ public final class StreamConnection implements WayBack {
 
   /// The connection is not in the [ConnectionTable] any more: nobody gets anything by it.
   void cutOff() {
-    exchanges.forEach(Exchange::cutOff);
+    exchanges.forEach(DeferredQuery::abort);
   }
 
   /// Takes what was read, which [#receivedAll] follows.
@@ -189,7 +189,7 @@ public final class StreamConnection implements WayBack {
   }
 
   @Override
-  public void began(Exchange exchange) {
+  public void began(DeferredQuery exchange) {
     if (!(exchanges instanceof ArrayList)) { // the first one
       exchanges = new ArrayList<>();
       socket.limitUnsent();
@@ -209,7 +209,7 @@ public final class StreamConnection implements WayBack {
   }
 
   @Override
-  public void ended(Exchange exchange) {
+  public void ended(DeferredQuery exchange) {
     exchanges.remove(exchange);
   }
 
@@ -232,7 +232,7 @@ public final class StreamConnection implements WayBack {
   /// Lets exchanges send more if the client keeps up.
   private void giveRoom() {
     if (!exchanges.isEmpty() && socket.isWritable()) {
-      exchanges.forEach(Exchange::giveRoom);
+      exchanges.forEach(DeferredQuery::releasePermit);
     }
   }
 

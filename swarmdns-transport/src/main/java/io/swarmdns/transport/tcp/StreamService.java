@@ -2,11 +2,11 @@ package io.swarmdns.transport.tcp;
 
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.MessageLimits;
-import io.swarmdns.transport.core.QueryIntake;
-import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.QueryDispatcher;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.StagedBatch;
 import io.swarmdns.transport.core.StreamOptions;
-import io.swarmdns.transport.core.WayBack;
+import io.swarmdns.transport.core.ReturnPath;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
@@ -23,19 +23,19 @@ public final class StreamService {
   // Room for one message of every length; short ones share it.
   private static final int QUERY_AREA_BYTES = StagedBatch.stride(MessageLimits.MESSAGE_BYTES_MAX);
 
-  private final ServingLoop loop;
+  private final DnsEventLoop loop;
   private final StreamProtocol protocol;
   private final ConnectionTable connections;
   private final StreamOptions options;
   private final StagedBatch staged;
-  private final QueryIntake intake;
+  private final QueryDispatcher intake;
 
   /// Whose queries are in the batch.
   @SuppressWarnings("NullAway.Init") // loaded before it is answered
-  private WayBack asking;
+  private ReturnPath asking;
 
   public StreamService(
-      ServingLoop loop,
+      DnsEventLoop loop,
       StreamProtocol protocol,
       ConnectionTable connections,
       StreamOptions options) {
@@ -47,7 +47,7 @@ public final class StreamService {
         new StagedBatch(
             protocol.transport, SLOTS, QUERY_AREA_BYTES, MessageLimits.MESSAGE_BYTES_MAX);
     this.intake =
-        new QueryIntake(loop, protocol.transport, _ -> asking, MessageLimits.MESSAGE_BYTES_MAX);
+        new QueryDispatcher(loop, protocol.transport, _ -> asking, MessageLimits.MESSAGE_BYTES_MAX);
   }
 
   StreamOptions options() {
@@ -62,7 +62,7 @@ public final class StreamService {
     return connections;
   }
 
-  /// [ServingLoop#connectionServed].
+  /// [DnsEventLoop#connectionServed].
   void connectionServed() {
     loop.connectionServed();
   }
@@ -94,7 +94,7 @@ public final class StreamService {
   }
 
   /// Takes a query that has a way back of its own, and comes without its length.
-  public void load(ByteBuf query, ClientPrefix client, int port, WayBack wayBack) {
+  public void load(ByteBuf query, ClientPrefix client, int port, ReturnPath wayBack) {
     asking = wayBack;
     staged.clear();
     staged.add(query, query.readerIndex(), query.readableBytes(), client, port);

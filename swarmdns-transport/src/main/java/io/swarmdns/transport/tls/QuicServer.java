@@ -105,7 +105,7 @@ public record QuicServer(TlsIdentity identity, ConnectionLimits limits, Frontend
     if (isCounted) {
       var _ = connection.closeFuture().addListener(_ -> limits.release(client));
     }
-    if (!isCounted || limits.isOverfull()) {
+    if (!isCounted || limits.isOverLimit()) {
       connection.eventLoop().execute(() -> close(connection, EXCESSIVE_LOAD));
     }
   }

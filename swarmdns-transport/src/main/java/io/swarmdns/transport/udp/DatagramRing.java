@@ -3,7 +3,7 @@ package io.swarmdns.transport.udp;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.LinuxAddress;
-import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxUdpSocket;
 import io.swarmdns.transport.core.MessageLimits;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
@@ -86,7 +86,7 @@ public final class DatagramRing {
   @SuppressWarnings("UnusedVariable")
   private final MemorySegment memory;
 
-  private final MemorySegment errno = LinuxCalls.newErrno();
+  private final MemorySegment errno = LinuxSyscalls.newErrno();
   private final long receiveHeaders;
   private final long sendHeaders;
   private final long sendVectors;
@@ -126,12 +126,12 @@ public final class DatagramRing {
   ///
   /// @return how many, or -1 with the reason in [#errno]
   int receive(int fd, int count) {
-    return LinuxCalls.recvmmsg(errno, fd, receiveHeaders, count);
+    return LinuxSyscalls.recvmmsg(errno, fd, receiveHeaders, count);
   }
 
   /// The reason of the last -1.
   int errno() {
-    return LinuxCalls.errno(errno);
+    return LinuxSyscalls.errno(errno);
   }
 
   /// Puts the datagrams received into the batch, except those that cannot be answered.
@@ -293,7 +293,7 @@ public final class DatagramRing {
   ///
   /// @return how many were sent, or -1 with the reason in [#errno]
   int send(int fd, int from, int count) {
-    return LinuxCalls.sendmmsg(errno, fd, sendHeaders + from * HEADER_BYTES, count);
+    return LinuxSyscalls.sendmmsg(errno, fd, sendHeaders + from * HEADER_BYTES, count);
   }
 
   /// Empties the batch, and makes the headers that were used ready for the next receive: the kernel

@@ -1,14 +1,14 @@
 package io.swarmdns.transport.udp;
 
 import io.swarmdns.transport.core.FrontendCounters;
-import io.swarmdns.transport.core.LinuxCalls;
+import io.swarmdns.transport.core.LinuxSyscalls;
 import io.swarmdns.transport.core.LinuxUdpSocket;
 import io.swarmdns.transport.core.NativeListener;
-import io.swarmdns.transport.core.QueryIntake;
-import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.QueryDispatcher;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.UdpOptions;
-import io.swarmdns.transport.core.WaitProbe;
-import io.swarmdns.transport.core.WayBack;
+import io.swarmdns.transport.core.UdpLatencyProbe;
+import io.swarmdns.transport.core.ReturnPath;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.unix.FileDescriptor;
@@ -35,21 +35,21 @@ public final class NativeUdp extends NativeListener {
   /// must not wait: a client that loses an answer asks again.
   private static final int SEND_ATTEMPTS_MAX = 4;
 
-  private final ServingLoop loop;
+  private final DnsEventLoop loop;
   private final FrontendCounters counters;
   private final DatagramRing ring;
-  private final QueryIntake intake;
-  private final WaitProbe probe;
+  private final QueryDispatcher intake;
+  private final UdpLatencyProbe probe;
 
   private NativeUdp(
-      ServingLoop loop, DatagramRing ring, InetSocketAddress address, FileDescriptor socket) {
+      DnsEventLoop loop, DatagramRing ring, InetSocketAddress address, FileDescriptor socket) {
     super(socket, address);
     this.loop = loop;
     this.counters = loop.counters();
     this.ring = ring;
-    this.probe = new WaitProbe(socket.intValue(), counters);
+    this.probe = new UdpLatencyProbe(socket.intValue(), counters);
     this.intake =
-        new QueryIntake(
+        new QueryDispatcher(
             loop,
             Batch.Transport.UDP,
             slot -> new ToClient(ring.wayBack(slot)),
@@ -58,7 +58,7 @@ public final class NativeUdp extends NativeListener {
 
   /// Starts to answer on the address; `ring` is that of the loop.
   public static NativeUdp open(
-      ServingLoop loop, DatagramRing ring, InetSocketAddress address, UdpOptions options)
+      DnsEventLoop loop, DatagramRing ring, InetSocketAddress address, UdpOptions options)
       throws IOException {
     NativeUdp udp = new NativeUdp(loop, ring, address, LinuxUdpSocket.open(address, options));
     udp.listen(loop.eventLoop());
@@ -90,7 +90,7 @@ public final class NativeUdp extends NativeListener {
     int received = ring.receive(fd().intValue(), probe.batchMax());
     if (received <= 0) {
       int errno = ring.errno();
-      if (errno != LinuxCalls.EAGAIN && errno != LinuxCalls.EINTR) {
+      if (errno != LinuxSyscalls.EAGAIN && errno != LinuxSyscalls.EINTR) {
         counters.add(Counter.UDP_RECEIVE_FAILED, 1);
       }
       return -1;
@@ -122,7 +122,7 @@ public final class NativeUdp extends NativeListener {
           return;
         }
       } else if (ring.answers(done, 1) > 1 && isNotCut(ring.errno())) {
-        LOG.info("answers leave one by one from now on: {}", LinuxCalls.message(ring.errno()));
+        LOG.info("answers leave one by one from now on: {}", LinuxSyscalls.message(ring.errno()));
         messages = ring.stageOneByOne(done);
         done = 0;
       } else {
@@ -136,11 +136,11 @@ public final class NativeUdp extends NativeListener {
   /// Whether a message was refused because the interface it leaves by does not take it to be cut
   /// up.
   private static boolean isNotCut(int errno) {
-    return errno == LinuxCalls.EIO || errno == LinuxCalls.EINVAL || errno == LinuxCalls.EMSGSIZE;
+    return errno == LinuxSyscalls.EIO || errno == LinuxSyscalls.EINVAL || errno == LinuxSyscalls.EMSGSIZE;
   }
 
   private static boolean mayComeFree(int errno) {
-    return errno == LinuxCalls.EAGAIN || errno == LinuxCalls.ENOBUFS || errno == LinuxCalls.EINTR;
+    return errno == LinuxSyscalls.EAGAIN || errno == LinuxSyscalls.ENOBUFS || errno == LinuxSyscalls.EINTR;
   }
 
   @Override
@@ -156,7 +156,7 @@ public final class NativeUdp extends NativeListener {
   }
 
   /// Answers that come later share the ring with those that leave at once.
-  private final class ToClient implements WayBack {
+  private final class ToClient implements ReturnPath {
     /// The one that the query came by.
     private final byte[] way;
 

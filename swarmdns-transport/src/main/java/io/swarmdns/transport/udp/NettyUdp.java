@@ -1,15 +1,15 @@
 package io.swarmdns.transport.udp;
 
-import io.swarmdns.transport.core.AddressText;
+import io.swarmdns.transport.core.SocketAddressText;
 import io.swarmdns.transport.core.ClientPrefix;
 import io.swarmdns.transport.core.FrontendCounters;
 import io.swarmdns.transport.core.Listener;
 import io.swarmdns.transport.core.NettyChannels;
-import io.swarmdns.transport.core.QueryIntake;
-import io.swarmdns.transport.core.ServingLoop;
+import io.swarmdns.transport.core.QueryDispatcher;
+import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.StagedBatch;
 import io.swarmdns.transport.core.UdpOptions;
-import io.swarmdns.transport.core.WayBack;
+import io.swarmdns.transport.core.ReturnPath;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -36,17 +36,17 @@ public final class NettyUdp extends ChannelInboundHandlerAdapter {
   private static final long STOP_AFTER_MILLIS = 20;
 
   private final FrontendCounters counters;
-  private final QueryIntake intake;
+  private final QueryDispatcher intake;
   private final StagedBatch staged;
   private final InetSocketAddress[] clients = new InetSocketAddress[SLOTS];
 
   @SuppressWarnings("NullAway.Init") // set before anything is read
   private ChannelHandlerContext context;
 
-  private NettyUdp(ServingLoop loop) {
+  private NettyUdp(DnsEventLoop loop) {
     this.counters = loop.counters();
     this.intake =
-        new QueryIntake(
+        new QueryDispatcher(
             loop,
             Batch.Transport.UDP,
             slot -> new ToClient(clients[slot]),
@@ -71,7 +71,7 @@ public final class NettyUdp extends ChannelInboundHandlerAdapter {
 
   /// Starts to answer on the address.
   public static Listener open(
-      ServingLoop loop, NettyChannels channels, InetSocketAddress address, UdpOptions options)
+      DnsEventLoop loop, NettyChannels channels, InetSocketAddress address, UdpOptions options)
       throws IOException {
     Bootstrap bootstrap =
         new Bootstrap().group(loop.eventLoop()).handler(new NettyUdp(loop)).localAddress(address);
@@ -85,7 +85,7 @@ public final class NettyUdp extends ChannelInboundHandlerAdapter {
   }
 
   private static IOException cannotListen(InetSocketAddress address, Throwable cause) {
-    String message = "cannot listen on UDP " + AddressText.of(address) + ": " + cause.getMessage();
+    String message = "cannot listen on UDP " + SocketAddressText.of(address) + ": " + cause.getMessage();
     return (IOException) new BindException(message).initCause(cause);
   }
 
@@ -156,7 +156,7 @@ public final class NettyUdp extends ChannelInboundHandlerAdapter {
     counters.add(Counter.UDP_SEND_FAILED, 1);
   }
 
-  private final class ToClient implements WayBack {
+  private final class ToClient implements ReturnPath {
     private final InetSocketAddress client;
 
     private ToClient(InetSocketAddress client) {

@@ -28,7 +28,7 @@ final class HttpOptionsTest {
     "10.0.0.1, ::ffff:192.0.2.9, 192.0.2.9",
     "10.0.0.1, localhost,"
   })
-  void onlyProxiesAreBelievedWhoTheirClientIs(String peer, String hops, @Nullable String client) {
+  void xForwardedForIsTrustedOnlyFromProxies(String peer, String hops, @Nullable String client) {
     var headers = new DefaultHttpHeaders().set("X-Forwarded-For", hops);
     assertEquals(
         Optional.ofNullable(client).map(Prefix::address),

@@ -27,7 +27,7 @@ class LinuxUdpSocketTest {
   /// With the capability all that is asked for, above the system's limit too; else what that
   /// allows.
   @Test
-  void buffersHaveTheSizeAskedForWhereTheProcessMayForceIt() throws IOException {
+  void bufferSizesAreForcedWithCapNetAdmin() throws IOException {
     int receiveMax = limit("rmem_max");
     int sendMax = limit("wmem_max");
     UdpOptions asked = new UdpOptions(receiveMax + 65_536, sendMax + 65_536, true);
@@ -46,7 +46,7 @@ class LinuxUdpSocketTest {
   }
 
   @Test
-  void socketsOfNettyHaveThemToo() throws IOException {
+  void nettyBufferSizesAreForcedWithCapNetAdmin() throws IOException {
     int receiveMax = limit("rmem_max");
     UdpOptions asked = new UdpOptions(receiveMax + 65_536, UdpOptions.BUFFER_BYTES_MIN, true);
     NettyChannels channels = new NettyChannels(IoTransport.NETTY);

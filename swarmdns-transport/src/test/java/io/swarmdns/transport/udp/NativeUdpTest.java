@@ -250,7 +250,7 @@ class NativeUdpTest extends UdpContract {
       assertTrue(counters.value(Counter.UDP_RECEIVE_FULL) > 0);
       long unmeasured =
           counters.value(Counter.UDP_RECEIVED) - counters.waitedLongerThan(Duration.ofMillis(50));
-      assertTrue(unmeasured <= FrontendCounters.MEASURED_EVERY, "" + unmeasured);
+      assertTrue(unmeasured <= FrontendCounters.SAMPLE_INTERVAL, "" + unmeasured);
     }
   }
 }

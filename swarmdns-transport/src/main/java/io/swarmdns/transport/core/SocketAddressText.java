@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Addresses as operators write them: `192.0.2.1:53`, `[2001:db8::1]:53`.
-public final class AddressText {
-  private AddressText() {}
+public final class SocketAddressText {
+  private SocketAddressText() {}
 
   public static String of(InetSocketAddress address) {
     var host = address.getAddress();
@@ -22,6 +22,6 @@ public final class AddressText {
   public static String of(List<InetSocketAddress> addresses) {
     return addresses.isEmpty()
         ? "none"
-        : addresses.stream().map(AddressText::of).collect(Collectors.joining(" "));
+        : addresses.stream().map(SocketAddressText::of).collect(Collectors.joining(" "));
   }
 }

@@ -12,28 +12,28 @@ import org.slf4j.LoggerFactory;
 /// One event loop with what belongs to it alone: its engine, its counters, and the number of its
 /// queries that other nodes are asked to answer. Used on its own thread, except for [#eventLoop]
 /// and [#counters].
-public final class ServingLoop {
+public final class DnsEventLoop {
   private static final RateLimitedLogger LOG =
-      new RateLimitedLogger(LoggerFactory.getLogger(ServingLoop.class));
+      new RateLimitedLogger(LoggerFactory.getLogger(DnsEventLoop.class));
 
   /// Queries that other nodes may be asked to answer at a time. Each takes less than a kilobyte,
   /// most of them much less.
   public static final int RELAYED_MAX = 8192;
 
   /// Connections that are served before datagrams have their turn.
-  private static final int CONNECTIONS_PER_TURN = 32;
+  private static final int CONNECTIONS_PER_UDP_POLL = 32;
 
   private final IoEventLoop eventLoop;
   private final Responder responder;
   private final Relay relay;
   private final FrontendCounters counters = new FrontendCounters();
 
-  private final List<Runnable> datagrams = new ArrayList<>();
+  private final List<Runnable> udpListeners = new ArrayList<>();
 
   private int relayed;
   private int connectionsServed;
 
-  public ServingLoop(IoEventLoop eventLoop, Responder responder, Relay relay) {
+  public DnsEventLoop(IoEventLoop eventLoop, Responder responder, Relay relay) {
     this.eventLoop = eventLoop;
     this.responder = responder;
     this.relay = relay;
@@ -57,13 +57,13 @@ public final class ServingLoop {
   }
 
   /// How many more queries may be relayed; less than 0 when there are too many.
-  int roomForRelayed() {
+  int relayCapacity() {
     return RELAYED_MAX - relayed;
   }
 
   /// Adds a task that answers the datagrams waiting at a socket: see [#connectionServed].
   public void add(Runnable answerWaiting) {
-    datagrams.add(answerWaiting);
+    udpListeners.add(answerWaiting);
   }
 
   /// Notes that a connection was opened, read from or closed.
@@ -72,9 +72,9 @@ public final class ServingLoop {
   /// connections come or go at once that takes it tens of milliseconds: datagrams, which are most
   /// of all queries, do not wait for the end of it.
   public void connectionServed() {
-    if (++connectionsServed % CONNECTIONS_PER_TURN == 0) {
-      for (int i = 0; i < datagrams.size(); i++) {
-        datagrams.get(i).run();
+    if (++connectionsServed % CONNECTIONS_PER_UDP_POLL == 0) {
+      for (int i = 0; i < udpListeners.size(); i++) {
+        udpListeners.get(i).run();
       }
     }
   }

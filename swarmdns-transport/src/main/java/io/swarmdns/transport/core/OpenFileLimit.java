@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 /// A process that has reached its limit of open files can accept nobody: idle connections would
 /// keep everyone out until their timeout, and zone files could not be read. So fewer connections
 /// are let in, and the idlest makes room before it comes to that.
-public final class OpenFiles {
-  private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
+public final class OpenFileLimit {
+  private static final Logger LOG = LoggerFactory.getLogger(OpenFileLimit.class);
 
   /// For everything else: zone files, jars, UDP sockets, connections that are just being closed.
   static final int RESERVED = 256;
@@ -21,18 +21,18 @@ public final class OpenFiles {
   private static final Path LIMITS = Path.of("/proc/self/limits");
   private static final String LINE = "Max open files";
 
-  private OpenFiles() {}
+  private OpenFileLimit() {}
 
   /// The options, with no more connections than there can be.
-  public static StreamOptions cut(StreamOptions options) {
+  public static StreamOptions capConnections(StreamOptions options) {
     try {
-      return cut(options, Files.readAllLines(LIMITS));
+      return capConnections(options, Files.readAllLines(LIMITS));
     } catch (IOException e) {
       return options; // not Linux
     }
   }
 
-  static StreamOptions cut(StreamOptions options, List<String> limits) {
+  static StreamOptions capConnections(StreamOptions options, List<String> limits) {
     long files = softLimit(limits);
     int connections = Math.clamp(files - RESERVED, 1, StreamOptions.CONNECTIONS_MAX);
     if (connections >= options.maxConnections()) {

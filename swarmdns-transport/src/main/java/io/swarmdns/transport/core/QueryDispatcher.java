@@ -16,43 +16,43 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /// Answers the batches of one place where queries come in: at once what the engine can answer. What
-/// it cannot leaves the batch as an [Exchange], whose messages come back here. Belongs to its event
-/// loop; other threads only [#run] something on it.
-public final class QueryIntake {
+/// it cannot leaves the batch as an [DeferredQuery], whose messages come back here. Belongs to its event
+/// loop; other threads only [#execute] something on it.
+public final class QueryDispatcher {
   /// Longest question that is relayed: only padding makes one longer. Updates are as long as they
   /// come.
-  private static final int QUESTION_BYTES_MAX = 2_048;
+  private static final int QUERY_BYTES_MAX = 2_048;
 
   /// Messages and ends of exchanges taken before other sockets have their turn.
-  private static final int TURN_MAX = 256;
+  private static final int TASKS_PER_RUN_MAX = 256;
 
   private static final RateLimitedLogger LOG =
-      new RateLimitedLogger(LoggerFactory.getLogger(QueryIntake.class));
+      new RateLimitedLogger(LoggerFactory.getLogger(QueryDispatcher.class));
 
-  private final ServingLoop loop;
+  private final DnsEventLoop loop;
   private final Batch.Transport transport;
-  private final IntFunction<WayBack> waysBack;
+  private final IntFunction<ReturnPath> returnPaths;
   private final boolean relays;
   private final int answerBytesMax;
-  private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean turnIsDue = new AtomicBoolean();
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean runScheduled = new AtomicBoolean();
 
   /// To be flushed at the end of this turn.
-  private final Set<WayBack> used = new HashSet<>();
+  private final Set<ReturnPath> unflushed = new HashSet<>();
 
   /// For queries that come back without an answer, once there was one.
-  private @Nullable StagedBatch returned;
+  private @Nullable StagedBatch fallbackBatch;
 
-  /// @param waysBack to the client of each query in the batch that was just answered
+  /// @param returnPaths to the client of each query in the batch that was just answered
   /// @param answerBytesMax longest answer that can leave by them
-  public QueryIntake(
-      ServingLoop loop,
+  public QueryDispatcher(
+      DnsEventLoop loop,
       Batch.Transport transport,
-      IntFunction<WayBack> waysBack,
+      IntFunction<ReturnPath> returnPaths,
       int answerBytesMax) {
     this.loop = loop;
     this.transport = transport;
-    this.waysBack = waysBack;
+    this.returnPaths = returnPaths;
     this.relays = loop.relay().relaysQueries();
     this.answerBytesMax = answerBytesMax;
   }
@@ -60,24 +60,24 @@ public final class QueryIntake {
   /// Lets the engine answer, and hands on what it has left.
   public void answer(Batch batch) {
     if (relays) {
-      batch.offer(Math.min(loop.relay().roomForUnproven(), loop.roomForRelayed()));
+      batch.offer(Math.min(loop.relay().unverifiedCapacity(), loop.relayCapacity()));
     }
-    if (loop.relay().takesRequests()) {
+    if (loop.relay().acceptsRequests()) {
       batch.offerRequests();
     }
     loop.answer(batch);
     if (batch.relayed() > 0) {
-      handOn(batch);
+      deferRelayed(batch);
     }
   }
 
-  private void handOn(Batch batch) {
+  private void deferRelayed(Batch batch) {
     for (int slot = 0; slot < batch.size(); slot++) {
       int group = batch.relayedTo(slot);
       if (group != Batch.NOT_RELAYED) {
-        var wayBack = waysBack.apply(slot);
-        var exchange = new Exchange(this, wayBack, batch, slot);
-        wayBack.began(exchange);
+        var returnPath = returnPaths.apply(slot);
+        var exchange = new DeferredQuery(this, returnPath, batch, slot);
+        returnPath.onStart(exchange);
         loop.relayed(1);
         relay(group, exchange);
       }
@@ -85,16 +85,16 @@ public final class QueryIntake {
   }
 
   /// The event loop must outlive a relay that fails, as it does an engine.
-  private void relay(int group, Exchange exchange) {
-    boolean isTooLong = group != Batch.REQUEST && exchange.query().length > QUESTION_BYTES_MAX;
-    if (loop.roomForRelayed() < 0 || isTooLong) {
+  private void relay(int group, DeferredQuery exchange) {
+    boolean isTooLong = group != Batch.REQUEST && exchange.query().length > QUERY_BYTES_MAX;
+    if (loop.relayCapacity() < 0 || isTooLong) {
       loop.counters().add(Counter.RELAY_FULL, 1);
       exchange.failed();
       return;
     }
     try {
       if (group == Batch.REQUEST) {
-        loop.relay().request(exchange);
+        loop.relay().handleRequest(exchange);
       } else {
         loop.relay().relay(group, exchange);
       }
@@ -106,79 +106,79 @@ public final class QueryIntake {
 
   /// Has the event loop take the next step of an exchange, soon and in this order. Any thread may
   /// call it.
-  void run(Runnable step) {
-    steps.add(step);
-    askForTurn();
+  void execute(Runnable step) {
+    tasks.add(step);
+    scheduleRun();
   }
 
-  private void askForTurn() {
-    if (!turnIsDue.getAndSet(true)) {
+  private void scheduleRun() {
+    if (!runScheduled.getAndSet(true)) {
       try {
-        loop.eventLoop().execute(this::takeTurn);
+        loop.eventLoop().execute(this::runTasks);
       } catch (RejectedExecutionException _) {
         // The loop has ended, and its sockets with it.
       }
     }
   }
 
-  private void takeTurn() {
-    turnIsDue.set(false);
-    for (int i = 0; i < TURN_MAX; i++) {
-      var step = steps.poll();
+  private void runTasks() {
+    runScheduled.set(false);
+    for (int i = 0; i < TASKS_PER_RUN_MAX; i++) {
+      var step = tasks.poll();
       if (step == null) {
         break;
       }
       step.run();
     }
-    used.forEach(WayBack::flush);
-    used.clear();
-    if (!steps.isEmpty()) {
-      askForTurn();
+    unflushed.forEach(ReturnPath::flush);
+    unflushed.clear();
+    if (!tasks.isEmpty()) {
+      scheduleRun();
     }
   }
 
   /// Writes a message, which leaves at the end of this turn. A step, as what follows.
-  void write(WayBack to, byte[] message) {
+  void write(ReturnPath to, byte[] message) {
     to.write(message);
-    used.add(to);
+    unflushed.add(to);
   }
 
-  void answered(Exchange exchange, byte[] message) {
+  void answered(DeferredQuery exchange, byte[] message) {
     if (message.length > answerBytesMax) {
       failed(exchange);
     } else {
-      write(exchange.wayBack(), message);
+      write(exchange.returnPath(), message);
       ended(exchange, Counter.RELAY_ANSWERED);
     }
   }
 
-  void failed(Exchange exchange) {
-    byte[] answer = answerHere(exchange);
+  void failed(DeferredQuery exchange) {
+    byte[] answer = answerLocally(exchange);
     if (answer.length > 0) {
-      write(exchange.wayBack(), answer);
+      write(exchange.returnPath(), answer);
     }
     ended(exchange, Counter.RELAY_FAILED);
   }
 
-  void ended(Exchange exchange, Counter outcome) {
+  void ended(DeferredQuery exchange, Counter outcome) {
     loop.counters().add(outcome, 1);
     loop.relayed(-1);
-    exchange.wayBack().ended(exchange);
-    used.add(exchange.wayBack());
+    exchange.returnPath().onEnd(exchange);
+    unflushed.add(exchange.returnPath());
   }
 
   /// What the engine says to a query that nobody else has answered.
-  private byte[] answerHere(Exchange exchange) {
-    if (returned == null) {
+  private byte[] answerLocally(DeferredQuery exchange) {
+    if (fallbackBatch == null) {
       int area = StagedBatch.stride(MessageLimits.MESSAGE_BYTES_MAX);
-      returned = new StagedBatch(transport, 1, area, answerBytesMax);
+      fallbackBatch = new StagedBatch(transport, 1, area, answerBytesMax);
     }
-    returned.clear();
+    fallbackBatch.clear();
     byte[] query = exchange.query();
     var client = exchange.client();
     var address = new ClientPrefix(client.high(), client.low());
-    returned.add(Unpooled.wrappedBuffer(query), 0, query.length, address, client.port());
-    var batch = returned.batch();
+    fallbackBatch.add(Unpooled.wrappedBuffer(query), 0, query.length, address, client.port());
+    var batch = fallbackBatch.batch();
     batch.giveBack();
     loop.answer(batch);
     byte[] answer = new byte[batch.answerLength(0)];

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 /// @param high the first eight bytes of the IPv6 address as a number; IPv4 addresses are mapped
 ///   (::ffff:a.b.c.d, RFC 4291 §2.5.5.2)
 /// @param low the last eight
-public record Client(Batch.Transport transport, long high, long low, int port) {
+public record ClientAddress(Batch.Transport transport, long high, long low, int port) {
   /// The client's address, IPv4 if it is one.
   public InetAddress address() {
     try {

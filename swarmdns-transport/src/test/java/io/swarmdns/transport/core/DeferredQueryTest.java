@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Answers of many messages, over every kind of connection.
 @Timeout(120)
-class ExchangeTest {
+class DeferredQueryTest {
   private static final int MESSAGE_BYTES = 16 << 10;
   private static final int MANY = 5_000;
   private static final Duration SHORT = Duration.ofMillis(400);
@@ -45,7 +45,7 @@ class ExchangeTest {
   private static final int MEMORY_BYTES_MAX = 8 << 20;
 
   /// A kind of connection, and what serves it.
-  enum Wire {
+  enum ConnectionType {
     NATIVE_TCP(IoTransport.NATIVE, null),
     NETTY_TCP(IoTransport.NETTY, null),
     NIO_TCP(IoTransport.NIO, null),
@@ -55,7 +55,7 @@ class ExchangeTest {
     private final IoTransport transport;
     private final TlsOptions.@Nullable Engine engine;
 
-    Wire(IoTransport transport, TlsOptions.@Nullable Engine engine) {
+    ConnectionType(IoTransport transport, TlsOptions.@Nullable Engine engine) {
       this.transport = transport;
       this.engine = engine;
     }
@@ -87,22 +87,22 @@ class ExchangeTest {
   }
 
   /// Sends numbered messages on a thread of its own, and counts those that were taken.
-  private static final class Sending {
+  private static final class Sender {
     final AtomicInteger sent = new AtomicInteger();
-    final CompletableFuture<Boolean> toItsEnd = new CompletableFuture<>();
+    final CompletableFuture<Boolean> completed = new CompletableFuture<>();
     volatile long bytesMax;
 
-    Sending(Exchange exchange, int count) {
+    Sender(DeferredQuery exchange, int count) {
       Thread.startVirtualThread(() -> {
         try {
-          toItsEnd.complete(sendAll(exchange, count));
+          completed.complete(sendAll(exchange, count));
         } catch (InterruptedException | RuntimeException e) {
-          toItsEnd.completeExceptionally(e);
+          completed.completeExceptionally(e);
         }
       });
     }
 
-    private boolean sendAll(Exchange exchange, int count) throws InterruptedException {
+    private boolean sendAll(DeferredQuery exchange, int count) throws InterruptedException {
       while (sent.get() < count) {
         ByteBuffer message = ByteBuffer.allocate(MESSAGE_BYTES);
         message.put(exchange.query(), 0, 2).putInt(sent.get());
@@ -118,7 +118,7 @@ class ExchangeTest {
     }
 
     /// Returns when nothing more has been taken for a while.
-    void awaitStandstill() throws InterruptedException {
+    void awaitStall() throws InterruptedException {
       int before = -1;
       while (sent.get() != before) {
         before = sent.get();
@@ -138,22 +138,22 @@ class ExchangeTest {
 
   @ParameterizedTest
   @EnumSource
-  void aSlowReaderGetsEveryMessageAndFewWaitInMemory(Wire wire) throws Exception {
+  void aSlowReaderGetsEveryMessageWithBoundedMemory(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
-      Exchange exchange = relay.next().exchange();
+      DeferredQuery exchange = relay.next().exchange();
       long before = bytesOfBuffers();
-      Sending sending = new Sending(exchange, MANY);
-      sending.awaitStandstill();
+      Sender sending = new Sender(exchange, MANY);
+      sending.awaitStall();
       assertTrue(sending.sent.get() < KERNEL_BYTES_MAX / MESSAGE_BYTES, sending.sent + " sent");
       for (int i = 0; i < MANY; i++) {
         byte[] message = client.receive();
         assertEquals(7, Queries.id(message));
         assertEquals(i, number(message));
       }
-      assertTrue(sending.toItsEnd.get());
+      assertTrue(sending.completed.get());
       long more = sending.bytesMax - before;
       assertTrue(more < MEMORY_BYTES_MAX, more + " bytes more");
       UdpContract.awaitTotal(1, frontends, Counter.RELAY_ANSWERED);
@@ -162,18 +162,18 @@ class ExchangeTest {
 
   @ParameterizedTest
   @EnumSource
-  void aClientThatLeavesEndsTheSending(Wire wire) throws Exception {
+  void aClientResetStopsTheSender(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS)) {
       StreamClient client = wire.connect(frontends);
       client.send(Queries.framed(7));
-      Sending sending = new Sending(relay.next().exchange(), MANY);
+      Sender sending = new Sender(relay.next().exchange(), MANY);
       for (int i = 0; i < 10; i++) {
         assertEquals(i, number(client.receive()));
       }
-      sending.awaitStandstill();
+      sending.awaitStall();
       client.reset();
-      assertFalse(sending.toItsEnd.get());
+      assertFalse(sending.completed.get());
       try (StreamClient next = wire.connect(frontends)) {
         next.send(Queries.framed(8));
         relay.next().answer();
@@ -184,7 +184,7 @@ class ExchangeTest {
 
   @ParameterizedTest
   @EnumSource
-  void exchangesAndQueriesShareAConnection(Wire wire) throws Exception {
+  void deferredAndImmediateAnswersShareAConnection(ConnectionType wire) throws Exception {
     int exchanges = 5;
     int messages = 500;
     FakeRelay relay = new FakeRelay();
@@ -192,13 +192,13 @@ class ExchangeTest {
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.pipeline(0, exchanges));
       for (int i = 0; i < exchanges; i++) {
-        var _ = new Sending(relay.next().exchange(), messages);
+        var _ = new Sender(relay.next().exchange(), messages);
       }
       Map<Integer, Integer> next = new HashMap<>();
       int answered = 0;
       for (int i = 0; i < exchanges * messages + exchanges * messages / 50; i++) {
         if (i % 50 == 0 && i / 50 < exchanges * messages / 50) {
-          client.send(answeredAtOnce(1000 + i / 50));
+          client.send(locallyAnsweredQuery(1000 + i / 50));
         }
         byte[] message = client.receive();
         int id = Queries.id(message);
@@ -214,7 +214,7 @@ class ExchangeTest {
   }
 
   /// A query for a name below `xxample.`, which no node has.
-  private static byte[] answeredAtOnce(int id) {
+  private static byte[] locallyAnsweredQuery(int id) {
     byte[] query = Queries.framed(id);
     query[query.length - "example".length() - 5] = 'x';
     return query;
@@ -222,12 +222,12 @@ class ExchangeTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatFailsInTheMiddleIsSaid(Wire wire) throws Exception {
+  void aFailureInMidStreamSendsServfail(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
-      Exchange exchange = relay.next().exchange();
+      DeferredQuery exchange = relay.next().exchange();
       assertTrue(exchange.send(new byte[MESSAGE_BYTES]));
       assertTrue(exchange.send(new byte[MESSAGE_BYTES]));
       exchange.failed();
@@ -242,12 +242,12 @@ class ExchangeTest {
 
   @ParameterizedTest
   @EnumSource
-  void whoDoesNotReadIsClosedAndEndsTheSending(Wire wire) throws Exception {
+  void aClientThatDoesNotReadIsClosedAndStopsTheSender(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS.withIdleTimeout(SHORT));
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
-      assertFalse(new Sending(relay.next().exchange(), MANY).toItsEnd.get());
+      assertFalse(new Sender(relay.next().exchange(), MANY).completed.get());
       assertEquals(1, total(frontends, Counter.STREAM_SLOW_READER));
     }
   }
@@ -255,34 +255,34 @@ class ExchangeTest {
   /// Each message is sent long before the kernel would have had room for it by itself.
   @ParameterizedTest
   @EnumSource(names = {"NATIVE_TCP", "NETTY_TCP", "OPENSSL_TLS"})
-  void whoReadsSlowlyAllTheTimeGetsEverything(Wire wire) throws Exception {
+  void aSteadySlowReaderDoesNotTimeOut(ConnectionType wire) throws Exception {
     int messages = 320;
     StreamOptions streams = StreamOptions.DEFAULTS.withIdleTimeout(Duration.ofSeconds(1));
     FakeRelay relay = new FakeRelay();
     try (Frontends frontends = wire.start(relay, streams);
         StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
-      Sending sending = new Sending(relay.next().exchange(), messages);
+      Sender sending = new Sender(relay.next().exchange(), messages);
       for (int i = 0; i < messages; i++) {
         assertEquals(i, number(client.receive()));
         Thread.sleep(20);
       }
-      assertTrue(sending.toItsEnd.get());
+      assertTrue(sending.completed.get());
     }
   }
 
   @ParameterizedTest
   @EnumSource
-  void closingEndsTheSending(Wire wire) throws Exception {
+  void closingStopsTheSender(ConnectionType wire) throws Exception {
     FakeRelay relay = new FakeRelay();
     Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
     try (StreamClient client = wire.connect(frontends)) {
       client.send(Queries.pipeline(7, 2));
-      Sending stuck = new Sending(relay.next().exchange(), MANY);
-      Exchange silent = relay.next().exchange();
-      stuck.awaitStandstill();
+      Sender stuck = new Sender(relay.next().exchange(), MANY);
+      DeferredQuery silent = relay.next().exchange();
+      stuck.awaitStall();
       frontends.close();
-      assertFalse(stuck.toItsEnd.get());
+      assertFalse(stuck.completed.get());
       assertFalse(silent.send(new byte[MESSAGE_BYTES]));
       silent.failed();
     } finally {
@@ -292,16 +292,16 @@ class ExchangeTest {
 
   @ParameterizedTest
   @EnumSource
-  void drainingWaitsForTheLastMessage(Wire wire) throws Exception {
+  void drainingWaitsForTheLastMessage(ConnectionType wire) throws Exception {
     int messages = 2000;
     FakeRelay relay = new FakeRelay();
     Frontends frontends = wire.start(relay, StreamOptions.DEFAULTS);
     try (StreamClient client = wire.connect(frontends)) {
       client.send(Queries.framed(7));
-      Sending sending = new Sending(relay.next().exchange(), messages);
+      Sender sending = new Sender(relay.next().exchange(), messages);
       CompletableFuture<Void> drained =
           CompletableFuture.runAsync(() -> frontends.drain(Duration.ofMillis(LONG_MILLIS)));
-      sending.awaitStandstill();
+      sending.awaitStall();
       for (int i = 0; i < messages; i++) {
         assertEquals(i, number(client.receive()));
       }

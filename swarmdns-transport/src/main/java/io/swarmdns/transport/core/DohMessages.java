@@ -6,15 +6,15 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /// What HTTP has to know of the DNS messages that it carries.
-public final class MessageGlance {
+public final class DohMessages {
 
-  private static final int QUESTIONS_AT = 4;
-  private static final int ANSWERS_AT = 6;
-  private static final int AUTHORITIES_AT = 8;
+  private static final int QDCOUNT_AT = 4;
+  private static final int ANCOUNT_AT = 6;
+  private static final int NSCOUNT_AT = 8;
 
-  private MessageGlance() {}
+  private DohMessages() {}
 
-  public static boolean asksForTransfer(ByteBuffer query) {
+  public static boolean isTransferQuery(ByteBuffer query) {
     try {
       DomainName.skip(query.position(MessageLimits.MESSAGE_BYTES_MIN));
       int type = query.getChar();
@@ -25,9 +25,9 @@ public final class MessageGlance {
   }
 
   /// The smallest TTL in one of our answers (RFC 8484 §5.1); 0 without records.
-  public static int cacheSeconds(ByteBuffer answer) {
-    int records = answer.getChar(ANSWERS_AT) + answer.getChar(AUTHORITIES_AT);
-    if (records == 0 || answer.getChar(QUESTIONS_AT) != 1) {
+  public static int minTtlSeconds(ByteBuffer answer) {
+    int records = answer.getChar(ANCOUNT_AT) + answer.getChar(NSCOUNT_AT);
+    if (records == 0 || answer.getChar(QDCOUNT_AT) != 1) {
       return 0;
     }
     skipToTtl(answer.position(MessageLimits.MESSAGE_BYTES_MIN));

@@ -13,30 +13,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Whoever takes it ends it: with [#answered] when the answer is one message, with [#done] after
 /// messages that were sent one by one, else with [#unanswered] or [#failed]. Any thread may do so,
 /// and none has to wait; of several ends the first one counts.
-public final class Exchange implements RelayReply {
-  private final QueryIntake intake;
-  private final WayBack wayBack;
+public final class DeferredQuery implements RelayReply {
+  private final QueryDispatcher dispatcher;
+  private final ReturnPath returnPath;
   private final byte[] query;
-  private final Client client;
+  private final ClientAddress client;
   private final boolean hasLocalAnswer;
 
   /// Whether the next message may be sent, or there will never be one.
-  private final Semaphore room = new Semaphore(1);
+  private final Semaphore sendPermit = new Semaphore(1);
 
   private final AtomicBoolean ended = new AtomicBoolean();
-  private volatile boolean over;
+  private volatile boolean closed;
 
   /// Whether a message was written since there was room last. Of the event loop.
-  private boolean waits;
+  private boolean awaitingPermit;
 
-  Exchange(QueryIntake intake, WayBack wayBack, Batch batch, int slot) {
-    this.intake = intake;
-    this.wayBack = wayBack;
+  DeferredQuery(QueryDispatcher dispatcher, ReturnPath returnPath, Batch batch, int slot) {
+    this.dispatcher = dispatcher;
+    this.returnPath = returnPath;
     hasLocalAnswer = batch.hasLocalAnswer(slot);
     query = new byte[batch.queryLength(slot)];
     Memory.copyToArray(batch.queryAddress(slot), query, 0, query.length);
     client =
-        new Client(
+        new ClientAddress(
             batch.transport(),
             batch.clientHigh(slot),
             batch.clientLow(slot),
@@ -48,7 +48,7 @@ public final class Exchange implements RelayReply {
     return query;
   }
 
-  public Client client() {
+  public ClientAddress client() {
     return client;
   }
 
@@ -71,14 +71,14 @@ public final class Exchange implements RelayReply {
     if (message.length > MessageLimits.MESSAGE_BYTES_MAX) {
       throw new IllegalArgumentException("a message of " + message.length + " bytes");
     }
-    room.acquire();
-    if (over) {
-      room.release();
+    sendPermit.acquire();
+    if (closed) {
+      sendPermit.release();
       return false;
     }
-    intake.run(() -> {
-      waits = true;
-      intake.write(wayBack, message);
+    dispatcher.execute(() -> {
+      awaitingPermit = true;
+      dispatcher.write(returnPath, message);
     });
     return true;
   }
@@ -86,48 +86,48 @@ public final class Exchange implements RelayReply {
   /// The client gets this message as it is, and nothing more.
   @Override
   public void answered(byte[] message) {
-    end(() -> intake.answered(this, message));
+    end(() -> dispatcher.answered(this, message));
   }
 
   /// The client has got everything by [#send].
   public void done() {
-    end(() -> intake.ended(this, Counter.RELAY_ANSWERED));
+    end(() -> dispatcher.ended(this, Counter.RELAY_ANSWERED));
   }
 
   /// The client gets nothing, because nothing is due.
   @Override
   public void unanswered() {
-    end(() -> intake.ended(this, Counter.RELAY_UNANSWERED));
+    end(() -> dispatcher.ended(this, Counter.RELAY_UNANSWERED));
   }
 
   /// There is no answer: the client is told so.
   @Override
   public void failed() {
-    end(() -> intake.failed(this));
+    end(() -> dispatcher.failed(this));
   }
 
   private void end(Runnable last) {
     if (!ended.getAndSet(true)) {
-      intake.run(last);
-      cutOff();
+      dispatcher.execute(last);
+      abort();
     }
   }
 
   /// Ends [#send], whoever waits there.
-  public void cutOff() {
-    over = true;
-    room.release();
+  public void abort() {
+    closed = true;
+    sendPermit.release();
   }
 
   /// The connection takes another message. On the event loop's thread, as what follows.
-  public void giveRoom() {
-    if (waits) {
-      waits = false;
-      room.release();
+  public void releasePermit() {
+    if (awaitingPermit) {
+      awaitingPermit = false;
+      sendPermit.release();
     }
   }
 
-  WayBack wayBack() {
-    return wayBack;
+  ReturnPath returnPath() {
+    return returnPath;
   }
 }

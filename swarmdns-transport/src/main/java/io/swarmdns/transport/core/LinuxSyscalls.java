@@ -23,7 +23,7 @@ import java.util.Locale;
 /// None of the calls is a `critical` one: the transition does not show beside the cheapest of
 /// system calls (200 ns), and a critical call would keep the garbage collector waiting for the
 /// kernel.
-public final class LinuxCalls {
+public final class LinuxSyscalls {
   public static final int EINTR = 4;
   public static final int EIO = 5;
   public static final int EAGAIN = 11;
@@ -52,7 +52,7 @@ public final class LinuxCalls {
 
   private static final boolean AVAILABLE = available();
 
-  private LinuxCalls() {}
+  private LinuxSyscalls() {}
 
   /// Whether this machine has the calls with the structure layouts that we know: 64-bit
   /// little-endian Linux.
@@ -79,7 +79,7 @@ public final class LinuxCalls {
   }
 
   /// Whether an error says that there is no room for another socket.
-  public static boolean isFull(int errno) {
+  public static boolean isResourceExhausted(int errno) {
     return switch (errno) {
       case EMFILE, ENFILE, ENOMEM, ENOBUFS -> true;
       default -> false;

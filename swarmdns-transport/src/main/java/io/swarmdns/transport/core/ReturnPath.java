@@ -1,7 +1,7 @@
 package io.swarmdns.transport.core;
 
-/// Leads the messages of an [Exchange] back to its client. Used on the event loop's thread.
-public interface WayBack {
+/// Leads the messages of an [DeferredQuery] back to its client. Used on the event loop's thread.
+public interface ReturnPath {
   /// Takes a message, which may leave with the next [#flush] only. The client may be gone.
   void write(byte[] message);
 
@@ -9,8 +9,8 @@ public interface WayBack {
   void flush();
 
   /// Notes that the client waits for an exchange.
-  default void began(Exchange exchange) {}
+  default void onStart(DeferredQuery exchange) {}
 
   /// Notes that the client gets nothing more by an exchange. [#flush] follows.
-  default void ended(Exchange exchange) {}
+  default void onEnd(DeferredQuery exchange) {}
 }
