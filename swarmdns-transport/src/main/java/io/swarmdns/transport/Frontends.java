@@ -14,7 +14,7 @@ import io.swarmdns.transport.core.OpenFileLimit;
 import io.swarmdns.transport.core.Relay;
 import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.TlsOptions;
-import io.swarmdns.transport.http.HttpVersions;
+import io.swarmdns.transport.http.HttpVersionDetector;
 import io.swarmdns.transport.tcp.ConnectionTable;
 import io.swarmdns.transport.tcp.NativeStreams;
 import io.swarmdns.transport.tcp.NativeTcp;
@@ -268,7 +268,7 @@ public final class Frontends implements AutoCloseable {
     openStreams(
         nettyOpener(
             StreamProtocol.HTTPS,
-            secure.andThen(channel -> channel.pipeline().addLast(new HttpVersions(http)))),
+            secure.andThen(channel -> channel.pipeline().addLast(new HttpVersionDetector(http)))),
         http.listen(),
         https);
     LOG.info(

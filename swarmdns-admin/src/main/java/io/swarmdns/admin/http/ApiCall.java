@@ -160,7 +160,7 @@ public final class ApiCall implements AutoCloseable {
         route.requiredScope() == Route.RequiredScope.NONE || !scope.coversWholeZones()
             ? SMALL_BODY_BYTES
             : BODY_BYTES_MAX;
-    requireWithin(exchange.length(), max);
+    requireWithin(exchange.contentLength(), max);
     long end = System.nanoTime() + BODY_TIMEOUT.toNanos();
     var bytes = new ByteArrayOutputStream();
     for (byte[] piece = exchange.read(); piece.length > 0; piece = exchange.read()) {
@@ -170,7 +170,7 @@ public final class ApiCall implements AutoCloseable {
         throw new ApiException(408, "the body takes longer than " + BODY_TIMEOUT.toSeconds() + " s");
       }
       if (bytes.size() > SMALL_BODY_BYTES && reservedBytes == 0) {
-        reserveBodyBytes(exchange.length() < 0 ? max : (int) exchange.length());
+        reserveBodyBytes(exchange.contentLength() < 0 ? max : (int) exchange.contentLength());
       }
     }
     try {

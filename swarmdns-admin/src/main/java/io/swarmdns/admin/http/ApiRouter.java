@@ -100,7 +100,7 @@ public final class ApiRouter implements WebServer.Handler {
     if (others.isEmpty()) {
       throw new ApiException(404, "there is no such path; see /api/docs");
     }
-    exchange.set("Allow", String.join(", ", others));
+    exchange.setHeader("Allow", String.join(", ", others));
     throw new ApiException(405, "this path takes " + String.join(", ", others));
   }
 
@@ -117,9 +117,9 @@ public final class ApiRouter implements WebServer.Handler {
       throw new IOException("the response has begun", failure);
     }
     if (failure.status() == 401) {
-      exchange.set("WWW-Authenticate", "X-API-Key realm=\"SwarmDNS\"");
+      exchange.setHeader("WWW-Authenticate", "X-API-Key realm=\"SwarmDNS\"");
     } else if (failure.status() == 429 || failure.status() == 503) {
-      exchange.set("Retry-After", "1");
+      exchange.setHeader("Retry-After", "1");
     }
     if (PLAIN_TEXT_STATUSES.contains(failure.status()) && !exchange.header("Accept").contains(Json.TYPE)) {
       exchange.sendReason(failure.status());

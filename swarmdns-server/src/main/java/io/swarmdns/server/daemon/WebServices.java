@@ -114,7 +114,7 @@ final class WebServices implements AutoCloseable {
 
   /// When the first certificate expires; empty without TLS.
   Optional<Instant> certificateExpiry() {
-    return server.certificateEnd();
+    return server.certificateExpiry();
   }
 
   @Override

@@ -29,7 +29,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final int QUEUED_MAX = 4;
-  private static final long SILENCE_MAX_MILLIS = WebServer.LIMITS.idleTimeout().toMillis();
+  private static final long IDLE_TIMEOUT_MILLIS = WebServer.LIMITS.idleTimeout().toMillis();
 
   /// Who is refused while still sending has so long to read why: closing resets the connection.
   private static final Duration LINGER = Duration.ofSeconds(1);
@@ -44,7 +44,7 @@ final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
   /// Heads of requests, and the pieces of their bodies, the last of which is empty.
   private final BlockingQueue<Object> incoming = new LinkedBlockingQueue<>();
 
-  private volatile boolean discards;
+  private volatile boolean discarding;
 
   WebConnection(Channel channel, InetAddress peer, HttpOptions options, WebServer.Handler handler) {
     this.channel = channel;
@@ -60,7 +60,7 @@ final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext ctx, HttpObject message) {
-    if (discards) {
+    if (discarding) {
       return;
     }
     if (message instanceof HttpRequest) {
@@ -76,11 +76,11 @@ final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
     if (message instanceof LastHttpContent) {
       incoming.add(new byte[0]);
     }
-    pace();
+    updateAutoRead();
   }
 
-  private synchronized void pace() {
-    channel.config().setAutoRead(discards || incoming.size() < QUEUED_MAX);
+  private synchronized void updateAutoRead() {
+    channel.config().setAutoRead(discarding || incoming.size() < QUEUED_MAX);
   }
 
   @Override
@@ -128,13 +128,13 @@ final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
     } else {
       handler.handle(exchange);
     }
-    if (exchange.keepsConnection()) {
+    if (exchange.keepAlive()) {
       exchange.skipBody();
       return true;
     }
-    discards = true;
-    pace();
-    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).await(SILENCE_MAX_MILLIS);
+    discarding = true;
+    updateAutoRead();
+    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).await(IDLE_TIMEOUT_MILLIS);
     if (exchange.hasUnreadBody()) {
       Thread.sleep(LINGER);
     }
@@ -144,11 +144,11 @@ final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
   /// Waits for the next head or piece.
   Object next() throws IOException {
     try {
-      var next = incoming.poll(SILENCE_MAX_MILLIS, TimeUnit.MILLISECONDS);
+      var next = incoming.poll(IDLE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       if (next == null || END_OF_INPUT.equals(next)) {
         throw new EOFException("the client sends no more");
       }
-      pace();
+      updateAutoRead();
       return next;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -162,7 +162,7 @@ final class WebConnection extends SimpleChannelInboundHandler<HttpObject> {
       throw new EOFException("the client has gone");
     }
     var written = channel.writeAndFlush(message);
-    if (!channel.isWritable() && !written.awaitUninterruptibly(SILENCE_MAX_MILLIS)) {
+    if (!channel.isWritable() && !written.awaitUninterruptibly(IDLE_TIMEOUT_MILLIS)) {
       throw new EOFException("the client reads no more");
     }
   }

@@ -29,7 +29,7 @@ public final class WebExchange {
 
   public static final String TEXT = "text/plain; charset=utf-8";
 
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private final WebConnection connection;
   private final HttpRequest request;
@@ -37,9 +37,9 @@ public final class WebExchange {
   private final QueryStringDecoder uri;
   private final HttpHeaders headers = new DefaultHttpHeaders();
   private @Nullable List<String> path;
-  private boolean isBodyAskedFor;
+  private boolean isBodyRequested;
   private boolean isBodyRead;
-  private boolean keepsConnection;
+  private boolean keepAlive;
   private int status;
 
   WebExchange(WebConnection connection, HttpRequest request, InetAddress client) {
@@ -101,7 +101,7 @@ public final class WebExchange {
   }
 
   /// Of the body; -1 where the client does not say.
-  public long length() {
+  public long contentLength() {
     return HttpUtil.isTransferEncodingChunked(request)
         ? -1
         : HttpUtil.getContentLength(request, 0L);
@@ -109,11 +109,11 @@ public final class WebExchange {
 
   /// The next piece of the body; an empty one at its end.
   public byte[] read() throws IOException {
-    if (!isBodyAskedFor && status == 0 && HttpUtil.is100ContinueExpected(request)) {
+    if (!isBodyRequested && status == 0 && HttpUtil.is100ContinueExpected(request)) {
       connection.write(
           new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
     }
-    isBodyAskedFor = true;
+    isBodyRequested = true;
     byte[] piece = isBodyRead ? new byte[0] : (byte[]) connection.next();
     isBodyRead = piece.length == 0;
     return piece;
@@ -126,15 +126,15 @@ public final class WebExchange {
   }
 
   boolean hasUnreadBody() {
-    return request.decoderResult().isFailure() || !isBodyRead && length() != 0;
+    return request.decoderResult().isFailure() || !isBodyRead && contentLength() != 0;
   }
 
-  boolean keepsConnection() {
-    return keepsConnection;
+  boolean keepAlive() {
+    return keepAlive;
   }
 
   /// Sets a header of the response.
-  public void set(String name, String value) {
+  public void setHeader(String name, String value) {
     headers.set(name, value);
   }
 
@@ -162,9 +162,9 @@ public final class WebExchange {
 
   private void begin(HttpResponse response, String type) throws IOException {
     status = response.status().code();
-    keepsConnection = isChunkable() && HttpUtil.isKeepAlive(request) && !hasUnreadBody();
+    keepAlive = isChunkable() && HttpUtil.isKeepAlive(request) && !hasUnreadBody();
     response.headers().add(headers).set("Content-Type", type);
-    HttpUtil.setKeepAlive(response, keepsConnection);
+    HttpUtil.setKeepAlive(response, keepAlive);
     connection.write(response);
   }
 
@@ -189,7 +189,7 @@ public final class WebExchange {
     }
 
     public void write(String more) throws IOException {
-      if (text.append(more).length() >= PIECE_BYTES) {
+      if (text.append(more).length() >= CHUNK_BYTES) {
         flush();
       }
     }

@@ -113,7 +113,7 @@ public final class WebServer implements AutoCloseable {
   }
 
   /// When the first certificate expires; empty without TLS.
-  public Optional<Instant> certificateEnd() {
+  public Optional<Instant> certificateExpiry() {
     return identities.stream().map(TlsIdentity::end).min(Comparator.naturalOrder());
   }
 

@@ -122,7 +122,7 @@ public final class AdminRoutes {
   /// The path comes last: the key's scope was checked against that.
   private static JsonObject arguments(ApiCall call) throws IOException, InterruptedException {
     call.requireKnownParameters();
-    var all = call.exchange().length() == 0 ? new JsonObject() : call.readJson().object();
+    var all = call.exchange().contentLength() == 0 ? new JsonObject() : call.readJson().object();
     call.exchange()
         .parameters()
         .forEach((name, values) -> all.addProperty(name, values.getFirst()));

@@ -106,7 +106,7 @@ public final class ChangeRoutes {
 
   private static void importZone(ApiCall call) throws IOException, InterruptedException {
     call.requireKnownParameters();
-    ApiCall.requireWithin(call.exchange().length(), TEXT_BYTES_MAX);
+    ApiCall.requireWithin(call.exchange().contentLength(), TEXT_BYTES_MAX);
     var header =
         ImportHeader.newBuilder()
             .setOrigin(call.zone().toString())

@@ -65,7 +65,7 @@ public record DynDnsRoutes(ApiKeyAuthenticator authenticator) {
               ? "badagent"
               : update(call.withKey(authenticator.authenticate(password(exchange), exchange.client()))));
     } catch (ApiException e) {
-      exchange.set("WWW-Authenticate", "Basic realm=\"SwarmDNS\"");
+      exchange.setHeader("WWW-Authenticate", "Basic realm=\"SwarmDNS\"");
       exchange.send(e.status(), WebExchange.TEXT, e.status() == 401 ? "badauth" : "911");
     }
   }

@@ -66,7 +66,7 @@ public final class ServerSentEvents {
     var waiting = new LinkedBlockingQueue<ZoneSerial>(QUEUED_MAX);
     listeners.add(waiting);
     try {
-      call.exchange().set("X-Accel-Buffering", "no");
+      call.exchange().setHeader("X-Accel-Buffering", "no");
       var body = call.exchange().stream(200, "text/event-stream");
       while (listeners.contains(waiting)
           && isValid(call)

@@ -26,9 +26,9 @@ public record WebUiFiles(WebServer.Handler api) implements WebServer.Handler {
         api.handle(exchange);
         return;
       }
-      exchange.set("Content-Security-Policy", CONTENT_SECURITY_POLICY);
-      exchange.set("Cross-Origin-Opener-Policy", "same-origin");
-      exchange.set("Referrer-Policy", "no-referrer");
+      exchange.setHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY);
+      exchange.setHeader("Cross-Origin-Opener-Policy", "same-origin");
+      exchange.setHeader("Referrer-Policy", "no-referrer");
       var type =
           switch (name.group(1)) {
             case "js" -> "text/javascript";

@@ -43,7 +43,7 @@ record PatchZoneAction(ApiCall call) {
     commit(patches)
         .getZonesList()
         .forEach(zone ->
-            call.exchange().set("X-PDNS-New-Serial", Integer.toUnsignedString(zone.getSerial())));
+            call.exchange().setHeader("X-PDNS-New-Serial", Integer.toUnsignedString(zone.getSerial())));
     call.replyEmpty();
   }
 

@@ -20,7 +20,7 @@ import java.util.List;
 
 /// Sees by the first bytes of a connection which HTTP it speaks, and puts the handlers for it in
 /// its own place. So proxies without TLS may speak HTTP/2, too.
-public final class HttpVersions extends ByteToMessageDecoder {
+public final class HttpVersionDetector extends ByteToMessageDecoder {
 
   private static final int PREFACE = 'P' << 16 | 'R' << 8 | 'I';
   private static final int STREAMS_MAX = 100;
@@ -30,7 +30,7 @@ public final class HttpVersions extends ByteToMessageDecoder {
 
   private final HttpOptions options;
 
-  public HttpVersions(HttpOptions options) {
+  public HttpVersionDetector(HttpOptions options) {
     this.options = options;
   }
 
@@ -44,9 +44,9 @@ public final class HttpVersions extends ByteToMessageDecoder {
     pipeline.addAfter(
         ctx.name(),
         null,
-        new HttpQueries(socket, options, (InetSocketAddress) ctx.channel().remoteAddress()));
+        new DohHandler(socket, options, (InetSocketAddress) ctx.channel().remoteAddress()));
     if (in.getMedium(in.readerIndex()) == PREFACE) {
-      pipeline.addAfter(ctx.name(), null, second(socket));
+      pipeline.addAfter(ctx.name(), null, http2Handler(socket));
     } else {
       pipeline.addAfter(ctx.name(), null, new HttpObjectAggregator(PART_BYTES_MAX));
       pipeline.addAfter(ctx.name(), null, new HttpServerKeepAliveHandler());
@@ -55,7 +55,7 @@ public final class HttpVersions extends ByteToMessageDecoder {
     pipeline.remove(this);
   }
 
-  private static ChannelHandler second(NettyStream socket) {
+  private static ChannelHandler http2Handler(NettyStream socket) {
     var connection = new DefaultHttp2Connection(/* server= */ true);
     connection.addListener(
         new Http2ConnectionAdapter() {

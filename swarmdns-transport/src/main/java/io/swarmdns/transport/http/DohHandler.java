@@ -31,7 +31,7 @@ import java.util.List;
 
 /// The requests of one connection for DNS over HTTPS (RFC 8484). They are answered on the event
 /// loop, and the connection is kept and bounded as those of TCP are.
-final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
+final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private static final AsciiString MESSAGE = AsciiString.cached("application/dns-message");
   private static final AsciiString STREAM =
@@ -42,9 +42,9 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final InetSocketAddress peer;
 
   /// Queries that others are answering.
-  private int underWay;
+  private int pending;
 
-  HttpQueries(NettyStream socket, HttpOptions options, InetSocketAddress peer) {
+  DohHandler(NettyStream socket, HttpOptions options, InetSocketAddress peer) {
     this.socket = socket;
     this.options = options;
     this.peer = peer;
@@ -53,24 +53,24 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
   @Override
   protected void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
     var reply = new Reply(ctx, request.headers().getInt(STREAM, 0));
-    if (request.decoderResult().isFailure() || reply.stream == 0 && underWay > 0) {
+    if (request.decoderResult().isFailure() || reply.stream == 0 && pending > 0) {
       socket.close(); // HTTP/1.1 cannot answer out of turn
       return;
     }
     var client = options.client(peer.getAddress(), request.headers());
     var uri = new QueryStringDecoder(request.uri());
     if (client.isEmpty()) {
-      reply.refuse(HttpResponseStatus.FORBIDDEN);
+      reply.sendError(HttpResponseStatus.FORBIDDEN);
     } else if (!uri.rawPath().equals("/dns-query")) {
-      reply.refuse(HttpResponseStatus.NOT_FOUND);
+      reply.sendError(HttpResponseStatus.NOT_FOUND);
     } else if (request.method().equals(HttpMethod.GET)) {
       answer(parameter(uri), client.get(), reply);
     } else if (!request.method().equals(HttpMethod.POST)) {
-      reply.refuse(HttpResponseStatus.METHOD_NOT_ALLOWED);
+      reply.sendError(HttpResponseStatus.METHOD_NOT_ALLOWED);
     } else if (MESSAGE.contentEqualsIgnoreCase(HttpUtil.getMimeType(request))) {
       answer(request.content(), client.get(), reply);
     } else {
-      reply.refuse(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
+      reply.sendError(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
     }
   }
 
@@ -87,14 +87,14 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private void answer(ByteBuf query, InetAddress client, Reply reply) {
     if (query.readableBytes() < MessageLimits.MESSAGE_BYTES_MIN) {
-      reply.refuse(HttpResponseStatus.BAD_REQUEST);
+      reply.sendError(HttpResponseStatus.BAD_REQUEST);
       return;
     }
     if (DohMessages.isTransferQuery(query.nioBuffer().slice())) {
-      reply.refuse(HttpResponseStatus.NOT_IMPLEMENTED); // a response has room for one message
+      reply.sendError(HttpResponseStatus.NOT_IMPLEMENTED); // a response has room for one message
       return;
     }
-    int before = underWay;
+    int before = pending;
     socket.service().load(query, ClientPrefix.of(client), peer.getPort(), reply);
     var answer = socket.service().answer(reply.ctx.alloc());
     if (answer.isReadable()) {
@@ -102,8 +102,8 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
       return;
     }
     answer.release();
-    if (underWay == before) {
-      reply.refuse(HttpResponseStatus.SERVICE_UNAVAILABLE);
+    if (pending == before) {
+      reply.sendError(HttpResponseStatus.SERVICE_UNAVAILABLE);
     }
   }
 
@@ -132,7 +132,7 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
       socket.service().connections().touch(socket.connection());
     }
 
-    void refuse(HttpResponseStatus status) {
+    void sendError(HttpResponseStatus status) {
       send(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.EMPTY_BUFFER));
     }
 
@@ -148,8 +148,8 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     @Override
-    public void began(DeferredQuery exchange) {
-      underWay++;
+    public void onStart(DeferredQuery exchange) {
+      pending++;
       socket.connection().began(exchange);
     }
 
@@ -162,11 +162,11 @@ final class HttpQueries extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     @Override
-    public void ended(DeferredQuery exchange) {
-      underWay--;
+    public void onEnd(DeferredQuery exchange) {
+      pending--;
       socket.connection().ended(exchange);
       if (!isSent) {
-        refuse(HttpResponseStatus.SERVICE_UNAVAILABLE);
+        sendError(HttpResponseStatus.SERVICE_UNAVAILABLE);
       }
     }
 
