@@ -16,8 +16,8 @@ import io.swarmdns.transport.core.DnsEventLoop;
 import io.swarmdns.transport.core.TlsOptions;
 import io.swarmdns.transport.http.HttpVersionDetector;
 import io.swarmdns.transport.tcp.ConnectionTable;
-import io.swarmdns.transport.tcp.NativeStreams;
-import io.swarmdns.transport.tcp.NativeTcp;
+import io.swarmdns.transport.tcp.NativeTcpContext;
+import io.swarmdns.transport.tcp.NativeTcpListener;
 import io.swarmdns.transport.tcp.StreamProtocol;
 import io.swarmdns.transport.tcp.StreamServer;
 import io.swarmdns.transport.tcp.StreamService;
@@ -171,11 +171,11 @@ public final class Frontends implements AutoCloseable {
     if (transport != IoTransport.NATIVE) {
       return nettyOpener(StreamProtocol.TCP, channel -> {});
     }
-    List<NativeStreams> streams =
+    List<NativeTcpContext> streams =
         services(StreamProtocol.TCP).entrySet().stream()
-            .map(service -> new NativeStreams(service.getKey(), service.getValue()))
+            .map(service -> new NativeTcpContext(service.getKey(), service.getValue()))
             .toList();
-    return (loop, address) -> NativeTcp.open(streams, streams.get(loop), address);
+    return (loop, address) -> NativeTcpListener.open(streams, streams.get(loop), address);
   }
 
   private StreamOpener nettyOpener(StreamProtocol protocol, Consumer<Channel> prepare) {

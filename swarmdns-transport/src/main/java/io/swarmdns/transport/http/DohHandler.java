@@ -143,14 +143,14 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       if (stream != 0) {
         response.headers().setInt(STREAM, stream);
       }
-      socket.hold(bytes);
-      var _ = ctx.write(response).addListener(_ -> socket.hold(-bytes));
+      socket.addHeldBytes(bytes);
+      var _ = ctx.write(response).addListener(_ -> socket.addHeldBytes(-bytes));
     }
 
     @Override
     public void onStart(DeferredQuery exchange) {
       pending++;
-      socket.connection().began(exchange);
+      socket.connection().onStart(exchange);
     }
 
     @Override
@@ -164,7 +164,7 @@ final class DohHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     @Override
     public void onEnd(DeferredQuery exchange) {
       pending--;
-      socket.connection().ended(exchange);
+      socket.connection().onEnd(exchange);
       if (!isSent) {
         sendError(HttpResponseStatus.SERVICE_UNAVAILABLE);
       }

@@ -61,12 +61,12 @@ public final class HttpVersionDetector extends ByteToMessageDecoder {
         new Http2ConnectionAdapter() {
           @Override
           public void onStreamAdded(Http2Stream stream) {
-            socket.hold(2L * PART_BYTES_MAX);
+            socket.addHeldBytes(2L * PART_BYTES_MAX);
           }
 
           @Override
           public void onStreamRemoved(Http2Stream stream) {
-            socket.hold(-2L * PART_BYTES_MAX);
+            socket.addHeldBytes(-2L * PART_BYTES_MAX);
           }
         });
     return new HttpToHttp2ConnectionHandlerBuilder()

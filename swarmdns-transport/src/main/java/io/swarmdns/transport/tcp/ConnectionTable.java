@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// one. Bytes alone are none: a client that sends a message byte by byte, or only what cannot be
 /// answered, is idle.
 ///
-/// It also bounds the memory that clients can make the node hold ([#holds]): ten thousand
+/// It also bounds the memory that clients can make the node hold ([#updateHeldBytes]): ten thousand
 /// connections with a long message each, all but its last byte sent, would take it all. Belongs to
 /// one event loop.
 public final class ConnectionTable {
@@ -90,25 +90,25 @@ public final class ConnectionTable {
 
   /// Notes how many bytes of a connection wait in memory now. What has left since it was noted last
   /// still counts; that is corrected before anybody suffers for it.
-  void holds(StreamConnection connection, long bytes) {
+  void updateHeldBytes(StreamConnection connection, long bytes) {
     if (connection.listed && bytes != connection.heldBytes) {
-      note(connection, bytes);
+      setHeldBytes(connection, bytes);
       if (heldBytes > heldBytesMax) {
-        makeRoom();
+        evictLargeBuffers();
       }
     }
   }
 
-  private void note(StreamConnection connection, long bytes) {
+  private void setHeldBytes(StreamConnection connection, long bytes) {
     heldBytes += bytes - connection.heldBytes;
     connection.heldBytes = bytes;
   }
 
   /// While all hold more than they may, some hold more than an equal share of it: closes these, so
   /// that nobody can push out the small ones.
-  private void makeRoom() {
+  private void evictLargeBuffers() {
     for (StreamConnection at = idlest; at != null; at = at.newer) {
-      note(at, at.bytesHeld());
+      setHeldBytes(at, at.bytesHeld());
     }
     long share = heldBytesMax / size;
     for (StreamConnection at = idlest; at != null && heldBytes > heldBytesMax; ) {
@@ -126,9 +126,9 @@ public final class ConnectionTable {
   void remove(StreamConnection connection) {
     if (connection.listed) {
       unlink(connection);
-      note(connection, 0);
+      setHeldBytes(connection, 0);
       limits.release(connection.client());
-      connection.cutOff();
+      connection.abortDeferred();
     }
   }
 
@@ -165,7 +165,7 @@ public final class ConnectionTable {
       if (silent.waitsForAnswers()) {
         touch(silent);
       } else {
-        end(silent);
+        closeIdle(silent);
       }
     }
     if (idlest != null) {
@@ -173,8 +173,8 @@ public final class ConnectionTable {
     }
   }
 
-  private void end(StreamConnection silent) {
-    Counter reason = silent.reasonOfSilence();
+  private void closeIdle(StreamConnection silent) {
+    Counter reason = silent.timeoutCounter();
     loop.counters().add(reason, 1);
     remove(silent);
     if (reason == Counter.STREAM_SLOW_READER) {
@@ -187,7 +187,7 @@ public final class ConnectionTable {
   private void sweepDraining() {
     for (StreamConnection at = idlest; at != null; ) {
       StreamConnection next = at.newer;
-      if (at.isQuiet()) {
+      if (at.isIdle()) {
         close(at);
       }
       at = next;

@@ -17,7 +17,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.swarmdns.transport.core.FrontendCounters.Counter;
 import java.net.InetSocketAddress;
 
-/// A connection on a channel of Netty's: TLS, and TCP where [NativeTcp] cannot be had.
+/// A connection on a channel of Netty's: TLS, and TCP where [NativeTcpListener] cannot be had.
 public final class NettyStream extends ChannelInboundHandlerAdapter implements StreamSocket {
   private final StreamService service;
   private final Channel channel;
@@ -40,7 +40,7 @@ public final class NettyStream extends ChannelInboundHandlerAdapter implements S
   }
 
   /// Counts memory that handlers before this one keep for the client, or give back.
-  public void hold(long bytes) {
+  public void addHeldBytes(long bytes) {
     heldBytes += bytes;
   }
 
@@ -70,7 +70,7 @@ public final class NettyStream extends ChannelInboundHandlerAdapter implements S
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-    connection.goOn();
+    connection.resume();
   }
 
   @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// either. Runs on its event loop's thread.
 public final class StreamConnection implements ReturnPath {
   /// Exchanges under way from which on no more queries are read.
-  private static final int EXCHANGES_MAX = 64;
+  private static final int DEFERRED_MAX = 64;
 
   private static final ByteBufAllocator BUFFERS = ByteBufAllocator.DEFAULT;
 
@@ -37,9 +37,9 @@ public final class StreamConnection implements ReturnPath {
   private final int port;
 
   /// Received and not yet answered: the beginning of a message, or more while [#paused].
-  private @Nullable ByteBuf rest;
+  private @Nullable ByteBuf unparsed;
 
-  private List<DeferredQuery> exchanges = List.of(); // under way: most connections never have one
+  private List<DeferredQuery> deferred = List.of(); // under way: most connections never have one
   private long queries;
   private boolean admitted;
   private boolean paused;
@@ -78,49 +78,49 @@ public final class StreamConnection implements ReturnPath {
     if (admitted) {
       service.count(service.protocol().closed);
     }
-    if (rest != null) {
-      rest.release();
-      rest = null;
+    if (unparsed != null) {
+      unparsed.release();
+      unparsed = null;
     }
   }
 
   /// The connection is not in the [ConnectionTable] any more: nobody gets anything by it.
-  void cutOff() {
-    exchanges.forEach(DeferredQuery::abort);
+  void abortDeferred() {
+    deferred.forEach(DeferredQuery::abort);
   }
 
   /// Takes what was read, which [#receivedAll] follows.
   void received(ByteBuf bytes) {
-    if (isOver()) {
+    if (isClosing()) {
       bytes.release();
-    } else if (rest == null) {
+    } else if (unparsed == null) {
       answer(bytes);
-      rest = bytes.isReadable() && !isOver() ? copy(bytes) : null;
+      unparsed = bytes.isReadable() && !isClosing() ? copy(bytes) : null;
       bytes.release();
     } else {
-      rest.writeBytes(bytes);
+      unparsed.writeBytes(bytes);
       bytes.release();
-      answerRest();
+      answerUnparsed();
     }
   }
 
   /// Sends the answers to what [#received] has taken.
   void receivedAll() {
     socket.flush();
-    giveRoom();
-    service.connections().holds(this, bytesHeld());
+    releaseSendPermits();
+    service.connections().updateHeldBytes(this, bytesHeld());
   }
 
-  private void answerRest() {
-    ByteBuf in = Objects.requireNonNull(rest);
-    rest = null; // the socket may close meanwhile
+  private void answerUnparsed() {
+    ByteBuf in = Objects.requireNonNull(unparsed);
+    unparsed = null; // the socket may close meanwhile
     answer(in);
-    if (!in.isReadable() || isOver()) {
+    if (!in.isReadable() || isClosing()) {
       in.release();
     } else if (in.readerIndex() == 0) {
-      rest = in; // a long message that comes in small pieces is not copied for each of them
+      unparsed = in; // a long message that comes in small pieces is not copied for each of them
     } else {
-      rest = copy(in);
+      unparsed = copy(in);
       in.release();
     }
   }
@@ -134,13 +134,13 @@ public final class StreamConnection implements ReturnPath {
   private void answer(ByteBuf in) {
     boolean more = !paused;
     while (more) {
-      more = answerBatch(in) && !paused && !isOver();
+      more = answerBatch(in) && !paused && !isClosing();
     }
   }
 
   /// @return whether there may be more to answer
   private boolean answerBatch(ByteBuf in) {
-    int loaded = service.load(in, queriesLeft(), this);
+    int loaded = service.load(in, remainingQueries(), this);
     if (service.loaded() > 0) {
       queries += service.loaded();
       write(service.answer(BUFFERS));
@@ -148,21 +148,21 @@ public final class StreamConnection implements ReturnPath {
     if (loaded < 0) {
       service.count(Counter.STREAM_MALFORMED);
       end();
-    } else if (queriesLeft() == 0) {
+    } else if (remainingQueries() == 0) {
       service.count(Counter.STREAM_QUERY_LIMIT);
       end();
-    } else if (isBehind()) {
+    } else if (isBackpressured()) {
       flushOrPause();
     }
     return loaded > 0;
   }
 
   /// Whether nothing that comes in is answered any more.
-  private boolean isOver() {
+  private boolean isClosing() {
     return ending || !listed;
   }
 
-  private long queriesLeft() {
+  private long remainingQueries() {
     long max = service.options().maxQueriesPerConnection();
     return max == 0 ? Long.MAX_VALUE : max - queries;
   }
@@ -178,23 +178,23 @@ public final class StreamConnection implements ReturnPath {
 
   private void flushOrPause() {
     socket.flush();
-    if (isBehind()) {
+    if (isBackpressured()) {
       paused = true;
       socket.pause();
     }
   }
 
-  private boolean isBehind() {
-    return !socket.isWritable() || exchanges.size() >= EXCHANGES_MAX;
+  private boolean isBackpressured() {
+    return !socket.isWritable() || deferred.size() >= DEFERRED_MAX;
   }
 
   @Override
-  public void began(DeferredQuery exchange) {
-    if (!(exchanges instanceof ArrayList)) { // the first one
-      exchanges = new ArrayList<>();
+  public void onStart(DeferredQuery exchange) {
+    if (!(deferred instanceof ArrayList)) { // the first one
+      deferred = new ArrayList<>();
       socket.limitUnsent();
     }
-    exchanges.add(exchange);
+    deferred.add(exchange);
     service.connections().touch(this);
   }
 
@@ -209,8 +209,8 @@ public final class StreamConnection implements ReturnPath {
   }
 
   @Override
-  public void ended(DeferredQuery exchange) {
-    exchanges.remove(exchange);
+  public void onEnd(DeferredQuery exchange) {
+    deferred.remove(exchange);
   }
 
   /// Sends what exchanges have written, and goes on with what waited for them.
@@ -221,41 +221,41 @@ public final class StreamConnection implements ReturnPath {
     }
     socket.flush();
     if (ending) {
-      giveRoom();
+      releaseSendPermits();
       closeOnceAnswered();
     } else {
-      goOn();
+      resume();
     }
-    service.connections().holds(this, bytesHeld());
+    service.connections().updateHeldBytes(this, bytesHeld());
   }
 
   /// Lets exchanges send more if the client keeps up.
-  private void giveRoom() {
-    if (!exchanges.isEmpty() && socket.isWritable()) {
-      exchanges.forEach(DeferredQuery::releasePermit);
+  private void releaseSendPermits() {
+    if (!deferred.isEmpty() && socket.isWritable()) {
+      deferred.forEach(DeferredQuery::releasePermit);
     }
   }
 
   /// Goes on with what waited until the client had taken some of its answers.
-  void goOn() {
-    giveRoom();
-    if (!paused || isBehind() || !listed) {
+  void resume() {
+    releaseSendPermits();
+    if (!paused || isBackpressured() || !listed) {
       return;
     }
     paused = false;
     service.connections().touch(this);
-    if (rest != null) {
-      answerRest();
+    if (unparsed != null) {
+      answerUnparsed();
       socket.flush();
     }
-    if (!paused && !isOver()) {
+    if (!paused && !isClosing()) {
       if (inputEnded) {
         end();
       } else {
         socket.resume();
       }
     }
-    service.connections().holds(this, bytesHeld());
+    service.connections().updateHeldBytes(this, bytesHeld());
   }
 
   /// The client sends nothing more, and may still wait for answers.
@@ -282,33 +282,33 @@ public final class StreamConnection implements ReturnPath {
   }
 
   private void closeOnceAnswered() {
-    if (exchanges.isEmpty()) {
+    if (deferred.isEmpty()) {
       socket.finish();
     }
   }
 
   /// Whether nothing of this connection is under way.
-  boolean isQuiet() {
-    return rest == null && exchanges.isEmpty() && socket.unsentBytes() == 0;
+  boolean isIdle() {
+    return unparsed == null && deferred.isEmpty() && socket.unsentBytes() == 0;
   }
 
   /// Whether the client has taken all that there is, and waits for more.
   boolean waitsForAnswers() {
-    return !exchanges.isEmpty() && socket.unsentBytes() == 0;
+    return !deferred.isEmpty() && socket.unsentBytes() == 0;
   }
 
   /// What to count when the connection is closed for its silence.
-  Counter reasonOfSilence() {
+  Counter timeoutCounter() {
     if (socket.unsentBytes() > 0) {
       return Counter.STREAM_SLOW_READER;
     }
-    return rest == null ? Counter.STREAM_IDLE_TIMEOUT : Counter.STREAM_HALF_MESSAGE_TIMEOUT;
+    return unparsed == null ? Counter.STREAM_IDLE_TIMEOUT : Counter.STREAM_HALF_MESSAGE_TIMEOUT;
   }
 
   /// What waits in memory now: the part of a message that has come, and answers not yet taken.
   long bytesHeld() {
     long out = socket.unsentBytes();
-    return rest == null ? out : out + rest.capacity();
+    return unparsed == null ? out : out + unparsed.capacity();
   }
 
   /// Closes at once, whatever waits to be sent.

@@ -28,11 +28,11 @@ public final class StreamService {
   private final ConnectionTable connections;
   private final StreamOptions options;
   private final StagedBatch staged;
-  private final QueryDispatcher intake;
+  private final QueryDispatcher dispatcher;
 
   /// Whose queries are in the batch.
   @SuppressWarnings("NullAway.Init") // loaded before it is answered
-  private ReturnPath asking;
+  private ReturnPath returnPath;
 
   public StreamService(
       DnsEventLoop loop,
@@ -46,8 +46,8 @@ public final class StreamService {
     this.staged =
         new StagedBatch(
             protocol.transport, SLOTS, QUERY_AREA_BYTES, MessageLimits.MESSAGE_BYTES_MAX);
-    this.intake =
-        new QueryDispatcher(loop, protocol.transport, _ -> asking, MessageLimits.MESSAGE_BYTES_MAX);
+    this.dispatcher =
+        new QueryDispatcher(loop, protocol.transport, _ -> returnPath, MessageLimits.MESSAGE_BYTES_MAX);
   }
 
   StreamOptions options() {
@@ -75,7 +75,7 @@ public final class StreamService {
   ///
   /// @return how many, or -1 when after those moved there is what cannot be a message
   int load(ByteBuf in, long limit, StreamConnection connection) {
-    asking = connection;
+    returnPath = connection;
     staged.clear();
     Batch batch = staged.batch();
     while (batch.size() < limit && in.readableBytes() >= LENGTH_BYTES) {
@@ -95,7 +95,7 @@ public final class StreamService {
 
   /// Takes a query that has a way back of its own, and comes without its length.
   public void load(ByteBuf query, ClientPrefix client, int port, ReturnPath wayBack) {
-    asking = wayBack;
+    returnPath = wayBack;
     staged.clear();
     staged.add(query, query.readerIndex(), query.readableBytes(), client, port);
   }
@@ -108,7 +108,7 @@ public final class StreamService {
   /// Answers the loaded queries into one buffer, which is empty when none has an answer yet.
   public ByteBuf answer(ByteBufAllocator allocator) {
     Batch batch = staged.batch();
-    intake.answer(batch);
+    dispatcher.answer(batch);
     int bytes = 0;
     for (int slot = 0; slot < batch.size(); slot++) {
       int length = batch.answerLength(slot);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NativeTcpTest extends TcpContract {
+class NativeTcpListenerTest extends TcpContract {
   private static final int QUERIES_PER_ROUND = 20_000;
   private static final int ROUNDS_MAX = 20;
   private static final int CONNECTIONS = 3_000;
@@ -101,7 +101,7 @@ class NativeTcpTest extends TcpContract {
   /// Code that is not compiled yet allocates; how many rounds that takes depends on the machine.
   @ParameterizedTest
   @CsvSource({"1, 128", "20, 16"})
-  void aQueryAllocatesNextToNothingOnceCompiled(int pipelined, int bytesMax) throws Exception {
+  void aQueryAllocatesAlmostNothingOnceCompiled(int pipelined, int bytesMax) throws Exception {
     FrontendOptions options =
         FrontendOptions.on(UdpContract.address("127.0.0.1", 0))
             .withTransport(transport())

@@ -21,26 +21,26 @@ import org.slf4j.LoggerFactory;
 
 /// Accepts the TCP connections of one address and spreads them over the event loops in turn. Runs
 /// on the thread of one of them.
-public final class NativeTcp extends NativeListener {
+public final class NativeTcpListener extends NativeListener {
   private static final RateLimitedLogger LOG =
-      new RateLimitedLogger(LoggerFactory.getLogger(NativeTcp.class));
+      new RateLimitedLogger(LoggerFactory.getLogger(NativeTcpListener.class));
 
   /// Connections accepted before other sockets have their turn.
   private static final int ACCEPTS_PER_WAKEUP_MAX = 16;
 
   /// How long nothing is accepted after the kernel had no room for a connection.
-  private static final long FULL_MILLIS = 1_000;
+  private static final long ACCEPT_BACKOFF_MILLIS = 1_000;
 
-  private final List<NativeStreams> loops;
-  private final NativeStreams own;
+  private final List<NativeTcpContext> loops;
+  private final NativeTcpContext own;
   private final MemorySegment errno = LinuxSyscalls.newErrno();
   private final MemorySegment client = Arena.ofAuto().allocate(LinuxAddress.BYTES_MAX, Long.BYTES);
   private final MemorySegment clientLength = Arena.ofAuto().allocate(ValueLayout.JAVA_INT);
   private int next;
 
-  private NativeTcp(
-      List<NativeStreams> loops,
-      NativeStreams own,
+  private NativeTcpListener(
+      List<NativeTcpContext> loops,
+      NativeTcpContext own,
       FileDescriptor socket,
       InetSocketAddress address) {
     super(socket, address);
@@ -49,10 +49,10 @@ public final class NativeTcp extends NativeListener {
   }
 
   /// Listens on the address, and accepts on the thread of `own`, one of the loops.
-  public static NativeTcp open(List<NativeStreams> loops, NativeStreams own, InetSocketAddress address)
+  public static NativeTcpListener open(List<NativeTcpContext> loops, NativeTcpContext own, InetSocketAddress address)
       throws IOException {
     FileDescriptor socket = LinuxTcpSocket.listen(address);
-    NativeTcp tcp = new NativeTcp(loops, own, socket, LinuxTcpSocket.boundAddress(socket, address));
+    NativeTcpListener tcp = new NativeTcpListener(loops, own, socket, LinuxTcpSocket.boundAddress(socket, address));
     tcp.listen(own.eventLoop());
     return tcp;
   }
@@ -74,10 +74,10 @@ public final class NativeTcp extends NativeListener {
       }
       return false;
     }
-    NativeStreams streams = loops.get(next);
+    NativeTcpContext streams = loops.get(next);
     next = (next + 1) % loops.size();
-    NativeStream stream =
-        new NativeStream(
+    NativeTcpStream stream =
+        new NativeTcpStream(
             streams,
             new FileDescriptor(fd),
             LinuxAddress.client(client.address()),
@@ -98,7 +98,7 @@ public final class NativeTcp extends NativeListener {
     setInterestOps(EpollIoOps.EPOLLERR);
     var _ =
         own.eventLoop()
-            .schedule(() -> setInterestOps(EpollIoOps.EPOLLIN), FULL_MILLIS, TimeUnit.MILLISECONDS);
+            .schedule(() -> setInterestOps(EpollIoOps.EPOLLIN), ACCEPT_BACKOFF_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override

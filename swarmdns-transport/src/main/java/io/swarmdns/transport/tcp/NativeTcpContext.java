@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 
 /// What the TCP connections of one event loop share: its thread, on which all this is used, and the
 /// memory that they are read into.
-public final class NativeStreams {
+public final class NativeTcpContext {
   /// Bytes of one read, after which other sockets have their turn.
   private static final int READ_BYTES = 16 << 10;
 
@@ -21,7 +21,7 @@ public final class NativeStreams {
   private final MemorySegment memory = Arena.ofAuto().allocate(READ_BYTES, ALIGNMENT_BYTES);
   private final ByteBuf input = Unpooled.wrappedBuffer(memory.asByteBuffer());
 
-  public NativeStreams(IoEventLoop eventLoop, StreamService service) {
+  public NativeTcpContext(IoEventLoop eventLoop, StreamService service) {
     this.eventLoop = eventLoop;
     this.service = service;
   }

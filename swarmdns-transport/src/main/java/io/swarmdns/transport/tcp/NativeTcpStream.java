@@ -20,20 +20,20 @@ import org.slf4j.LoggerFactory;
 /// Most connections carry one query. Such a one takes six system calls: accept, receive, send,
 /// epoll_ctl, receive (its end) and close; a channel makes fifteen. Runs on its event loop's
 /// thread.
-final class NativeStream implements EpollIoHandle, StreamSocket {
+final class NativeTcpStream implements EpollIoHandle, StreamSocket {
   private static final RateLimitedLogger LOG =
-      new RateLimitedLogger(LoggerFactory.getLogger(NativeStream.class));
+      new RateLimitedLogger(LoggerFactory.getLogger(NativeTcpStream.class));
 
   /// Errors are always told of.
-  private static final EpollIoOps NOTHING = EpollIoOps.EPOLLERR;
+  private static final EpollIoOps ERRORS_ONLY = EpollIoOps.EPOLLERR;
 
-  private final NativeStreams streams;
+  private final NativeTcpContext context;
   private final FileDescriptor socket;
   private final StreamConnection connection;
   private @Nullable IoRegistration registration;
 
   /// What epoll was told last.
-  private @Nullable EpollIoOps watched;
+  private @Nullable EpollIoOps interestOps;
 
   /// Answers that the kernel has not taken yet.
   private @Nullable ByteBuf unsent;
@@ -41,10 +41,10 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
   private boolean reading = true;
   private boolean finishing;
 
-  NativeStream(NativeStreams streams, FileDescriptor socket, ClientPrefix client, int port) {
-    this.streams = streams;
+  NativeTcpStream(NativeTcpContext context, FileDescriptor socket, ClientPrefix client, int port) {
+    this.context = context;
     this.socket = socket;
-    this.connection = new StreamConnection(streams.service(), this, client, port);
+    this.connection = new StreamConnection(context.service(), this, client, port);
   }
 
   /// Begins to answer.
@@ -54,7 +54,7 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
     } catch (RuntimeException | Error e) {
       fail(e);
     }
-    streams.service().connectionServed();
+    context.service().connectionServed();
   }
 
   private void begin() {
@@ -64,8 +64,8 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
     }
     read(); // the first query is there already, most likely
     if (socket.isOpen()) {
-      registration = streams.eventLoop().register(this).getNow();
-      watch();
+      registration = context.eventLoop().register(this).getNow();
+      updateInterestOps();
     }
   }
 
@@ -81,7 +81,7 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
     } catch (RuntimeException | Error e) {
       fail(e);
     }
-    streams.service().connectionServed();
+    context.service().connectionServed();
   }
 
   private void handle(EpollIoOps ready) {
@@ -103,21 +103,21 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
 
   private void sendMore() {
     flush();
-    if (unsentBytes() <= streams.service().options().writeBufferBytes() / 2) {
-      connection.goOn();
+    if (unsentBytes() <= context.service().options().writeBufferBytes() / 2) {
+      connection.resume();
     }
   }
 
   private void read() {
-    int bytes = streams.receive(socket.intValue());
+    int bytes = context.receive(socket.intValue());
     if (bytes > 0) {
-      connection.received(streams.input(bytes));
+      connection.received(context.input(bytes));
       connection.receivedAll();
     } else if (bytes == 0) {
       reading = false;
       connection.inputEnded();
-      watch();
-    } else if (!mayComeFree()) {
+      updateInterestOps();
+    } else if (!isRetryable()) {
       close();
     }
   }
@@ -140,8 +140,8 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
     if (out == null) {
       return;
     }
-    int sent = streams.send(socket.intValue(), out);
-    if (sent < 0 && !mayComeFree()) {
+    int sent = context.send(socket.intValue(), out);
+    if (sent < 0 && !isRetryable()) {
       close();
       return;
     }
@@ -153,29 +153,29 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
         close();
       }
     }
-    watch();
+    updateInterestOps();
   }
 
-  private boolean mayComeFree() {
-    int errno = streams.errno();
+  private boolean isRetryable() {
+    int errno = context.errno();
     return errno == LinuxSyscalls.EAGAIN || errno == LinuxSyscalls.EINTR;
   }
 
   /// Tells epoll what is waited for, if that has changed.
-  private void watch() {
-    EpollIoOps wanted = reading ? EpollIoOps.EPOLLIN : NOTHING;
+  private void updateInterestOps() {
+    EpollIoOps wanted = reading ? EpollIoOps.EPOLLIN : ERRORS_ONLY;
     if (unsent != null) {
       wanted = wanted.with(EpollIoOps.EPOLLOUT);
     }
-    if (registration != null && socket.isOpen() && !wanted.equals(watched)) {
-      watched = wanted;
+    if (registration != null && socket.isOpen() && !wanted.equals(interestOps)) {
+      interestOps = wanted;
       registration.submit(wanted);
     }
   }
 
   @Override
   public boolean isWritable() {
-    return unsentBytes() < streams.service().options().writeBufferBytes();
+    return unsentBytes() < context.service().options().writeBufferBytes();
   }
 
   @Override
@@ -193,13 +193,13 @@ final class NativeStream implements EpollIoHandle, StreamSocket {
   @Override
   public void pause() {
     reading = false;
-    watch();
+    updateInterestOps();
   }
 
   @Override
   public void resume() {
     reading = true;
-    watch();
+    updateInterestOps();
   }
 
   @Override
