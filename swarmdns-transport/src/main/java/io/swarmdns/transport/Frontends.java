@@ -21,7 +21,7 @@ import io.swarmdns.transport.tcp.NativeTcpListener;
 import io.swarmdns.transport.tcp.StreamProtocol;
 import io.swarmdns.transport.tcp.StreamServer;
 import io.swarmdns.transport.tcp.StreamService;
-import io.swarmdns.transport.tls.QuicServer;
+import io.swarmdns.transport.tls.DoqServer;
 import io.swarmdns.transport.tls.TlsIdentity;
 import io.swarmdns.transport.udp.DatagramRing;
 import io.swarmdns.transport.udp.NativeUdp;
@@ -258,13 +258,13 @@ public final class Frontends implements AutoCloseable {
   }
 
   private void openTls() throws IOException {
-    var identity = identity(options.tls(), TlsIdentity.Use.DOT);
+    var identity = identity(options.tls(), TlsIdentity.Profile.DOT);
     openStreams(nettyOpener(StreamProtocol.TLS, identity::secure), options.tls().listen(), tls);
   }
 
   private void openHttps(HttpOptions http) throws IOException {
     Consumer<Channel> secure =
-        http.tls().isPresent() ? identity(http.tls().get(), TlsIdentity.Use.DOH)::secure : _ -> {};
+        http.tls().isPresent() ? identity(http.tls().get(), TlsIdentity.Profile.DOH)::secure : _ -> {};
     openStreams(
         nettyOpener(
             StreamProtocol.HTTPS,
@@ -279,8 +279,8 @@ public final class Frontends implements AutoCloseable {
 
   private void openQuic() throws IOException {
     var server =
-        new QuicServer(
-            identity(options.tls(), TlsIdentity.Use.DOQ),
+        new DoqServer(
+            identity(options.tls(), TlsIdentity.Profile.DOQ),
             new ConnectionLimits(options.streams()),
             options);
     var services = List.copyOf(services(StreamProtocol.QUIC).entrySet());
@@ -293,14 +293,14 @@ public final class Frontends implements AutoCloseable {
     LOG.info("answering by QUIC on {}", SocketAddressText.of(addresses(quic)));
   }
 
-  private TlsIdentity identity(TlsOptions wanted, TlsIdentity.Use use) throws IOException {
-    identities.add(new TlsIdentity(wanted, handshakeExecutor, use).watched(group));
+  private TlsIdentity identity(TlsOptions wanted, TlsIdentity.Profile use) throws IOException {
+    identities.add(new TlsIdentity(wanted, handshakeExecutor, use).watchFiles(group));
     return identities.getLast();
   }
 
   /// When the first TLS certificate expires; empty without TLS.
   public Optional<Instant> certificateExpiry() {
-    return identities.stream().map(TlsIdentity::end).min(Comparator.naturalOrder());
+    return identities.stream().map(TlsIdentity::expiry).min(Comparator.naturalOrder());
   }
 
   /// Reads the TLS certificate and key again now; else they are read when their files have changed

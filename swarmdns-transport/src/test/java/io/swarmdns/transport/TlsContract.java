@@ -374,9 +374,9 @@ public abstract class TlsContract {
 
   /// Writes a certificate for one name and the key of, if it differs, another.
   private TlsOptions.PemFiles write(String certificateName, String keyName) throws IOException {
-    ServerKey certificate = SelfSignedCertificate.make(certificateName);
+    ServerKey certificate = SelfSignedCertificate.generate(certificateName);
     ServerKey key =
-        keyName.equals(certificateName) ? certificate : SelfSignedCertificate.make(keyName);
+        keyName.equals(certificateName) ? certificate : SelfSignedCertificate.generate(keyName);
     Path chainFile = directory.resolve("chain.pem");
     Path keyFile = directory.resolve("key.pem");
     try {

@@ -98,8 +98,8 @@ public final class WebServer implements AutoCloseable {
         new TlsIdentity(
                 options.tls().get(),
                 Thread::startVirtualThread,
-                new TlsIdentity.Use(List.of("http/1.1"), clients))
-            .watched(loop);
+                new TlsIdentity.Profile(List.of("http/1.1"), clients))
+            .watchFiles(loop);
     identities.add(identity);
     return identity::secure;
   }
@@ -114,7 +114,7 @@ public final class WebServer implements AutoCloseable {
 
   /// When the first certificate expires; empty without TLS.
   public Optional<Instant> certificateExpiry() {
-    return identities.stream().map(TlsIdentity::end).min(Comparator.naturalOrder());
+    return identities.stream().map(TlsIdentity::expiry).min(Comparator.naturalOrder());
   }
 
   @Override

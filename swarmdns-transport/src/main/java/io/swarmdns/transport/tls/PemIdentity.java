@@ -31,7 +31,7 @@ final class PemIdentity {
     try {
       List<X509Certificate> chain = certificates(chainFile);
       PrivateKey key = privateKey(keyFile);
-      if (!belongTogether(key, chain.getFirst())) {
+      if (!keyMatches(key, chain.getFirst())) {
         throw new IOException(keyFile + " is not the key of the first certificate in " + chainFile);
       }
       return new ServerKey(key, chain);
@@ -71,7 +71,7 @@ final class PemIdentity {
     throw new IOException("no unencrypted private key in " + file);
   }
 
-  private static boolean belongTogether(PrivateKey key, X509Certificate certificate)
+  private static boolean keyMatches(PrivateKey key, X509Certificate certificate)
       throws IOException {
     String algorithm =
         switch (key.getAlgorithm()) {

@@ -34,7 +34,7 @@ public final class SelfSignedCertificate {
   private SelfSignedCertificate() {}
 
   /// Makes a key, and the certificate for the host name.
-  public static ServerKey make(String hostName) throws IOException {
+  public static ServerKey generate(String hostName) throws IOException {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));

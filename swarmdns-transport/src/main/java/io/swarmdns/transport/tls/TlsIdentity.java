@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /// what they began with. Session tickets resume a session within one identity. Thread-safe.
 public final class TlsIdentity {
   private static final Logger LOG = LoggerFactory.getLogger(TlsIdentity.class);
-  private static final long TICKETS_NANOS = TimeUnit.HOURS.toNanos(12);
+  private static final long TICKET_ROTATION_NANOS = TimeUnit.HOURS.toNanos(12);
 
   /// Authenticated encryption with forward secrecy only (RFC 9325 §4.2), the cheapest first.
   private static final List<String> CIPHERS =
@@ -61,57 +61,57 @@ public final class TlsIdentity {
   }
 
   private final TlsOptions options;
-  private final Executor handshakes;
-  private final Use use;
+  private final Executor handshakeExecutor;
+  private final Profile profile;
   private volatile SslContext current;
-  private volatile Instant end = Instant.MAX;
+  private volatile Instant expiry = Instant.MAX;
   private List<SourceFile> files;
   private @Nullable OpenSslSessionTicketKey ticketKey;
-  private long ticketsNanos;
+  private long ticketsRotatedNanos;
 
   /// What it is for.
   ///
   /// @param protocols offered by ALPN, not demanded
   /// @param clients whose certificates are asked for, not demanded either
-  public record Use(List<String> protocols, Optional<TrustManager> clients) {
-    public static final Use DOT = new Use(List.of("dot"), Optional.empty());
-    public static final Use DOH = new Use(List.of("h2", "http/1.1"), Optional.empty());
-    public static final Use DOQ = new Use(List.of("doq"), Optional.empty());
+  public record Profile(List<String> protocols, Optional<TrustManager> clients) {
+    public static final Profile DOT = new Profile(List.of("dot"), Optional.empty());
+    public static final Profile DOH = new Profile(List.of("h2", "http/1.1"), Optional.empty());
+    public static final Profile DOQ = new Profile(List.of("doq"), Optional.empty());
   }
 
-  /// @param handshakes where the signatures of handshakes are made, so that queries do not wait
+  /// @param handshakeExecutor where the signatures of handshakes are made, so that queries do not wait
   /// @throws IOException when the files cannot be read or do not hold what they should
-  public TlsIdentity(TlsOptions options, Executor handshakes) throws IOException {
-    this(options, handshakes, Use.DOT);
+  public TlsIdentity(TlsOptions options, Executor handshakeExecutor) throws IOException {
+    this(options, handshakeExecutor, Profile.DOT);
   }
 
-  public TlsIdentity(TlsOptions options, Executor handshakes, Use use) throws IOException {
-    this.use = use;
+  public TlsIdentity(TlsOptions options, Executor handshakeExecutor, Profile profile) throws IOException {
+    this.profile = profile;
     this.options = options;
-    this.handshakes = handshakes;
+    this.handshakeExecutor = handshakeExecutor;
     this.files = files();
     this.current = load();
   }
 
   /// Puts TLS into the pipeline of a new connection.
   public void secure(Channel channel) {
-    SslHandler handler = current.newHandler(channel.alloc(), handshakes);
+    SslHandler handler = current.newHandler(channel.alloc(), handshakeExecutor);
     handler.setHandshakeTimeoutMillis(options.handshakeTimeout().toMillis());
     channel.pipeline().addLast(handler);
   }
 
   /// Looks at the files from now on, for as long as the timer runs.
-  public TlsIdentity watched(ScheduledExecutorService timer) {
+  public TlsIdentity watchFiles(ScheduledExecutorService timer) {
     long millis = options.certificatePoll().toMillis();
     var _ =
         timer.scheduleWithFixedDelay(
-            () -> handshakes.execute(this::reloadIfChanged), millis, millis, TimeUnit.MILLISECONDS);
+            () -> handshakeExecutor.execute(this::reloadIfChanged), millis, millis, TimeUnit.MILLISECONDS);
     return this;
   }
 
   /// When the certificate expires that new connections are shown.
-  public Instant end() {
-    return end;
+  public Instant expiry() {
+    return expiry;
   }
 
   /// What new connections are given.
@@ -131,13 +131,13 @@ public final class TlsIdentity {
   /// Reads certificate and key again if their files have changed since the last attempt. To be
   /// called every few seconds.
   public synchronized void reloadIfChanged() {
-    if (System.nanoTime() - ticketsNanos > TICKETS_NANOS) {
-      renewTickets(current);
+    if (System.nanoTime() - ticketsRotatedNanos > TICKET_ROTATION_NANOS) {
+      rotateTicketKeys(current);
     }
     try {
       if (!files.equals(files())) {
         reload();
-        LOG.info("new TLS certificate loaded: {}, valid until {}", options.identity(), end);
+        LOG.info("new TLS certificate loaded: {}, valid until {}", options.identity(), expiry);
       }
     } catch (IOException e) {
       LOG.error("{}; the old TLS certificate stays in use", e.getMessage());
@@ -164,23 +164,23 @@ public final class TlsIdentity {
   private SslContext build() throws IOException {
     ServerKey identity =
         switch (options.identity()) {
-          case TlsOptions.SelfSigned(String hostName) -> SelfSignedCertificate.make(hostName);
+          case TlsOptions.SelfSigned(String hostName) -> SelfSignedCertificate.generate(hostName);
           case TlsOptions.PemFiles(Path chain, Path key) -> PemIdentity.read(chain, key);
         };
-    var context = use.equals(Use.DOQ) ? QuicServer.context(identity) : forTcp(identity);
-    end = identity.chain().getFirst().getNotAfter().toInstant();
-    renewTickets(context);
+    var context = profile.equals(Profile.DOQ) ? DoqServer.context(identity) : forTcp(identity);
+    expiry = identity.chain().getFirst().getNotAfter().toInstant();
+    rotateTicketKeys(context);
     return context;
   }
 
   private SslContext forTcp(ServerKey identity) throws IOException {
     var builder =
         SslContextBuilder.forServer(identity.key(), identity.chain())
-            .sslProvider(use.clients().isPresent() ? SslProvider.JDK : provider(identity.key()))
+            .sslProvider(profile.clients().isPresent() ? SslProvider.JDK : provider(identity.key()))
             .protocols("TLSv1.3", "TLSv1.2")
             .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
             .applicationProtocolConfig(alpn());
-    use.clients().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.OPTIONAL));
+    profile.clients().ifPresent(trust -> builder.trustManager(trust).clientAuth(ClientAuth.OPTIONAL));
     return builder.build();
   }
 
@@ -203,7 +203,7 @@ public final class TlsIdentity {
   /// What tickets are sealed with is another key each half a day, so that who steals one reads
   /// little (RFC 9325 §4.2.3); the last one still opens those that it sealed. The JDK does that by
   /// itself.
-  private synchronized void renewTickets(SslContext context) {
+  private synchronized void rotateTicketKeys(SslContext context) {
     if (context instanceof OpenSslContext openSsl) {
       var next = new OpenSslSessionTicketKey(random(), random(), random());
       openSsl
@@ -214,7 +214,7 @@ public final class TlsIdentity {
                   .toArray(OpenSslSessionTicketKey[]::new));
       ticketKey = next;
     }
-    ticketsNanos = System.nanoTime();
+    ticketsRotatedNanos = System.nanoTime();
   }
 
   private static byte[] random() {
@@ -228,6 +228,6 @@ public final class TlsIdentity {
         Protocol.ALPN,
         SelectorFailureBehavior.NO_ADVERTISE,
         SelectedListenerFailureBehavior.ACCEPT,
-        use.protocols());
+        profile.protocols());
   }
 }

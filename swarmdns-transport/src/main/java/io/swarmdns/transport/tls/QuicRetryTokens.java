@@ -16,7 +16,7 @@ import javax.crypto.Mac;
 /// Has each client of QUIC show that its address is its own, before it costs a signature and memory
 /// (RFC 9000 §8.1.2). A token is a time, a MAC, and the client's first connection ID. Belongs to
 /// one event loop.
-final class RetryTokens implements QuicTokenHandler {
+final class QuicRetryTokens implements QuicTokenHandler {
 
   private static final int MAC_BYTES = 16;
   private static final int ID_AT = Long.BYTES + MAC_BYTES;
@@ -25,7 +25,7 @@ final class RetryTokens implements QuicTokenHandler {
 
   private final Mac mac;
 
-  RetryTokens() {
+  QuicRetryTokens() {
     try {
       mac = Mac.getInstance("HmacSHA256");
       mac.init(KeyGenerator.getInstance("HmacSHA256").generateKey());
@@ -38,7 +38,7 @@ final class RetryTokens implements QuicTokenHandler {
   public boolean writeToken(ByteBuf out, ByteBuf id, InetSocketAddress client) {
     long now = System.nanoTime();
     out.writeLong(now)
-        .writeBytes(proof(now, id, client))
+        .writeBytes(computeMac(now, id, client))
         .writeBytes(id, id.readerIndex(), id.readableBytes());
     return true;
   }
@@ -52,7 +52,7 @@ final class RetryTokens implements QuicTokenHandler {
     long madeNanos = rest.readLong();
     byte[] shown = ByteBufUtil.getBytes(rest.readSlice(MAC_BYTES));
     return System.nanoTime() - madeNanos < VALID_NANOS
-            && MessageDigest.isEqual(shown, proof(madeNanos, rest, client))
+            && MessageDigest.isEqual(shown, computeMac(madeNanos, rest, client))
         ? ID_AT
         : -1;
   }
@@ -62,7 +62,7 @@ final class RetryTokens implements QuicTokenHandler {
     return ID_AT + ID_BYTES_MAX;
   }
 
-  private byte[] proof(long madeNanos, ByteBuf id, InetSocketAddress client) {
+  private byte[] computeMac(long madeNanos, ByteBuf id, InetSocketAddress client) {
     var address = ClientPrefix.of(client.getAddress());
     mac.update(
         ByteBuffer.allocate(3 * Long.BYTES)

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 
 /// DNS over QUIC (RFC 9250). Each stream is what a TCP connection with one query is, and is served
 /// as one. An address belongs to one event loop, so that a client may change its own.
-public record QuicServer(TlsIdentity identity, ConnectionLimits limits, FrontendOptions options) {
+public record DoqServer(TlsIdentity identity, ConnectionLimits limits, FrontendOptions options) {
 
   private static final int STREAMS_MAX = 64;
   private static final int UNREAD_BYTES_MAX = 128 << 10;
@@ -55,7 +55,7 @@ public record QuicServer(TlsIdentity identity, ConnectionLimits limits, Frontend
         new QuicServerCodecBuilder()
             .sslEngineProvider(
                 channel -> ((QuicSslContext) identity.context()).newEngine(channel.alloc()))
-            .tokenHandler(new RetryTokens())
+            .tokenHandler(new QuicRetryTokens())
             .maxIdleTimeout(options.streams().idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
             .initialMaxData(UNREAD_BYTES_MAX)
             .initialMaxStreamDataBidirectionalRemote(UNREAD_BYTES_MAX)
@@ -74,7 +74,7 @@ public record QuicServer(TlsIdentity identity, ConnectionLimits limits, Frontend
                     stream
                         .pipeline()
                         .addLast(
-                            new OneQuery(),
+                            new SingleQueryValidator(),
                             new NettyStream(service, stream, peer(stream.parent())));
                   }
                 })
@@ -115,7 +115,7 @@ public record QuicServer(TlsIdentity identity, ConnectionLimits limits, Frontend
   }
 
   /// A stream has one query, whose ID is 0 (RFC 9250 §4.3.3).
-  private static final class OneQuery extends ChannelInboundHandlerAdapter {
+  private static final class SingleQueryValidator extends ChannelInboundHandlerAdapter {
     private int lengthAndId;
     private int bytes;
 
