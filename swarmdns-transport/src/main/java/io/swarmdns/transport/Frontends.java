@@ -24,8 +24,8 @@ import io.swarmdns.transport.tcp.StreamService;
 import io.swarmdns.transport.tls.DoqServer;
 import io.swarmdns.transport.tls.TlsIdentity;
 import io.swarmdns.transport.udp.DatagramRing;
-import io.swarmdns.transport.udp.NativeUdp;
-import io.swarmdns.transport.udp.NettyUdp;
+import io.swarmdns.transport.udp.NativeUdpListener;
+import io.swarmdns.transport.udp.NettyUdpHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -221,7 +221,7 @@ public final class Frontends implements AutoCloseable {
     for (InetSocketAddress address : addresses) {
       switch (transport) {
         case NATIVE -> LinuxUdpSocket.requireFree(address);
-        case NETTY -> NettyUdp.requireFree(address);
+        case NETTY -> NettyUdpHandler.requireFree(address);
         default -> {} // without SO_REUSEPORT the kernel refuses a second socket
       }
     }
@@ -238,7 +238,7 @@ public final class Frontends implements AutoCloseable {
     for (DnsEventLoop loop : loops) {
       DatagramRing ring = new DatagramRing(gsoEnabled);
       for (InetSocketAddress address : addresses) {
-        NativeUdp opened = NativeUdp.open(loop, ring, address, options.udp());
+        NativeUdpListener opened = NativeUdpListener.open(loop, ring, address, options.udp());
         udp.add(opened);
         if (udp.size() == 1) {
           LinuxUdpSocket.reportBuffers(opened.fd(), options.udp());
@@ -252,7 +252,7 @@ public final class Frontends implements AutoCloseable {
       List<DnsEventLoop> serving =
           channels.supportsReusePort() ? loops : List.of(loops.get(i % loops.size()));
       for (DnsEventLoop loop : serving) {
-        udp.add(NettyUdp.open(loop, channels, addresses.get(i), options.udp()));
+        udp.add(NettyUdpHandler.open(loop, channels, addresses.get(i), options.udp()));
       }
     }
   }

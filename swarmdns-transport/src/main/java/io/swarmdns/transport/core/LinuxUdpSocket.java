@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens UDP sockets for [NativeUdp]. All numbers are those of Linux on x86-64 and ARM.
+/// Opens UDP sockets for [NativeUdpListener]. All numbers are those of Linux on x86-64 and ARM.
 public final class LinuxUdpSocket {
   private static final Logger LOG = LoggerFactory.getLogger(LinuxUdpSocket.class);
 

@@ -25,7 +25,7 @@ public final class LocalAddresses {
     if (!configured.getAddress().isAnyLocalAddress()) {
       return List.of(configured);
     }
-    // Netty's datagram channels cannot choose the source of an answer; only NativeUdp can.
+    // Netty's datagram channels cannot choose the source of an answer; only NativeUdpListener can.
     var addresses =
         transport != IoTransport.NATIVE
             ? ofInterfaces(configured)

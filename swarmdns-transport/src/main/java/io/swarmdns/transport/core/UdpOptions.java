@@ -7,7 +7,7 @@ package io.swarmdns.transport.core;
 ///   is held up for a fifth of a second
 /// @param sendBufferBytes SO_SNDBUF, 4 KiB to 1 GiB; default 4 MiB
 /// @param segmentation whether answers may leave as one message, where the kernel cuts it up (see
-///   [AnswerRuns])
+///   [UdpGsoGroups])
 public record UdpOptions(int receiveBufferBytes, int sendBufferBytes, boolean segmentation) {
   public static final int BUFFER_BYTES_MIN = 4096;
   public static final int BUFFER_BYTES_MAX = 1 << 30;

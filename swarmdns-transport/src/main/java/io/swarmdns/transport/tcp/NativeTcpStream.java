@@ -15,7 +15,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/// A TCP connection without Netty's channels, as [NativeUdp] is a socket without them.
+/// A TCP connection without Netty's channels, as [NativeUdpListener] is a socket without them.
 ///
 /// Most connections carry one query. Such a one takes six system calls: accept, receive, send,
 /// epoll_ctl, receive (its end) and close; a channel makes fifteen. Runs on its event loop's

@@ -18,9 +18,9 @@ import java.lang.foreign.MemorySegment;
 /// A slot has a place for the client's address, one for the control message that says to which of
 /// our addresses the query came, one for the query and one for the answer. Receiving and sending
 /// headers point at the same addresses and control messages, so that an answer goes back by the way
-/// its query came without copying; [AnswerRuns] says which go back together. Shared by all sockets
+/// its query came without copying; [UdpGsoGroups] says which go back together. Shared by all sockets
 /// of the loop: nothing stays in the ring between two wakeups. For an answer that comes later the
-/// way back is taken out ([#wayBack]) and put in again with it ([#add]). Belongs to one thread.
+/// way back is taken out ([#returnPath]) and put in again with it ([#add]). Belongs to one thread.
 public final class DatagramRing {
   static final int SLOTS = MessageLimits.UDP_BATCH_MAX;
   public static final int QUERY_BYTES = MessageLimits.UDP_QUERY_BYTES_MAX;
@@ -95,11 +95,11 @@ public final class DatagramRing {
   private final long queries;
   private final long answers;
   private final int[] slotOfQuery = new int[SLOTS];
-  private final AnswerRuns runs;
+  private final UdpGsoGroups gsoGroups;
 
-  /// @param joining whether the kernel can cut messages up
-  public DatagramRing(boolean joining) {
-    runs = new AnswerRuns(joining);
+  /// @param gsoEnabled whether the kernel can cut messages up
+  public DatagramRing(boolean gsoEnabled) {
+    gsoGroups = new UdpGsoGroups(gsoEnabled);
     memory = Arena.ofAuto().allocate(SLOT_BYTES * SLOTS, CACHE_LINE_BYTES);
     receiveHeaders = memory.address();
     sendHeaders = receiveHeaders + SLOTS * HEADER_BYTES;
@@ -118,7 +118,7 @@ public final class DatagramRing {
       Memory.putLong(header + VECTOR_AT, vector);
       Memory.putLong(header + VECTOR_COUNT_AT, 1);
       Memory.putLong(header + CONTROL_AT, controlAddress(slot));
-      expect(header);
+      resetHeader(header);
     }
   }
 
@@ -168,26 +168,26 @@ public final class DatagramRing {
 
   /// What leads an answer back to the client of a query in the batch: the length of its address,
   /// the address, and the control message.
-  byte[] wayBack(int query) {
+  byte[] returnPath(int query) {
     int slot = slotOfQuery[query];
     long header = receiveHeader(slot);
     int nameLength = (int) Memory.getLong(header + NAME_LENGTH_AT);
     int controlLength = (int) Memory.getLong(header + CONTROL_LENGTH_AT);
-    byte[] way = new byte[1 + nameLength + controlLength];
-    way[0] = (byte) nameLength;
-    Memory.copyToArray(nameAddress(slot), way, 1, nameLength);
-    Memory.copyToArray(controlAddress(slot), way, 1 + nameLength, controlLength);
-    return way;
+    byte[] path = new byte[1 + nameLength + controlLength];
+    path[0] = (byte) nameLength;
+    Memory.copyToArray(nameAddress(slot), path, 1, nameLength);
+    Memory.copyToArray(controlAddress(slot), path, 1 + nameLength, controlLength);
+    return path;
   }
 
   /// Adds an answer of at most [#ANSWER_BYTES] to a batch that has room for it, as if its query had
   /// just been received.
-  void add(byte[] wayBack, byte[] answer) {
+  void add(byte[] returnPath, byte[] answer) {
     int slot = batch.size();
-    int nameLength = wayBack[0];
-    int controlLength = wayBack.length - 1 - nameLength;
-    Memory.copyFromArray(wayBack, 1, nameAddress(slot), nameLength);
-    Memory.copyFromArray(wayBack, 1 + nameLength, controlAddress(slot), controlLength);
+    int nameLength = returnPath[0];
+    int controlLength = returnPath.length - 1 - nameLength;
+    Memory.copyFromArray(returnPath, 1, nameAddress(slot), nameLength);
+    Memory.copyFromArray(returnPath, 1 + nameLength, controlAddress(slot), controlLength);
     Memory.putLong(receiveHeader(slot) + NAME_LENGTH_AT, nameLength);
     Memory.putLong(receiveHeader(slot) + CONTROL_LENGTH_AT, controlLength);
     long at = answers + slot * ANSWER_STRIDE;
@@ -201,30 +201,30 @@ public final class DatagramRing {
   ///
   /// @return how many messages there are
   int stage() {
-    runs.clear();
+    gsoGroups.clear();
     for (int query = 0; query < batch.size(); query++) {
       int length = batch.answerLength(query);
       if (length > 0) {
         int slot = slotOfQuery[query];
         long header = receiveHeader(slot);
         if (Memory.getLong(header + CONTROL_LENGTH_AT) != 0) {
-          turnAround(controlAddress(slot), nameAddress(slot));
+          setReplySource(controlAddress(slot), nameAddress(slot));
         }
-        runs.add(query, length, header);
+        gsoGroups.add(query, length, header);
       }
     }
     long vector = sendVectors;
-    for (int run = 0; run < runs.count(); run++) {
+    for (int run = 0; run < gsoGroups.count(); run++) {
       vector = stage(run, vector);
     }
-    return runs.count();
+    return gsoGroups.count();
   }
 
   /// Lays out a message; returns where the vectors of the next one begin.
   private long stage(int run, long from) {
-    int first = runs.first(run);
+    int first = gsoGroups.first(run);
     long to = from;
-    for (int query = first; query != AnswerRuns.END; query = runs.next(query)) {
+    for (int query = first; query != UdpGsoGroups.END; query = gsoGroups.next(query)) {
       Memory.putLong(to, batch.answerAddress(query));
       Memory.putLong(to + VECTOR_LENGTH_AT, batch.answerLength(query));
       to += VECTOR_BYTES;
@@ -234,7 +234,7 @@ public final class DatagramRing {
     long control = controlAddress(slot);
     long controlLength = Memory.getLong(received + CONTROL_LENGTH_AT);
     if (to > from + VECTOR_BYTES) {
-      cutUp(control + controlLength, batch.answerLength(first));
+      setGsoSize(control + controlLength, batch.answerLength(first));
       controlLength += SEGMENT_BYTES;
     }
     long header = sendHeaders + run * HEADER_BYTES;
@@ -248,7 +248,7 @@ public final class DatagramRing {
   }
 
   /// Has the kernel make datagrams of this length of a message.
-  private static void cutUp(long control, int length) {
+  private static void setGsoSize(long control, int length) {
     Memory.putLong(control, SEGMENT_LENGTH);
     Memory.putLong(control + SEGMENT_KIND_AT, SEGMENT_KIND);
     Memory.putLong(control + CONTROL_DATA_AT, length);
@@ -266,20 +266,20 @@ public final class DatagramRing {
   /// Lays out what is left after so many messages, each answer by itself, as all from now on.
   ///
   /// @return how many messages there are
-  int stageOneByOne(int sent) {
+  int stageWithoutGso(int sent) {
     for (int run = 0; run < sent; run++) {
-      for (int query = runs.first(run); query != AnswerRuns.END; query = runs.next(query)) {
+      for (int query = gsoGroups.first(run); query != UdpGsoGroups.END; query = gsoGroups.next(query)) {
         batch.answerLength(query, 0);
       }
     }
-    runs.joinNoMore();
+    gsoGroups.disableGso();
     return stage();
   }
 
   /// Makes the destination of the query the source of its answer, and clears the interface so that
   /// the answer follows the routing table. A link-local address means nothing without its
   /// interface.
-  private static void turnAround(long control, long name) {
+  private static void setReplySource(long control, long name) {
     if (Memory.getByte(name) == LinuxAddress.AF_INET) {
       Memory.putInt(control + CONTROL_DATA_AT, 0);
       Memory.putInt(control + V4_SOURCE_AT, Memory.getInt(control + V4_DESTINATION_AT));
@@ -301,11 +301,11 @@ public final class DatagramRing {
   void recycle(int received) {
     batch.clear();
     for (int slot = 0; slot < received; slot++) {
-      expect(receiveHeader(slot));
+      resetHeader(receiveHeader(slot));
     }
   }
 
-  private static void expect(long header) {
+  private static void resetHeader(long header) {
     // 32-bit fields are written together with their padding.
     Memory.putLong(header + NAME_LENGTH_AT, LinuxAddress.BYTES_MAX);
     Memory.putLong(header + CONTROL_LENGTH_AT, CONTROL_BYTES);

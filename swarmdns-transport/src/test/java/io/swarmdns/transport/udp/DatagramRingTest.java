@@ -12,30 +12,30 @@ import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
 final class DatagramRingTest {
-  private static final byte[] CLIENT = wayTo("192.0.2.1", 1000);
-  private static final byte[] OTHER_PORT = wayTo("192.0.2.1", 1001);
-  private static final byte[] V6_CLIENT = wayTo("2001:db8::1", 1000);
-  private static final byte[] V6_NEIGHBOUR = wayTo("2001:db8::2", 1000);
+  private static final byte[] CLIENT = pathTo("192.0.2.1", 1000);
+  private static final byte[] OTHER_PORT = pathTo("192.0.2.1", 1001);
+  private static final byte[] V6_CLIENT = pathTo("2001:db8::1", 1000);
+  private static final byte[] V6_NEIGHBOUR = pathTo("2001:db8::2", 1000);
 
   private final DatagramRing ring = new DatagramRing(true);
 
-  /// As [DatagramRing#wayBack] has it, without control messages.
-  private static byte[] wayTo(String host, int port) {
+  /// As [DatagramRing#returnPath] has it, without control messages.
+  private static byte[] pathTo(String host, int port) {
     byte[] address =
         LinuxAddress.encode(new InetSocketAddress(InetAddress.ofLiteral(host), port))
             .toArray(ValueLayout.JAVA_BYTE);
-    byte[] way = new byte[1 + address.length];
-    way[0] = (byte) address.length;
-    System.arraycopy(address, 0, way, 1, address.length);
-    return way;
+    byte[] path = new byte[1 + address.length];
+    path[0] = (byte) address.length;
+    System.arraycopy(address, 0, path, 1, address.length);
+    return path;
   }
 
-  private void add(byte[] way, int length) {
-    ring.add(way, new byte[length]);
+  private void add(byte[] path, int length) {
+    ring.add(path, new byte[length]);
   }
 
   @Test
-  void answersOfOneLengthToOneClientLeaveTogether() {
+  void answersOfOneLengthToOneClientShareAGsoMessage() {
     add(CLIENT, 50);
     add(OTHER_PORT, 50);
     add(V6_CLIENT, 50);
@@ -51,19 +51,19 @@ final class DatagramRingTest {
   }
 
   @Test
-  void longAnswersLeaveOneByOne() {
+  void longAnswersAreSentWithoutGso() {
     add(CLIENT, 1300);
     add(CLIENT, 1300);
     assertEquals(2, ring.stage());
   }
 
   @Test
-  void whatIsNotCutLeavesOneByOneFromThenOn() {
+  void gsoStaysDisabledAfterAFailure() {
     add(OTHER_PORT, 50);
     add(CLIENT, 50);
     add(CLIENT, 50);
     assertEquals(2, ring.stage());
-    assertEquals(2, ring.stageOneByOne(1)); // the first message has left
+    assertEquals(2, ring.stageWithoutGso(1)); // the first message has left
     ring.recycle(3);
     add(CLIENT, 50);
     add(CLIENT, 50);

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
-class NativeUdpTest extends UdpContract {
+class NativeUdpListenerTest extends UdpContract {
   private static final int QUERIES_PER_ROUND = 100_000;
   private static final int ROUNDS_MAX = 20;
   private static final int IN_FLIGHT = 20;
@@ -77,7 +77,7 @@ class NativeUdpTest extends UdpContract {
 
   /// Whatever leaves together: each answer is whole, and comes from where it was asked for.
   @Test
-  void manyAnswersAtOnceFindTheirWayBack() throws Exception {
+  void batchedAnswersHaveTheRightSourceAndDestination() throws Exception {
     FrontendOptions options =
         FrontendOptions.on(address("0.0.0.0", 0), address("::", 0))
             .withTransport(transport())
@@ -88,7 +88,7 @@ class NativeUdpTest extends UdpContract {
         DatagramSocket other = new DatagramSocket()) {
       for (int round = 0; round < 50; round++) {
         for (int id = 0; id < 60; id++) {
-          InetSocketAddress asked = asked(frontends, id);
+          InetSocketAddress asked = destination(frontends, id);
           String server = asked.getAddress().getHostAddress();
           send(id % 2 == 0 ? one : other, query(id), server, asked.getPort());
         }
@@ -99,7 +99,7 @@ class NativeUdpTest extends UdpContract {
           byte[] answer = Arrays.copyOf(packet.getData(), packet.getLength());
           int id = Queries.id(answer);
           assertEquals(i % 2, id % 2);
-          assertEquals(asked(frontends, id), packet.getSocketAddress());
+          assertEquals(destination(frontends, id), packet.getSocketAddress());
           byte[] query = query(id);
           assertArrayEquals(question(query), question(answer));
         }
@@ -108,7 +108,7 @@ class NativeUdpTest extends UdpContract {
     }
   }
 
-  private static InetSocketAddress asked(Frontends frontends, int id) {
+  private static InetSocketAddress destination(Frontends frontends, int id) {
     List<InetSocketAddress> wildcards = frontends.udpAddresses();
     return switch (id % 3) {
       case 0 -> address("127.0.0.1", wildcards.getFirst().getPort());
@@ -141,7 +141,7 @@ class NativeUdpTest extends UdpContract {
   }
 
   @Test
-  void bothWildcardsTakeOneEach() throws IOException {
+  void ipv4AndIpv6WildcardsAreIndependent() throws IOException {
     try (Frontends v4 =
         Frontends.start(
             FrontendOptions.on(address("0.0.0.0", 0)),
@@ -162,7 +162,7 @@ class NativeUdpTest extends UdpContract {
   }
 
   @Test
-  void anEventLoopThatEndsByItselfIsNoticed() throws Exception {
+  void anUnexpectedEventLoopExitIsReported() throws Exception {
     FrontendOptions options =
         FrontendOptions.on(address("127.0.0.1", 0)).withTransport(transport()).withEventLoops(1);
     CountDownLatch lost = new CountDownLatch(1);
@@ -217,7 +217,7 @@ class NativeUdpTest extends UdpContract {
 
   /// The engine is as fast as ever; the time passes in the socket.
   @Test
-  void timeInTheSocketCountsAndSoDoesWhatItHasNoRoomFor() throws Exception {
+  void socketQueueTimeAndDropsAreCounted() throws Exception {
     var stalled = new Semaphore(0);
     var zones = new ServedZones(new ZoneStore(NameHash.random(), ZoneValidator.NONE));
     Supplier<Responder> engines =

@@ -8,7 +8,7 @@ import io.swarmdns.zone.memory.Memory;
 /// can go it together: as one message, which the kernel cuts up at the end (`UDP_SEGMENT` in
 /// udp(7)). Load balancers and forwarders ask like that, with many queries from one port. For a
 /// client that asks once its answer is a run of its own. Belongs to one thread.
-final class AnswerRuns {
+final class UdpGsoGroups {
   /// Behind the last answer of a run.
   static final int END = -1;
 
@@ -20,23 +20,23 @@ final class AnswerRuns {
   // from most others.
   private final int[] first = new int[DatagramRing.SLOTS];
   private final int[] last = new int[DatagramRing.SLOTS];
-  private final long[] way = new long[DatagramRing.SLOTS];
-  private final long[] mark = new long[DatagramRing.SLOTS];
+  private final long[] firstHeader = new long[DatagramRing.SLOTS];
+  private final long[] hash = new long[DatagramRing.SLOTS];
   private int count;
 
   // Of each answer: the next one of its run.
   private final int[] next = new int[DatagramRing.SLOTS];
 
-  private boolean joining;
+  private boolean gsoEnabled;
 
-  /// @param joining whether the kernel can cut messages up
-  AnswerRuns(boolean joining) {
-    this.joining = joining;
+  /// @param gsoEnabled whether the kernel can cut messages up
+  UdpGsoGroups(boolean gsoEnabled) {
+    this.gsoEnabled = gsoEnabled;
   }
 
   /// From now on each answer is a run of its own.
-  void joinNoMore() {
-    joining = false;
+  void disableGso() {
+    gsoEnabled = false;
   }
 
   void clear() {
@@ -52,13 +52,13 @@ final class AnswerRuns {
     // The family, the port, and of IPv4 the address. Where these are the same, only answers of one
     // length have the same mark.
     long its = Memory.getLong(Memory.getLong(header + DatagramRing.NAME_AT)) ^ length;
-    int run = joining && length <= LENGTH_MAX ? find(its, header) : count;
+    int run = gsoEnabled && length <= LENGTH_MAX ? find(its, header) : count;
     if (run < count) {
       next[last[run]] = query;
     } else {
       first[run] = query;
-      way[run] = header;
-      mark[run] = its;
+      firstHeader[run] = header;
+      hash[run] = its;
       count++;
     }
     last[run] = query;
@@ -67,13 +67,13 @@ final class AnswerRuns {
   /// The run that an answer belongs to, or `count`.
   private int find(long its, long header) {
     int run = 0;
-    while (run < count && (mark[run] != its || !isSameWay(way[run], header))) {
+    while (run < count && (hash[run] != its || !isSamePath(firstHeader[run], header))) {
       run++;
     }
     return run;
   }
 
-  private static boolean isSameWay(long one, long other) {
+  private static boolean isSamePath(long one, long other) {
     return isSame(one, other, DatagramRing.NAME_AT, DatagramRing.NAME_LENGTH_AT)
         && isSame(one, other, DatagramRing.CONTROL_AT, DatagramRing.CONTROL_LENGTH_AT);
   }

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// A wakeup receives a batch of datagrams by one system call, lets the engine answer them and sends
 /// all answers by another one. Nothing is allocated on the way. Runs on its event loop's thread.
-public final class NativeUdp extends NativeListener {
-  private static final Logger LOG = LoggerFactory.getLogger(NativeUdp.class);
+public final class NativeUdpListener extends NativeListener {
+  private static final Logger LOG = LoggerFactory.getLogger(NativeUdpListener.class);
 
   /// Batches a wakeup: after so many the other sockets of the loop, TCP among them, have their
   /// turn.
@@ -38,29 +38,29 @@ public final class NativeUdp extends NativeListener {
   private final DnsEventLoop loop;
   private final FrontendCounters counters;
   private final DatagramRing ring;
-  private final QueryDispatcher intake;
+  private final QueryDispatcher dispatcher;
   private final UdpLatencyProbe probe;
 
-  private NativeUdp(
+  private NativeUdpListener(
       DnsEventLoop loop, DatagramRing ring, InetSocketAddress address, FileDescriptor socket) {
     super(socket, address);
     this.loop = loop;
     this.counters = loop.counters();
     this.ring = ring;
     this.probe = new UdpLatencyProbe(socket.intValue(), counters);
-    this.intake =
+    this.dispatcher =
         new QueryDispatcher(
             loop,
             Batch.Transport.UDP,
-            slot -> new ToClient(ring.wayBack(slot)),
+            slot -> new UdpReturnPath(ring.returnPath(slot)),
             DatagramRing.ANSWER_BYTES);
   }
 
   /// Starts to answer on the address; `ring` is that of the loop.
-  public static NativeUdp open(
+  public static NativeUdpListener open(
       DnsEventLoop loop, DatagramRing ring, InetSocketAddress address, UdpOptions options)
       throws IOException {
-    NativeUdp udp = new NativeUdp(loop, ring, address, LinuxUdpSocket.open(address, options));
+    NativeUdpListener udp = new NativeUdpListener(loop, ring, address, LinuxUdpSocket.open(address, options));
     udp.listen(loop.eventLoop());
     loop.eventLoop().submit(() -> loop.add(udp::answerWaiting)).syncUninterruptibly();
     return udp;
@@ -70,7 +70,7 @@ public final class NativeUdp extends NativeListener {
   public void handle(IoRegistration ignored, IoEvent event) {
     for (int i = 0; i < BATCHES_PER_WAKEUP_MAX; i++) {
       // A batch that is not full has emptied the socket, most likely; if not, epoll says so.
-      if (answerOnce() < DatagramRing.SLOTS) {
+      if (answerBatch() < DatagramRing.SLOTS) {
         return;
       }
     }
@@ -79,14 +79,14 @@ public final class NativeUdp extends NativeListener {
   /// Answers what has come while the loop is busy with other sockets.
   void answerWaiting() {
     if (fd().isOpen()) {
-      var _ = answerOnce();
+      var _ = answerBatch();
     }
   }
 
   /// Answers one batch.
   ///
   /// @return datagrams received, or -1 for none
-  private int answerOnce() {
+  private int answerBatch() {
     int received = ring.receive(fd().intValue(), probe.batchMax());
     if (received <= 0) {
       int errno = ring.errno();
@@ -97,7 +97,7 @@ public final class NativeUdp extends NativeListener {
     }
     counters.add(Counter.UDP_RECEIVED, received);
     ring.load(received, counters);
-    intake.answer(ring.batch);
+    dispatcher.answer(ring.batch);
     int messages = ring.stage();
     int dealtWith = ring.answers(0, messages) + ring.batch.relayed();
     counters.add(Counter.UDP_UNANSWERED, ring.batch.size() - dealtWith);
@@ -116,14 +116,14 @@ public final class NativeUdp extends NativeListener {
       if (sent > 0) {
         counters.add(Counter.UDP_ANSWERED, ring.answers(done, sent));
         done += sent;
-      } else if (mayComeFree(ring.errno())) {
+      } else if (isRetryable(ring.errno())) {
         if (++attempts == SEND_ATTEMPTS_MAX) {
           counters.add(Counter.UDP_SEND_FULL, ring.answers(done, messages - done));
           return;
         }
-      } else if (ring.answers(done, 1) > 1 && isNotCut(ring.errno())) {
+      } else if (ring.answers(done, 1) > 1 && isGsoUnsupported(ring.errno())) {
         LOG.info("answers leave one by one from now on: {}", LinuxSyscalls.message(ring.errno()));
-        messages = ring.stageOneByOne(done);
+        messages = ring.stageWithoutGso(done);
         done = 0;
       } else {
         // This client cannot be reached; those behind it may.
@@ -135,11 +135,11 @@ public final class NativeUdp extends NativeListener {
 
   /// Whether a message was refused because the interface it leaves by does not take it to be cut
   /// up.
-  private static boolean isNotCut(int errno) {
+  private static boolean isGsoUnsupported(int errno) {
     return errno == LinuxSyscalls.EIO || errno == LinuxSyscalls.EINVAL || errno == LinuxSyscalls.EMSGSIZE;
   }
 
-  private static boolean mayComeFree(int errno) {
+  private static boolean isRetryable(int errno) {
     return errno == LinuxSyscalls.EAGAIN || errno == LinuxSyscalls.ENOBUFS || errno == LinuxSyscalls.EINTR;
   }
 
@@ -150,23 +150,23 @@ public final class NativeUdp extends NativeListener {
 
   private void drainAndClose() {
     if (fd().isOpen()) {
-      for (int i = 0; i < BATCHES_PER_WAKEUP_MAX && answerOnce() > 0; i++) {}
+      for (int i = 0; i < BATCHES_PER_WAKEUP_MAX && answerBatch() > 0; i++) {}
       close();
     }
   }
 
   /// Answers that come later share the ring with those that leave at once.
-  private final class ToClient implements ReturnPath {
+  private final class UdpReturnPath implements ReturnPath {
     /// The one that the query came by.
-    private final byte[] way;
+    private final byte[] path;
 
-    private ToClient(byte[] way) {
-      this.way = way;
+    private UdpReturnPath(byte[] path) {
+      this.path = path;
     }
 
     @Override
     public void write(byte[] message) {
-      ring.add(way, message);
+      ring.add(path, message);
       if (ring.batch.size() == DatagramRing.SLOTS) {
         flush();
       }

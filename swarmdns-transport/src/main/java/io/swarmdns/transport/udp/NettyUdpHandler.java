@@ -29,27 +29,27 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.TimeUnit;
 
-/// UDP by Netty's datagram channels: the transport for systems without [NativeUdp]. Answers leave
+/// UDP by Netty's datagram channels: the transport for systems without [NativeUdpListener]. Answers leave
 /// from the address that the socket is bound to, so it must not be a wildcard.
-public final class NettyUdp extends ChannelInboundHandlerAdapter {
+public final class NettyUdpHandler extends ChannelInboundHandlerAdapter {
   private static final int SLOTS = DatagramRing.SLOTS;
   private static final long STOP_AFTER_MILLIS = 20;
 
   private final FrontendCounters counters;
-  private final QueryDispatcher intake;
+  private final QueryDispatcher dispatcher;
   private final StagedBatch staged;
   private final InetSocketAddress[] clients = new InetSocketAddress[SLOTS];
 
   @SuppressWarnings("NullAway.Init") // set before anything is read
   private ChannelHandlerContext context;
 
-  private NettyUdp(DnsEventLoop loop) {
+  private NettyUdpHandler(DnsEventLoop loop) {
     this.counters = loop.counters();
-    this.intake =
+    this.dispatcher =
         new QueryDispatcher(
             loop,
             Batch.Transport.UDP,
-            slot -> new ToClient(clients[slot]),
+            slot -> new UdpReturnPath(clients[slot]),
             DatagramRing.ANSWER_BYTES);
     int queryArea = SLOTS * StagedBatch.stride(DatagramRing.QUERY_BYTES);
     this.staged = new StagedBatch(Batch.Transport.UDP, SLOTS, queryArea, DatagramRing.ANSWER_BYTES);
@@ -74,7 +74,7 @@ public final class NettyUdp extends ChannelInboundHandlerAdapter {
       DnsEventLoop loop, NettyChannels channels, InetSocketAddress address, UdpOptions options)
       throws IOException {
     Bootstrap bootstrap =
-        new Bootstrap().group(loop.eventLoop()).handler(new NettyUdp(loop)).localAddress(address);
+        new Bootstrap().group(loop.eventLoop()).handler(new NettyUdpHandler(loop)).localAddress(address);
     channels.configureDatagram(bootstrap, address, options);
     ChannelFuture bound = bootstrap.bind().awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -134,7 +134,7 @@ public final class NettyUdp extends ChannelInboundHandlerAdapter {
 
   private void answer() {
     Batch batch = staged.batch();
-    intake.answer(batch);
+    dispatcher.answer(batch);
     int answered = 0;
     for (int slot = 0; slot < batch.size(); slot++) {
       int length = batch.answerLength(slot);
@@ -156,10 +156,10 @@ public final class NettyUdp extends ChannelInboundHandlerAdapter {
     counters.add(Counter.UDP_SEND_FAILED, 1);
   }
 
-  private final class ToClient implements ReturnPath {
+  private final class UdpReturnPath implements ReturnPath {
     private final InetSocketAddress client;
 
-    private ToClient(InetSocketAddress client) {
+    private UdpReturnPath(InetSocketAddress client) {
       this.client = client;
     }
 

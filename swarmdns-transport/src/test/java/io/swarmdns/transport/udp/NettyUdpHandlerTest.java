@@ -3,7 +3,7 @@ package io.swarmdns.transport.udp;
 import io.swarmdns.transport.UdpContract;
 import io.swarmdns.transport.core.IoTransport;
 
-class NettyUdpTest extends UdpContract {
+class NettyUdpHandlerTest extends UdpContract {
   @Override
   public IoTransport transport() {
     return IoTransport.NETTY;
