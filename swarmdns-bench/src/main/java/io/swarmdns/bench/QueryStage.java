@@ -9,13 +9,13 @@ enum QueryStage {
   PARSE("parse the query", "Query", "ParsedName", "Responder.locate"),
   HASH("hash its name", "NameHash"),
   ZONE("find the zone", "Responder.zoneFor", "ZoneTable", "ServedZones"),
-  TOUCH("touch buckets and nodes ahead", "ReadAhead"),
-  NODE("find the node", "Lookup"),
+  TOUCH("touch buckets and nodes ahead", "MemoryPrefetcher"),
+  NODE("find the node", "ZoneLookup"),
   COOKIE("check and make the cookie", "Responder.cookie", "ServerCookies", "CookieInput"),
   WRITE(
       "write the answer",
       "ZoneAnswer",
-      "Additional",
+      "AdditionalSection",
       "Denial",
       "MessageWriter",
       "OptWriter",
@@ -25,11 +25,11 @@ enum QueryStage {
   LIMIT(
       "limit the rate",
       "Responder.findAccounts",
-      "Responder.isGranted",
+      "Responder.isWithinRateLimit",
       "RateTable",
-      "RateAccount",
+      "RrlAccount",
       "RateLimits"),
-  COUNT("count", "Responder.counted", "QueryCounters", "FrontendCounters", "LatencyBuckets"),
+  COUNT("count", "Responder.countAnswer", "QueryCounters", "FrontendCounters", "LatencyBuckets"),
   SEND("sendmmsg", "LinuxSyscalls.sendmmsg"),
   LOOP("the rest of the event loop");
 

@@ -138,7 +138,7 @@ public final class Batch {
   }
 
   /// Leaves a request to the owner.
-  void leave(int slot) {
+  void deferToOwner(int slot) {
     relayedTo[slot] = REQUEST;
     relayed++;
   }
@@ -149,7 +149,7 @@ public final class Batch {
 
   /// Takes room for one more query of a client whose address may be forged; false when there is
   /// none.
-  boolean takeRoom() {
+  boolean tryReserveRelay() {
     if (roomForUnproven <= 0) {
       return false;
     }
@@ -159,7 +159,7 @@ public final class Batch {
 
   /// Leaves a query to the owner, unless there is no room for it.
   boolean relay(int slot, int group, boolean proven) {
-    if (!proven && !takeRoom()) {
+    if (!proven && !tryReserveRelay()) {
       return false;
     }
     relayedTo[slot] = group;

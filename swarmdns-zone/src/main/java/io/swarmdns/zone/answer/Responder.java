@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// The engine: a function from a batch of queries to their answers.
 ///
 /// Most of what an answer costs is waiting for memory, so a batch goes through in stages: all
-/// queries are read, then what they need is read ahead ([ReadAhead]), then all answers are written,
+/// queries are read, then what they need is read ahead ([MemoryPrefetcher]), then all answers are written,
 /// and at last the rate limits decide what becomes of them. Allocates nothing, locks nothing, and
 /// throws nothing for any bytes. One instance belongs to one thread.
 public final class Responder implements AutoCloseable {
@@ -50,8 +50,8 @@ public final class Responder implements AutoCloseable {
   private final ServedZones served;
   private final Epochs.Reader reader;
   private final QueryCounters counters;
-  private final Pending[] window = new Pending[WINDOW];
-  private final ReadAhead readAhead = new ReadAhead();
+  private final QueryState[] window = new QueryState[WINDOW];
+  private final MemoryPrefetcher readAhead = new MemoryPrefetcher();
   private final MessageWriter out = new MessageWriter();
   private final ZoneAnswer zoneAnswer;
   private final OptWriter opt = new OptWriter(ResponderSettings.DEFAULT.udpAnswerMaxBytes());
@@ -63,11 +63,11 @@ public final class Responder implements AutoCloseable {
   private OutdatedGroups outdated = OutdatedGroups.NONE; // of this batch
   private Set<DomainName> restricted = Set.of(); // for this batch
   private int limitedCount;
-  private volatile Decided decided;
+  private volatile ResolvedSettings resolved;
   private final QueryTap tap;
 
   /// Settings with what follows from them.
-  private record Decided(ResponderSettings settings, ServerFacts facts) {}
+  private record ResolvedSettings(ResponderSettings settings, ChaosRecords chaosRecords) {}
 
   /// An engine that counts for itself and shows its answers to nobody.
   public Responder(ZoneStore store, ResponderSettings settings) {
@@ -90,14 +90,14 @@ public final class Responder implements AutoCloseable {
     this.reader = served.epochs().register();
     this.zoneAnswer = new ZoneAnswer(served.hasher(), out);
     for (int i = 0; i < WINDOW; i++) {
-      window[i] = new Pending(new Query(served.hasher()));
+      window[i] = new QueryState(new Query(served.hasher()));
     }
-    decided = new Decided(settings, new ServerFacts(settings));
+    resolved = new ResolvedSettings(settings, new ChaosRecords(settings));
   }
 
   /// Uses other settings from the next batch on. Any thread may call it.
   public void settings(ResponderSettings settings) {
-    decided = new Decided(settings, new ServerFacts(settings));
+    resolved = new ResolvedSettings(settings, new ChaosRecords(settings));
   }
 
   /// Ends the use of this responder; its thread must be outside of [#answer].
@@ -112,7 +112,7 @@ public final class Responder implements AutoCloseable {
     long start = System.nanoTime();
     nowMillis = start / 1_000_000;
     nowSeconds = (int) (System.currentTimeMillis() / 1000);
-    var rules = decided;
+    var rules = resolved;
     reader.enter();
     try {
       freshness = served.freshness();
@@ -132,7 +132,7 @@ public final class Responder implements AutoCloseable {
           findAccounts(batch, from, count, limiting);
         }
         for (int i = 0; i < count; i++) {
-          settle(batch, from + i, window[i], rules.settings());
+          applyRateLimit(batch, from + i, window[i], rules.settings());
         }
       }
     } finally {
@@ -153,10 +153,10 @@ public final class Responder implements AutoCloseable {
       pending.verdict = query.parse(batch.queryAddress(from + i), batch.queryLength(from + i));
       pending.zone = null;
       pending.isRestricted = false;
-      pending.elsewhere = Pending.HERE;
+      pending.relayGroup = QueryState.LOCAL;
       pending.group = 0;
-      pending.hasRoom = false;
-      pending.proven = proven;
+      pending.mayRelay = false;
+      pending.verified = proven;
       if (pending.verdict == Verdict.WELL_FORMED && query.qclass() == CLASS_IN) {
         pending.zone = zoneFor(query.name(), query.type(), zones, pending);
       }
@@ -165,7 +165,7 @@ public final class Responder implements AutoCloseable {
 
   /// The closest enclosing zone, for DS the one above (RFC 4035 §3.1.4.1) if there is one.
   private @Nullable ZoneVersion zoneFor(
-      ParsedName name, int type, ZoneTable zones, Pending pending) {
+      ParsedName name, int type, ZoneTable zones, QueryState pending) {
     int label = zones.apexLabel(name, 0);
     if (label < 0) {
       pending.apexLabel = name.labelCount();
@@ -188,12 +188,12 @@ public final class Responder implements AutoCloseable {
     pending.group = zone.group();
     var version = zone.held();
     if (version == null || silent && version.hasExpired(zone.silentSeconds())) {
-      pending.elsewhere = pending.group;
+      pending.relayGroup = pending.group;
     }
     return version;
   }
 
-  private void respond(Batch batch, int slot, Pending pending, Decided rules) {
+  private void respond(Batch batch, int slot, QueryState pending, ResolvedSettings rules) {
     pending.truncated = false;
     if (pending.verdict == Verdict.DROP) {
       counters.happened(QueryEvent.DROPPED_MALFORMED);
@@ -201,7 +201,7 @@ public final class Responder implements AutoCloseable {
       return;
     }
     if (batch.isTakingRequests() && isRequest(pending)) {
-      batch.leave(slot);
+      batch.deferToOwner(slot);
       pending.length = 0;
       return;
     }
@@ -215,7 +215,7 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Whether it is more than a question that the zones answer.
-  private static boolean isRequest(Pending pending) {
+  private static boolean isRequest(QueryState pending) {
     var query = pending.query;
     return switch (pending.verdict) {
       case WELL_FORMED ->
@@ -239,26 +239,26 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Decides what becomes of the answer written.
-  private void settle(Batch batch, int slot, Pending pending, ResponderSettings settings) {
+  private void applyRateLimit(Batch batch, int slot, QueryState pending, ResponderSettings settings) {
     int length = pending.length;
     var limiting = settings.limiting();
-    if (limiting != null && pending.isLimited() && !isGranted(batch, slot, pending, limiting)) {
+    if (limiting != null && pending.isLimited() && !isWithinRateLimit(batch, slot, pending, limiting)) {
       length = limited(batch, slot, pending, settings);
     } else if (pending.truncated) {
       length = truncated(batch, slot, pending);
     }
     if (length > 0) {
-      counted(batch, pending);
+      countAnswer(batch, pending);
     }
     batch.answerLength(slot, length);
   }
 
   /// Sends the answer, which asks to come again by TCP, unless the query can be relayed instead;
   /// returns the answer's length.
-  private int truncated(Batch batch, int slot, Pending pending) {
-    if (pending.elsewhere == Pending.HERE) {
+  private int truncated(Batch batch, int slot, QueryState pending) {
+    if (pending.relayGroup == QueryState.LOCAL) {
       counters.happened(QueryEvent.TRUNCATED);
-    } else if (batch.relay(slot, pending.elsewhere, pending.proven || pending.hasRoom)) {
+    } else if (batch.relay(slot, pending.relayGroup, pending.verified || pending.mayRelay)) {
       counters.happened(QueryEvent.RELAYED);
       return 0;
     } else {
@@ -268,7 +268,7 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Whether the rate limit leaves room for the answer.
-  private boolean isGranted(Batch batch, int slot, Pending pending, RateLimiting limiting) {
+  private boolean isWithinRateLimit(Batch batch, int slot, QueryState pending, RateLimiting limiting) {
     int rate = pending.account.rate(limiting.limits());
     return rate == 0
         || limiting.table().take(pending.accountHash, rate, nowMillis)
@@ -277,7 +277,7 @@ public final class Responder implements AutoCloseable {
 
   /// Says nothing instead of the answer; or, every so many times, only what lets a real client come
   /// again: truncated, or with a cookie (RFC 7873 §5.2.3). Returns the answer's length.
-  private int limited(Batch batch, int slot, Pending pending, ResponderSettings settings) {
+  private int limited(Batch batch, int slot, QueryState pending, ResponderSettings settings) {
     var query = pending.query;
     var limiting = settings.limiting();
     int slip = limiting == null ? 0 : limiting.limits().slip();
@@ -299,13 +299,13 @@ public final class Responder implements AutoCloseable {
     if (secrets != null && query.cookieLength() > 0) {
       flags = 0;
       pending.rcode = Rcode.BADCOOKIE;
-      giveCookie(batch, slot, query, secrets);
+      addCookie(batch, slot, query, secrets);
     }
     return finish(answer, pending, flags, limit(batch, slot, query, settings));
   }
 
   /// A node that starts takes no updates yet: their clients go to another one, or come again.
-  private static int rcodeWithoutQuestion(Pending pending) {
+  private static int rcodeWithoutQuestion(QueryState pending) {
     if (pending.verdict != Verdict.NOTIMP) {
       return Rcode.FORMERR;
     }
@@ -315,7 +315,7 @@ public final class Responder implements AutoCloseable {
   /// Answers a query without a question, or whose question is of no use, by a header and the OPT
   /// record that is due (RFC 6891 §6.1.1 and §7); returns the answer's length.
   private int answerWithoutQuestion(
-      Batch batch, int slot, Pending pending, ResponderSettings settings) {
+      Batch batch, int slot, QueryState pending, ResponderSettings settings) {
     var query = pending.query;
     long answer = batch.answerAddress(slot);
     pending.rcode = rcodeWithoutQuestion(pending);
@@ -339,7 +339,7 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Answers a query whose question could be read; returns the answer's length.
-  private int answerQuestion(Batch batch, int slot, Pending pending, Decided rules) {
+  private int answerQuestion(Batch batch, int slot, QueryState pending, ResolvedSettings rules) {
     var query = pending.query;
     long answer = batch.answerAddress(slot);
     boolean stream = batch.transport() != Transport.UDP;
@@ -354,19 +354,19 @@ public final class Responder implements AutoCloseable {
     int room = query.hasEdns() ? limit - opt.size() : limit;
     out.begin(answer, query.name().length(), room);
     boolean mayBeOld = freshness != Freshness.CURRENT || outdated.affects(pending.group);
-    if (mayBeOld && asksOthersFirst(batch, pending)) {
-      pending.elsewhere = pending.group;
+    if (mayBeOld && relaysFirst(batch, pending)) {
+      pending.relayGroup = pending.group;
       batch.markLocalAnswer(slot);
     }
-    if (pending.elsewhere != Pending.HERE && !isTransfer(query.type())) {
-      return finishElsewhere(batch, answer, pending, limit);
+    if (pending.relayGroup != QueryState.LOCAL && !isTransfer(query.type())) {
+      return finishRemote(batch, answer, pending, limit);
     }
     var zone = pending.zone;
     if (zone == null || pending.verdict != Verdict.WELL_FORMED || isTransfer(query.type())) {
       return finishError(batch, slot, pending, rules, limit);
     }
     boolean all = stream || rules.settings().anyInFull();
-    zoneAnswer.elsewhere(rules.settings().leavesZone() ? served.current() : null, silent);
+    zoneAnswer.allowOtherZones(rules.settings().leavesZone() ? served.current() : null, silent);
     boolean fits =
         zoneAnswer.write(
             zone, query.name(), pending.apexLabel, query.type(), query.isDnssecOk(), all);
@@ -386,8 +386,8 @@ public final class Responder implements AutoCloseable {
 
   /// Whether other nodes are to answer a question although this one could, because they know more.
   /// There must be room for that: who does not fit in is better answered from here than not at all.
-  private static boolean asksOthersFirst(Batch batch, Pending pending) {
-    if (pending.elsewhere != Pending.HERE
+  private static boolean relaysFirst(Batch batch, QueryState pending) {
+    if (pending.relayGroup != QueryState.LOCAL
         || !batch.isOffering()
         || batch.prefersLocalAnswers()
         || pending.verdict != Verdict.WELL_FORMED
@@ -395,8 +395,8 @@ public final class Responder implements AutoCloseable {
         || isTransfer(pending.query.type())) {
       return false;
     }
-    pending.hasRoom = pending.proven || batch.takeRoom();
-    return pending.hasRoom;
+    pending.mayRelay = pending.verified || batch.tryReserveRelay();
+    return pending.mayRelay;
   }
 
   private static int limit(Batch batch, int slot, Query query, ResponderSettings settings) {
@@ -406,7 +406,7 @@ public final class Responder implements AutoCloseable {
         : capacity;
   }
 
-  private void options(Batch batch, int slot, Pending pending, ResponderSettings settings) {
+  private void options(Batch batch, int slot, QueryState pending, ResponderSettings settings) {
     var transport = batch.transport();
     var query = pending.query;
     counters.happened(QueryEvent.EDNS);
@@ -431,7 +431,7 @@ public final class Responder implements AutoCloseable {
 
   /// RFC 7873 §5.2: whatever the cookie, the answer has a good one. Returns what the cookie was.
   private ServerCookies.Verdict cookie(
-      Batch batch, int slot, Pending pending, CookieSecrets secrets) {
+      Batch batch, int slot, QueryState pending, CookieSecrets secrets) {
     long cookie = pending.query.cookieAddress();
     int length = pending.query.cookieLength();
     long high = batch.clientHigh(slot);
@@ -442,14 +442,14 @@ public final class Responder implements AutoCloseable {
       case INVALID -> counters.happened(QueryEvent.COOKIE_INVALID);
       case VALID -> {
         counters.happened(QueryEvent.COOKIE_VALID);
-        pending.proven = true;
+        pending.verified = true;
       }
     }
-    giveCookie(batch, slot, pending.query, secrets);
+    addCookie(batch, slot, pending.query, secrets);
     return verdict;
   }
 
-  private void giveCookie(Batch batch, int slot, Query query, CookieSecrets secrets) {
+  private void addCookie(Batch batch, int slot, Query query, CookieSecrets secrets) {
     long high = batch.clientHigh(slot);
     long low = batch.clientLow(slot);
     opt.cookie(cookies.answer(secrets, query.cookieAddress(), high, low, nowSeconds));
@@ -460,13 +460,13 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Answers a question that no zone answers.
-  private int finishError(Batch batch, int slot, Pending pending, Decided rules, int limit) {
+  private int finishError(Batch batch, int slot, QueryState pending, ResolvedSettings rules, int limit) {
     var query = pending.query;
     long answer = batch.answerAddress(slot);
     if (pending.verdict == Verdict.WELL_FORMED
         && query.qclass() == CLASS_CH
         && (query.type() == RrType.TXT || query.type() == RrType.ANY)) {
-      int length = rules.facts().write(query.name(), answer, out.position());
+      int length = rules.chaosRecords().write(query.name(), answer, out.position());
       if (length > 0) {
         out.skip(length);
         finishCounts(answer, 1, 0, 0);
@@ -490,7 +490,7 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Answers nothing of what the query asks for (RFC 2181 §9).
-  private int finishTruncated(long answer, Pending pending, int flags, int limit) {
+  private int finishTruncated(long answer, QueryState pending, int flags, int limit) {
     pending.truncated = true;
     out.rewind(pending.query.questionEnd(), 0);
     finishCounts(answer, 0, 0, 0);
@@ -501,7 +501,7 @@ public final class Responder implements AutoCloseable {
   /// than its EXPIRE, so that nothing of it is authoritative any more (RFC 1034 §4.3.5). RFC 8914
   /// §4.23 and §4.25 name these cases. A node that is starting may have the zone soon, and says
   /// nothing.
-  private int finishElsewhere(Batch batch, long answer, Pending pending, int limit) {
+  private int finishRemote(Batch batch, long answer, QueryState pending, int limit) {
     var query = pending.query;
     if (batch.isOffering()) {
       pending.account.of(AnswerKind.ELSEWHERE, query.name().hash(pending.apexLabel));
@@ -522,8 +522,8 @@ public final class Responder implements AutoCloseable {
     return finish(answer, pending, 0, limit);
   }
 
-  private static int refusal(Pending pending) {
-    if (pending.zone != null || pending.elsewhere != Pending.HERE) {
+  private static int refusal(QueryState pending) {
+    if (pending.zone != null || pending.relayGroup != QueryState.LOCAL) {
       return NOT_SUPPORTED; // a transfer
     }
     return pending.query.qclass() == CLASS_IN ? NOT_AUTHORITATIVE : PROHIBITED;
@@ -537,7 +537,7 @@ public final class Responder implements AutoCloseable {
   }
 
   /// Adds the OPT record and the header; returns the answer's length.
-  private int finish(long answer, Pending pending, int flags, int limit) {
+  private int finish(long answer, QueryState pending, int flags, int limit) {
     finishHeader(answer, pending, flags);
     if (!pending.query.hasEdns()) {
       return out.position();
@@ -547,12 +547,12 @@ public final class Responder implements AutoCloseable {
   }
 
   /// RFC 1035 §4.1.1: opcode and RD are the query's. RFC 4035 §3.1.6: CD and AD are not.
-  private void finishHeader(long answer, Pending pending, int flags) {
+  private void finishHeader(long answer, QueryState pending, int flags) {
     int copied = pending.query.flags() & (OPCODE_MASK | FLAG_RECURSION_DESIRED);
     Memory.putShort(answer + 2, FLAG_RESPONSE | copied | flags | (pending.rcode & 15));
   }
 
-  private void counted(Batch batch, Pending pending) {
+  private void countAnswer(Batch batch, QueryState pending) {
     var zone = pending.zone;
     var zoneClass =
         zone == null ? ZoneClass.NONE : zone.isSigned() ? ZoneClass.SIGNED : ZoneClass.UNSIGNED;

@@ -1,6 +1,6 @@
 package io.swarmdns.zone.answer;
 
-import io.swarmdns.zone.answer.Lookup.Outcome;
+import io.swarmdns.zone.answer.ZoneLookup.Outcome;
 import io.swarmdns.zone.memory.Memory;
 import io.swarmdns.zone.name.DomainName;
 import io.swarmdns.zone.name.NameHash;
@@ -24,10 +24,10 @@ final class ZoneAnswer {
   /// Aliases followed in one answer; a longer chain, or a loop, ends the answer where it is.
   static final int CHAIN_MAX = 16;
 
-  private final Lookup lookup;
+  private final ZoneLookup lookup;
   private final MessageWriter out;
-  private final Denial denial;
-  private final Additional additional;
+  private final DenialWriter denial;
+  private final AdditionalSection additional;
   private final ParsedName[] chain = new ParsedName[CHAIN_MAX + 1];
   private final MemorySegment targetBytes = Arena.ofAuto().allocate(256 + 2 * 64, 8);
 
@@ -70,10 +70,10 @@ final class ZoneAnswer {
 
   @SuppressWarnings("NullAway.Init") // write() sets zone
   ZoneAnswer(NameHash hasher, MessageWriter out) {
-    this.lookup = new Lookup(hasher);
+    this.lookup = new ZoneLookup(hasher);
     this.out = out;
-    this.denial = new Denial(out);
-    this.additional = new Additional(hasher, out);
+    this.denial = new DenialWriter(out);
+    this.additional = new AdditionalSection(hasher, out);
     for (int i = 1; i < chain.length; i++) {
       chain[i] = new ParsedName(hasher);
     }
@@ -114,7 +114,7 @@ final class ZoneAnswer {
   ///
   /// @param zones that are here; null: within the zone only
   /// @param mayExpire whether no leader was heard for long
-  void elsewhere(@Nullable ZoneTable zones, boolean mayExpire) {
+  void allowOtherZones(@Nullable ZoneTable zones, boolean mayExpire) {
     others = zones;
     othersMayExpire = mayExpire;
   }
@@ -179,7 +179,7 @@ final class ZoneAnswer {
           if (hops > 0 && redirectedBy[hops - 1] == lookup.node()) {
             return endOfChain();
           }
-          if (!redirect(lookup.node(), lookup.label())) {
+          if (!followDname(lookup.node(), lookup.label())) {
             return false;
           }
           // The CNAME just made is all there is to say to who asks for CNAME.
@@ -190,10 +190,10 @@ final class ZoneAnswer {
           continue;
         }
         case NO_SUCH_NAME -> {
-          return noSuchName(lookup.label());
+          return nxdomain(lookup.label());
         }
       }
-      if (!alias(lookup.node())) {
+      if (!followCname(lookup.node())) {
         return false;
       }
       if (!follow()) {
@@ -213,7 +213,7 @@ final class ZoneAnswer {
         && !(type == RrType.NSEC && OwnerNode.has(node, OwnerNode.NSEC));
   }
 
-  private boolean alias(long node) {
+  private boolean followCname(long node) {
     kind = AnswerKind.ALIAS;
     return rrset(node, OwnerNode.rrset(node, RrType.CNAME));
   }
@@ -234,14 +234,14 @@ final class ZoneAnswer {
     int apex = next.labelCount() - zone.originLabels();
     if (apex >= 0 && zone.isOrigin(next, apex)) {
       apexLabel = apex;
-    } else if (!enterOther(next)) {
+    } else if (!enterOtherZone(next)) {
       return false;
     }
-    return !isKnown(next);
+    return !isInChain(next);
   }
 
   /// Goes on in the closest zone here that encloses the name.
-  private boolean enterOther(ParsedName name) {
+  private boolean enterOtherZone(ParsedName name) {
     if (others == null || dnssec) {
       return false;
     }
@@ -260,7 +260,7 @@ final class ZoneAnswer {
     return true;
   }
 
-  private boolean isKnown(ParsedName next) {
+  private boolean isInChain(ParsedName next) {
     for (int i = 0; i <= hops; i++) {
       var earlier = chain[i];
       if (earlier.hash(0) == next.hash(0) && earlier.length() == next.length()) {
@@ -281,7 +281,7 @@ final class ZoneAnswer {
   }
 
   /// Answers with the DNAME and the CNAME made from it (RFC 6672 §3.1).
-  private boolean redirect(long node, int label) {
+  private boolean followDname(long node, int label) {
     kind = AnswerKind.ALIAS;
     redirectedBy[hops] = node;
     var name = chain[hops];
@@ -313,7 +313,7 @@ final class ZoneAnswer {
       return false;
     }
     if (out.recordCount() == before) {
-      return noSuchType(node);
+      return nodata(node);
     }
     return positive();
   }
@@ -324,7 +324,7 @@ final class ZoneAnswer {
     if (!records(node)) {
       return false;
     }
-    return out.recordCount() == before ? noSuchTypeAtWildcard(node) : positive();
+    return out.recordCount() == before ? wildcardNodata(node) : positive();
   }
 
   private boolean positive() {
@@ -400,33 +400,33 @@ final class ZoneAnswer {
     out.owner(nameAt, chain[hops].length());
   }
 
-  private boolean noSuchName(int encloser) {
+  private boolean nxdomain(int encloser) {
     kind = AnswerKind.NXDOMAIN;
     rcode = Rcode.NXDOMAIN; // RFC 6604 §3: also at the end of a chain
-    return negative() && (!dnssec || (about(hops) && denial.noSuchName(encloser))) && counted();
+    return negative() && (!dnssec || (setProofSubject(hops) && denial.nxdomain(encloser))) && countAuthority();
   }
 
-  private boolean noSuchType(long node) {
+  private boolean nodata(long node) {
     kind = AnswerKind.NODATA;
     if (!negative()) {
       return false;
     }
     if (!dnssec) {
-      return counted();
+      return countAuthority();
     }
-    about(hops);
+    setProofSubject(hops);
     boolean fits =
         OwnerNode.has(node, OwnerNode.CUT)
-            ? denial.noDelegationSigner(0, node)
-            : denial.noSuchType(node);
-    return fits && counted();
+            ? denial.noDs(0, node)
+            : denial.nodata(node);
+    return fits && countAuthority();
   }
 
-  private boolean noSuchTypeAtWildcard(long source) {
+  private boolean wildcardNodata(long source) {
     kind = AnswerKind.NODATA;
     return negative()
-        && (!dnssec || (about(hops) && denial.noSuchTypeAtWildcard(expandedAt[hops], source)))
-        && counted();
+        && (!dnssec || (setProofSubject(hops) && denial.wildcardNodata(expandedAt[hops], source)))
+        && countAuthority();
   }
 
   /// Ends the answer section and begins the authority section with the SOA (RFC 2308 §3) and the
@@ -449,7 +449,7 @@ final class ZoneAnswer {
     return expansionProofs(hops - 1);
   }
 
-  private boolean counted() {
+  private boolean countAuthority() {
     authorityCount = out.recordCount() - answerCount;
     return true;
   }
@@ -461,8 +461,8 @@ final class ZoneAnswer {
     }
     for (int i = 0; i <= last; i++) {
       if (expandedAt[i] >= 0) {
-        about(i);
-        if (!denial.expanded(expandedAt[i])) {
+        setProofSubject(i);
+        if (!denial.wildcardAnswer(expandedAt[i])) {
           return false;
         }
       }
@@ -470,9 +470,9 @@ final class ZoneAnswer {
     return true;
   }
 
-  private boolean about(int hop) {
+  private boolean setProofSubject(int hop) {
     var subject = chain[hop];
-    denial.about(zone, subject, subject.labelCount() - zone.originLabels(), apexAt);
+    denial.setSubject(zone, subject, subject.labelCount() - zone.originLabels(), apexAt);
     return true;
   }
 
@@ -489,21 +489,21 @@ final class ZoneAnswer {
     out.owner(ownerAt, ownerLength);
     long ns = OwnerNode.rrset(cut, RrType.NS);
     int nsAt = out.position();
-    if (!out.records(ns, ownerLength) || (dnssec && !delegationSigner(cut, label, ownerLength))) {
+    if (!out.records(ns, ownerLength) || (dnssec && !writeDs(cut, label, ownerLength))) {
       return false;
     }
-    counted();
+    countAuthority();
     boolean complete = additional.glue(zone, ns, nsAt, ownerAt, ownerLength, dnssec);
     additionalCount = out.recordCount() - answerCount - authorityCount;
     return complete;
   }
 
-  private boolean delegationSigner(long cut, int label, int ownerLength) {
+  private boolean writeDs(long cut, int label, int ownerLength) {
     long ds = OwnerNode.rrset(cut, RrType.DS);
     boolean fits =
         ds != 0
             ? out.records(ds, ownerLength) && out.signatures(ds)
-            : about(hops) && denial.noDelegationSigner(label, cut);
+            : setProofSubject(hops) && denial.noDs(label, cut);
     return fits && expansionProofs(hops - 1);
   }
 }

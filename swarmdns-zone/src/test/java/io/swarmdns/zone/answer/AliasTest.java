@@ -25,7 +25,7 @@ final class AliasTest {
     assertEquals(
         "NOERROR aa | corp.t. DNAME hq.t.; www.corp.t. CNAME www.hq.t.; www.hq.t. CNAME web.corp.t.;"
             + " web.corp.t. CNAME web.hq.t.; web.hq.t. A 192.0.2.2; | |",
-        fixture.ask("www.corp.t.", Type.A));
+        fixture.query("www.corp.t.", Type.A));
   }
 
   @Test
@@ -33,25 +33,25 @@ final class AliasTest {
     var fixture = new AnswerFixture("t.", APEX + "a DNAME x.a\n");
     assertEquals(
         "NOERROR aa | a.t. DNAME x.a.t.; w.a.t. CNAME w.x.a.t.; | |",
-        fixture.ask("w.a.t.", Type.A));
+        fixture.query("w.a.t.", Type.A));
   }
 
   /// With NSEC3 the proof that a name has no NSEC record would tell of its CNAME.
   @Test
-  void anAliasLeadsOnWhoAsksForNsecRecordsThatAreNotThere() {
+  void anNsecQueryFollowsACnameWithoutNsecRecords() {
     var fixture = new AnswerFixture("t.", APEX + "w CNAME web.other.\n");
-    assertEquals("NOERROR aa | w.t. CNAME web.other.; | |", fixture.ask("w.t.", Type.NSEC));
+    assertEquals("NOERROR aa | w.t. CNAME web.other.; | |", fixture.query("w.t.", Type.NSEC));
   }
 
   @Test
-  void aServiceAtItsOwnNameBringsItsAddresses() {
+  void aServiceThatTargetsItsOwnerAddsItsAddresses() {
     var fixture =
         new AnswerFixture(
             "t.", APEX + "www A 192.0.2.2\nwww HTTPS 1 . alpn=h2\nno A 192.0.2.3\nno HTTPS 0 .\n");
     assertEquals(
         "NOERROR aa | www.t. HTTPS 1 . alpn=h2; | | www.t. A 192.0.2.2;",
-        fixture.ask("www.t.", Type.HTTPS));
-    assertEquals("NOERROR aa | no.t. HTTPS 0 .; | |", fixture.ask("no.t.", Type.HTTPS));
+        fixture.query("www.t.", Type.HTTPS));
+    assertEquals("NOERROR aa | no.t. HTTPS 0 .; | |", fixture.query("no.t.", Type.HTTPS));
   }
 
   private static ResponderFixture twoZones(boolean leavesZone) {
@@ -71,21 +71,21 @@ final class AliasTest {
   }
 
   @Test
-  void anAliasLeadsIntoAnotherZoneWhereThatIsWanted() {
+  void aCnameIsFollowedIntoAnotherZoneIfEnabled() {
     try (var fixture = twoZones(true)) {
-      var found = fixture.ask(ResponderFixture.query("www.a.", Type.A)).orElseThrow();
+      var found = fixture.send(ResponderFixture.query("www.a.", Type.A)).orElseThrow();
       assertEquals(List.of("www.a. CNAME", "web.b. A"), answer(found));
-      var gone = fixture.ask(ResponderFixture.query("gone.a.", Type.A)).orElseThrow();
+      var gone = fixture.send(ResponderFixture.query("gone.a.", Type.A)).orElseThrow();
       assertEquals(Rcode.NXDOMAIN, gone.getRcode());
       assertEquals("b.", gone.getSection(Section.AUTHORITY).getFirst().getName().toString());
       var signed =
           ResponderFixture.withOpt(
               ResponderFixture.message("www.a.", Type.A),
               new OPTRecord(1232, 0, 0, ExtendedFlags.DO));
-      assertEquals(List.of("www.a. CNAME"), answer(fixture.ask(signed).orElseThrow()));
+      assertEquals(List.of("www.a. CNAME"), answer(fixture.send(signed).orElseThrow()));
     }
     try (var fixture = twoZones(false)) {
-      var found = fixture.ask(ResponderFixture.query("www.a.", Type.A)).orElseThrow();
+      var found = fixture.send(ResponderFixture.query("www.a.", Type.A)).orElseThrow();
       assertEquals(List.of("www.a. CNAME"), answer(found));
     }
   }

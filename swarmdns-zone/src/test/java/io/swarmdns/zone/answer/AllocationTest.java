@@ -38,9 +38,9 @@ final class AllocationTest {
   /// For a transport's share: what the JVM itself may do on this thread, far below a byte a query.
   private static final long BYTES_MAX = 20_000;
 
-  private static final int ROOM = 65_535;
+  private static final int SLOT_BYTES = 65_535;
   private static final byte[] CLIENT_COOKIE = new byte[8];
-  private static final String ELSEWHERE = "www.elsewhere.test.";
+  private static final String REMOTE = "www.elsewhere.test.";
 
   private static final String ZONE =
       """
@@ -116,14 +116,14 @@ final class AllocationTest {
       }
     }
     queries.add(ResponderFixture.query("other.invalid.", Type.A));
-    queries.add(ResponderFixture.query(ELSEWHERE, Type.A));
+    queries.add(ResponderFixture.query(REMOTE, Type.A));
     queries.addAll(unusual());
     return queries;
   }
 
   private static byte[] serverCookie(ResponderFixture fixture) {
     byte[] first = query("www.example.test.", Type.A, 0, new CookieOption(CLIENT_COOKIE));
-    var answer = fixture.ask(Transport.TCP, List.of(first)).getFirst().orElseThrow();
+    var answer = fixture.send(Transport.TCP, List.of(first)).getFirst().orElseThrow();
     var cookie =
         ResponderFixture.parse(answer).getOPT().getOptions(EDNSOption.Code.COOKIE).getFirst();
     return ((CookieOption) cookie).getServerCookie().orElseThrow();
@@ -202,7 +202,7 @@ final class AllocationTest {
     var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     try (var arena = Arena.ofConfined()) {
       List<Batch> batches = new ArrayList<>(batches(arena, queries(fixture), transport));
-      byte[] elsewhere = ResponderFixture.query(ELSEWHERE, Type.A);
+      byte[] elsewhere = ResponderFixture.query(REMOTE, Type.A);
       var offering = batches(arena, List.of(elsewhere, elsewhere), transport).getFirst();
       offering.offer(1);
       batches.add(offering);
@@ -224,13 +224,13 @@ final class AllocationTest {
     int size = 64;
     var batches = new Batch[(queries.size() + size - 1) / size];
     Arrays.setAll(batches, _ -> new Batch(transport, size));
-    long answers = arena.allocate(size * (ROOM + 1L + Memory.SLACK_BYTES), 8).address();
+    long answers = arena.allocate(size * (SLOT_BYTES + 1L + Memory.SLACK_BYTES), 8).address();
     for (int i = 0; i < queries.size(); i++) {
       byte[] query = queries.get(i);
       long at = arena.allocate(query.length + Memory.SLACK_BYTES, 8).address();
       Memory.copyFromArray(query, 0, at, query.length);
-      long answer = answers + i % size * (ROOM + 1L + Memory.SLACK_BYTES);
-      batches[i / size].add(at, query.length, answer, ROOM, 0, ResponderFixture.CLIENT, 53);
+      long answer = answers + i % size * (SLOT_BYTES + 1L + Memory.SLACK_BYTES);
+      batches[i / size].add(at, query.length, answer, SLOT_BYTES, 0, ResponderFixture.CLIENT, 53);
     }
     return List.of(batches);
   }

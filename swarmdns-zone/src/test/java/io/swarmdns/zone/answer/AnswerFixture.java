@@ -54,7 +54,7 @@ final class AnswerFixture {
   }
 
   /// Empty when the answer did not fit into `limit` bytes.
-  Optional<Message> ask(String question, int type, boolean dnssec, int limit) {
+  Optional<Message> query(String question, int type, boolean dnssec, int limit) {
     try {
       var query =
           Message.newQuery(Record.newRecord(Name.fromString(question), type, DClass.IN)).toWire();
@@ -80,8 +80,8 @@ final class AnswerFixture {
   }
 
   /// The answer in one line: rcode, aa, and the sections' records without TTL and class.
-  String ask(String question, int type) {
-    return summary(ask(question, type, false, 65_535).orElseThrow());
+  String query(String question, int type) {
+    return summary(query(question, type, false, 65_535).orElseThrow());
   }
 
   static String summary(Message message) {

@@ -39,7 +39,7 @@ final class LongAnswerTest {
       many SRV 1 1 1 ns
       """;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static String signature(String owner, String covered, int bytes) {
     String dates = " 13 3 300 20360101000000 20260101000000 1 example.test. ";
@@ -64,11 +64,11 @@ final class LongAnswerTest {
     return new ResponderFixture(ResponderSettings.DEFAULT, "example.test.", signed + more);
   }
 
-  private static Message ask(ResponderFixture fixture, String name, int type) {
+  private static Message query(ResponderFixture fixture, String name, int type) {
     byte[] query =
         ResponderFixture.withOpt(
             ResponderFixture.message(name, type), new OPTRecord(1232, 0, 0, ExtendedFlags.DO));
-    var answer = fixture.ask(Batch.Transport.TCP, List.of(query)).getFirst().orElseThrow();
+    var answer = fixture.send(Batch.Transport.TCP, List.of(query)).getFirst().orElseThrow();
     return ResponderFixture.parse(answer);
   }
 
@@ -85,10 +85,10 @@ final class LongAnswerTest {
   }
 
   @Test
-  void aProofBehindALongAnswerIsSignedByItsOwnName() {
+  void aProofAfterALongAnswerHasTheRightRrsigOwner() {
     String more = texts("*.wild", 20_000) + signature("*.wild", "TXT", 64);
     try (var fixture = fixture(more + signature("*.wild", "NSEC", 64))) {
-      var answer = ask(fixture, "y.wild.example.test.", Type.TXT);
+      var answer = query(fixture, "y.wild.example.test.", Type.TXT);
       var proofs = answer.getSection(Section.AUTHORITY);
       assertEquals(2, proofs.size());
       for (var proof : proofs) {
@@ -99,13 +99,13 @@ final class LongAnswerTest {
   }
 
   @Test
-  void everythingAboutANameIsRightWhateverItsLength() {
+  void anAnyAnswerIsCorrectAtEveryLength() {
     for (int bytes = 11_000; bytes < 18_000; bytes += 1_000) {
       String more = texts("many", bytes);
       try (var fixture = fixture(more)) {
         var answer =
             assertTimeoutPreemptively(
-                PATIENCE, () -> ask(fixture, "many.example.test.", Type.ANY), bytes + " bytes");
+                TIMEOUT, () -> query(fixture, "many.example.test.", Type.ANY), bytes + " bytes");
         var owners = owners(answer);
         assertTrue(
             owners.containsAll(Set.of("many.example.test. TXT", "many.example.test. SRV")),
@@ -127,7 +127,7 @@ final class LongAnswerTest {
             fixture("alias CNAME " + target + "\n" + signature("alias", "CNAME", bytes))) {
           var answer =
               assertTimeoutPreemptively(
-                  PATIENCE, () -> ask(fixture, "alias.example.test.", Type.MX), target + bytes);
+                  TIMEOUT, () -> query(fixture, "alias.example.test.", Type.MX), target + bytes);
           var owners = owners(answer);
           assertTrue(owners.contains("alias.example.test. CNAME"), owners.toString());
           assertFalse(answer.getHeader().getFlag(Flags.TC));
@@ -158,7 +158,7 @@ final class LongAnswerTest {
   }
 
   @Test
-  void aDelegationsKeyIsSignedByTheDelegationBehindManyServers() {
+  void aDsAfterManyNsRecordsHasTheRightRrsigOwner() {
     var servers = new StringBuilder();
     for (int i = 0; i < 900; i++) {
       servers.append("child NS n").append(i).append(".servers.of.another.organisation.invalid.\n");
@@ -166,7 +166,7 @@ final class LongAnswerTest {
     String more =
         servers + "child DS 1 13 2 " + "00".repeat(32) + "\n" + signature("child", "DS", 64);
     try (var fixture = fixture(more)) {
-      var owners = owners(ask(fixture, "www.child.example.test.", Type.A));
+      var owners = owners(query(fixture, "www.child.example.test.", Type.A));
       assertEquals(
           Set.of("child.example.test. DS", "child.example.test. NS", "child.example.test. RRSIG"),
           owners);

@@ -42,7 +42,7 @@ class LookupModelTest {
 
   private final NameHash hasher = new NameHash(99);
   private final ZoneStore store = new ZoneStore(hasher, ZoneValidator.NONE);
-  private final Lookup lookup = new Lookup(hasher);
+  private final ZoneLookup lookup = new ZoneLookup(hasher);
   private final ParsedName name = new ParsedName(hasher);
   private final MemorySegment bytes =
       Arena.ofAuto().allocate(DomainName.LENGTH_MAX + 1 + Memory.SLACK_BYTES, 8);

@@ -71,9 +71,9 @@ final class MessageFuzzTest {
     byte[] query = Arrays.copyOf(bytes, Math.min(bytes.length, QUERY_MAX));
     for (var transport : Batch.Transport.values()) {
       for (var engine : List.of(NSEC, NSEC3, LIMITED)) {
-        ask(engine, query, transport, (byte) 0)
+        send(engine, query, transport, (byte) 0)
             .flatMap(answer -> withCookie(query, answer))
-            .ifPresent(learned -> ask(engine, learned, transport, (byte) 0));
+            .ifPresent(learned -> send(engine, learned, transport, (byte) 0));
       }
       bytesBehindAQueryAreNotPartOfIt(query, transport);
     }
@@ -82,14 +82,14 @@ final class MessageFuzzTest {
   private static void bytesBehindAQueryAreNotPartOfIt(byte[] query, Batch.Transport transport) {
     byte[] nothing = {};
     assertArrayEquals(
-        ask(PLAIN, query, transport, (byte) 0).orElse(nothing),
-        ask(PLAIN, query, transport, (byte) 0xff).orElse(nothing));
+        send(PLAIN, query, transport, (byte) 0).orElse(nothing),
+        send(PLAIN, query, transport, (byte) 0xff).orElse(nothing));
   }
 
-  private static Optional<byte[]> ask(
+  private static Optional<byte[]> send(
       ResponderFixture engine, byte[] query, Batch.Transport transport, byte behind) {
     int room = transport == Batch.Transport.UDP ? UDP_MAX : STREAM_MAX;
-    var answer = engine.ask(transport, List.of(query), room, behind).getFirst();
+    var answer = engine.send(transport, List.of(query), room, behind).getFirst();
     answer.ifPresent(bytes -> check(query, bytes, transport));
     return answer;
   }

@@ -29,9 +29,9 @@ final class ResponderFixture implements AutoCloseable {
 
   private static final NameHash HASH = new NameHash(42);
   private static final int SLOTS = 64;
-  private static final int QUERY_ROOM = 1024;
-  private static final int ANSWER_ROOM = 65_535;
-  private static final int ANSWER_STRIDE = ANSWER_ROOM + Memory.SLACK_BYTES + 1;
+  private static final int QUERY_SLOT_BYTES = 1024;
+  private static final int ANSWER_SLOT_BYTES = 65_535;
+  private static final int ANSWER_STRIDE = ANSWER_SLOT_BYTES + Memory.SLACK_BYTES + 1;
 
   /// Copies run past their end by less than a word.
   private static final int WORD_BYTES = 8;
@@ -39,7 +39,7 @@ final class ResponderFixture implements AutoCloseable {
   private static final byte UNTOUCHED = 0x5a;
 
   private final Arena arena = Arena.ofShared();
-  private final long queries = arena.allocate(SLOTS * (QUERY_ROOM + 64L), 64).address();
+  private final long queries = arena.allocate(SLOTS * (QUERY_SLOT_BYTES + 64L), 64).address();
   private final long answers = arena.allocate((long) SLOTS * ANSWER_STRIDE, 64).address();
   final QueryCounters counters = new QueryCounters();
   final Responder responder;
@@ -87,28 +87,28 @@ final class ResponderFixture implements AutoCloseable {
   }
 
   /// The answers to a batch, empty where there is none.
-  List<Optional<byte[]>> ask(Batch.Transport transport, List<byte[]> messages) {
-    return ask(transport, messages, ANSWER_ROOM, (byte) 0);
+  List<Optional<byte[]>> send(Batch.Transport transport, List<byte[]> messages) {
+    return send(transport, messages, ANSWER_SLOT_BYTES, (byte) 0);
   }
 
   /// The answers to a batch. Fails when anything is written behind an answer's room.
   ///
   /// @param room bytes for each answer, 512 to 65535
   /// @param behind what stands in memory behind the queries
-  List<Optional<byte[]>> ask(
+  List<Optional<byte[]>> send(
       Batch.Transport transport, List<byte[]> messages, int room, byte behind) {
-    return ask(new Batch(transport, SLOTS), messages, room, behind);
+    return send(new Batch(transport, SLOTS), messages, room, behind);
   }
 
   /// The answers to a batch that has been told what to do with queries for other nodes.
-  List<Optional<byte[]>> ask(Batch batch, List<byte[]> messages) {
-    return ask(batch, messages, ANSWER_ROOM, (byte) 0);
+  List<Optional<byte[]>> send(Batch batch, List<byte[]> messages) {
+    return send(batch, messages, ANSWER_SLOT_BYTES, (byte) 0);
   }
 
-  private List<Optional<byte[]>> ask(Batch batch, List<byte[]> messages, int room, byte behind) {
+  private List<Optional<byte[]>> send(Batch batch, List<byte[]> messages, int room, byte behind) {
     for (int i = 0; i < messages.size(); i++) {
       byte[] message = messages.get(i);
-      long query = queries + i * (QUERY_ROOM + 64L);
+      long query = queries + i * (QUERY_SLOT_BYTES + 64L);
       long answer = answers + (long) i * ANSWER_STRIDE;
       Memory.copyFromArray(message, 0, query, message.length);
       Memory.view(query + message.length, Memory.SLACK_BYTES).fill(behind);
@@ -138,8 +138,8 @@ final class ResponderFixture implements AutoCloseable {
     }
   }
 
-  Optional<Message> ask(byte[] message) {
-    return ask(Batch.Transport.UDP, List.of(message)).getFirst().map(ResponderFixture::parse);
+  Optional<Message> send(byte[] message) {
+    return send(Batch.Transport.UDP, List.of(message)).getFirst().map(ResponderFixture::parse);
   }
 
   static Message parse(byte[] bytes) {

@@ -66,32 +66,32 @@ final class ResponderTest {
   }
 
   @Test
-  void headerBitsOfTheQueryThatAreNotTheAnswersAreCleared() {
+  void queryOnlyHeaderBitsAreCleared() {
     try (var fixture = fixture(null, null)) {
       var query = ResponderFixture.message("www.example.test.", Type.A);
       query.getHeader().setFlag(Flags.CD);
       query.getHeader().setFlag(Flags.AD);
-      var header = fixture.ask(query.toWire()).orElseThrow().getHeader();
+      var header = fixture.send(query.toWire()).orElseThrow().getHeader();
       assertTrue(header.getFlag(Flags.QR) && header.getFlag(Flags.AA) && header.getFlag(Flags.RD));
       assertFalse(header.getFlag(Flags.CD) || header.getFlag(Flags.AD) || header.getFlag(Flags.RA));
     }
   }
 
   @Test
-  void anAnswerIsNotAnswered() {
+  void aResponseIsNotAnswered() {
     try (var fixture = fixture(null, null)) {
       byte[] query = ResponderFixture.query("www.example.test.", Type.A);
       query[2] |= (byte) 0x80;
-      assertEquals(Optional.empty(), fixture.ask(query));
+      assertEquals(Optional.empty(), fixture.send(query));
     }
   }
 
   @Test
-  void aNameOfNobodysIsRefusedWithTheReason() {
+  void aNameOutsideAllZonesIsRefusedWithAnExtendedError() {
     try (var fixture = fixture(null, null)) {
       var query = ResponderFixture.message("www.example.org.", Type.A);
       var answer =
-          fixture.ask(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0))).orElseThrow();
+          fixture.send(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0))).orElseThrow();
       assertEquals(Rcode.REFUSED, answer.getRcode());
       var reason = options(answer, EDNSOption.Code.EDNS_EXTENDED_ERROR).getFirst();
       assertEquals(20, ((ExtendedErrorCodeOption) reason).getErrorCode());
@@ -105,17 +105,17 @@ final class ResponderTest {
       byte[] plain = query.toWire();
       byte[] extended = ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0));
       fixture.store.silentFor(86_400);
-      assertEquals(Rcode.NOERROR, fixture.ask(plain).orElseThrow().getRcode());
+      assertEquals(Rcode.NOERROR, fixture.send(plain).orElseThrow().getRcode());
       fixture.store.silentFor(86_401);
-      var answer = fixture.ask(extended).orElseThrow();
+      var answer = fixture.send(extended).orElseThrow();
       assertEquals(Rcode.SERVFAIL, answer.getRcode());
       assertFalse(answer.getHeader().getFlag(Flags.AA));
       assertEquals(0, answer.getSection(Section.ANSWER).size());
       var reason = options(answer, EDNSOption.Code.EDNS_EXTENDED_ERROR).getFirst();
       assertEquals(24, ((ExtendedErrorCodeOption) reason).getErrorCode());
-      assertEquals(Rcode.SERVFAIL, fixture.ask(plain).orElseThrow().getRcode());
+      assertEquals(Rcode.SERVFAIL, fixture.send(plain).orElseThrow().getRcode());
       fixture.store.silentFor(0);
-      assertEquals(Rcode.NOERROR, fixture.ask(extended).orElseThrow().getRcode());
+      assertEquals(Rcode.NOERROR, fixture.send(extended).orElseThrow().getRcode());
     }
   }
 
@@ -124,7 +124,7 @@ final class ResponderTest {
     try (var fixture = fixture(null, null)) {
       var query = ResponderFixture.message("www.example.test.", Type.A);
       var answer =
-          fixture.ask(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 1))).orElseThrow();
+          fixture.send(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 1))).orElseThrow();
       assertEquals(Rcode.BADVERS, answer.getRcode());
       assertEquals(0, answer.getOPT().getVersion());
       assertEquals(0, answer.getSection(Section.ANSWER).size());
@@ -132,11 +132,11 @@ final class ResponderTest {
   }
 
   @Test
-  void theServersNameIsToldToWhoAsks() {
+  void nsidIsReturnedOnRequest() {
     try (var fixture = fixture(null, null)) {
       var query = ResponderFixture.message("www.example.test.", Type.A);
       var nsid = new GenericEDNSOption(EDNSOption.Code.NSID, new byte[0]);
-      var answer = fixture.ask(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0, 0, nsid)));
+      var answer = fixture.send(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0, 0, nsid)));
       assertEquals(1, options(answer.orElseThrow(), EDNSOption.Code.NSID).size());
     }
   }
@@ -144,11 +144,11 @@ final class ResponderTest {
   @Test
   void aClientGetsACookieAndIsKnownByItAfterwards() {
     try (var fixture = fixture(CookieSecrets.random(), null)) {
-      var first = fixture.ask(withCookie(new CookieOption(CLIENT_COOKIE))).orElseThrow();
+      var first = fixture.send(withCookie(new CookieOption(CLIENT_COOKIE))).orElseThrow();
       assertEquals(Rcode.NOERROR, first.getRcode());
       var cookie = cookieOf(first);
       assertEquals(16, cookie.getServerCookie().orElseThrow().length);
-      assertTrue(fixture.ask(withCookie(cookie)).isPresent());
+      assertTrue(fixture.send(withCookie(cookie)).isPresent());
       assertEquals(1, fixture.counters.timesOf(QueryEvent.COOKIE_CLIENT_ONLY));
       assertEquals(1, fixture.counters.timesOf(QueryEvent.COOKIE_VALID));
     }
@@ -158,7 +158,7 @@ final class ResponderTest {
   void aForgedCookieIsAnsweredWithAGoodOne() {
     try (var fixture = fixture(CookieSecrets.random(), null)) {
       var forged = new CookieOption(CLIENT_COOKIE, new byte[16]);
-      var answer = fixture.ask(withCookie(forged)).orElseThrow();
+      var answer = fixture.send(withCookie(forged)).orElseThrow();
       assertEquals(1, answer.getSection(Section.ANSWER).size());
       assertEquals(1, fixture.counters.timesOf(QueryEvent.COOKIE_INVALID));
       assertFalse(cookieOf(answer).getServerCookie().equals(forged.getServerCookie()));
@@ -168,7 +168,7 @@ final class ResponderTest {
   @Test
   void withoutSecretsCookiesAreIgnored() {
     try (var fixture = fixture(null, null)) {
-      var answer = fixture.ask(withCookie(new CookieOption(CLIENT_COOKIE))).orElseThrow();
+      var answer = fixture.send(withCookie(new CookieOption(CLIENT_COOKIE))).orElseThrow();
       assertEquals(List.of(), options(answer, EDNSOption.Code.COOKIE));
     }
   }
@@ -180,7 +180,7 @@ final class ResponderTest {
       int whole = 0;
       int truncated = 0;
       for (int i = 0; i < 5 * RATE; i++) {
-        var answer = fixture.ask(query);
+        var answer = fixture.send(query);
         if (answer.isPresent()) {
           boolean isTruncated = answer.get().getHeader().getFlag(Flags.TC);
           truncated += isTruncated ? 1 : 0;
@@ -199,7 +199,7 @@ final class ResponderTest {
     try (var fixture = fixture(null, limits(1, List.of()))) {
       byte[] query = ResponderFixture.query("www.example.test.", Type.A);
       for (int i = 0; i < 3 * RATE; i++) {
-        byte[] answer = fixture.ask(Batch.Transport.UDP, List.of(query)).getFirst().orElseThrow();
+        byte[] answer = fixture.send(Batch.Transport.UDP, List.of(query)).getFirst().orElseThrow();
         assertTrue(i < RATE || answer.length == query.length, "answer " + i);
       }
     }
@@ -212,7 +212,7 @@ final class ResponderTest {
         int answered = 0;
         for (int i = 0; i < 5 * RATE; i++) {
           byte[] query = ResponderFixture.query("x" + i + "." + below, Type.A);
-          answered += fixture.ask(query).isPresent() ? 1 : 0;
+          answered += fixture.send(query).isPresent() ? 1 : 0;
         }
         assertEquals(RATE, answered, 2, below);
       }
@@ -224,13 +224,13 @@ final class ResponderTest {
     try (var fixture = fixture(CookieSecrets.random(), limits(1, List.of()))) {
       byte[] query = withCookie(new CookieOption(CLIENT_COOKIE));
       for (int i = 0; i < 2 * RATE; i++) {
-        fixture.ask(query);
+        fixture.send(query);
       }
-      var limited = fixture.ask(query).orElseThrow();
+      var limited = fixture.send(query).orElseThrow();
       assertEquals(Rcode.BADCOOKIE, limited.getRcode());
       byte[] proven = withCookie(cookieOf(limited));
       for (int i = 0; i < 3 * RATE; i++) {
-        assertEquals(Rcode.NOERROR, fixture.ask(proven).orElseThrow().getRcode());
+        assertEquals(Rcode.NOERROR, fixture.send(proven).orElseThrow().getRcode());
       }
     }
   }
@@ -241,12 +241,12 @@ final class ResponderTest {
     byte[] query = ResponderFixture.query("www.example.test.", Type.A);
     try (var fixture = fixture(null, limits(0, List.of(here)))) {
       for (int i = 0; i < 3 * RATE; i++) {
-        assertTrue(fixture.ask(query).isPresent());
+        assertTrue(fixture.send(query).isPresent());
       }
     }
     try (var fixture = fixture(null, limits(0, List.of()))) {
       for (int i = 0; i < 3 * RATE; i++) {
-        var answers = fixture.ask(Batch.Transport.TCP, List.of(query));
+        var answers = fixture.send(Batch.Transport.TCP, List.of(query));
         assertTrue(answers.getFirst().isPresent());
       }
     }
@@ -282,7 +282,7 @@ final class ResponderTest {
     List<byte[]> malformed = List.of(withOptions(0, 0, 3, 0, 1), withOptions(0, 0, 3, 0), twice);
     for (byte[] query : malformed) {
       try (var fixture = fixture(CookieSecrets.random(), null)) {
-        var answer = fixture.ask(query).orElseThrow();
+        var answer = fixture.send(query).orElseThrow();
         assertEquals(Rcode.FORMERR, answer.getRcode());
         assertEquals(1232, answer.getOPT().getPayloadSize());
         assertEquals(1, fixture.counters.timesOf(QueryEvent.EDNS));
@@ -291,10 +291,10 @@ final class ResponderTest {
   }
 
   @Test
-  void optionsOfANewerVersionAreNotLookedAt() {
+  void optionsOfANewerEdnsVersionAreIgnored() {
     try (var fixture = fixture(CookieSecrets.random(), null)) {
       assertEquals(
-          Rcode.BADVERS, fixture.ask(withOptions(1, 0, 10, 0, 200)).orElseThrow().getRcode());
+          Rcode.BADVERS, fixture.send(withOptions(1, 0, 10, 0, 200)).orElseThrow().getRcode());
     }
   }
 
@@ -305,7 +305,7 @@ final class ResponderTest {
         int[] option = new int[4 + length];
         option[1] = EDNSOption.Code.COOKIE;
         option[3] = length;
-        var answer = fixture.ask(withOptions(0, option)).orElseThrow();
+        var answer = fixture.send(withOptions(0, option)).orElseThrow();
         assertEquals(Rcode.FORMERR, answer.getRcode(), length + " bytes");
         assertEquals(1, fixture.counters.timesOf(QueryEvent.COOKIE_MALFORMED));
       }
@@ -316,27 +316,27 @@ final class ResponderTest {
   @Test
   void aCookieWithoutAQuestionGetsAGoodOne() {
     try (var fixture = fixture(CookieSecrets.random(), null)) {
-      var first = fixture.ask(withoutQuestion(new CookieOption(CLIENT_COOKIE))).orElseThrow();
+      var first = fixture.send(withoutQuestion(new CookieOption(CLIENT_COOKIE))).orElseThrow();
       assertEquals(Rcode.NOERROR, first.getRcode());
       assertEquals(List.of(), first.getSection(Section.QUESTION));
-      var known = fixture.ask(withoutQuestion(cookieOf(first))).orElseThrow();
+      var known = fixture.send(withoutQuestion(cookieOf(first))).orElseThrow();
       assertEquals(Rcode.NOERROR, known.getRcode());
       assertEquals(1, fixture.counters.timesOf(QueryEvent.COOKIE_VALID));
       var forged = new CookieOption(CLIENT_COOKIE, new byte[16]);
-      var refused = fixture.ask(withoutQuestion(forged)).orElseThrow();
+      var refused = fixture.send(withoutQuestion(forged)).orElseThrow();
       assertEquals(Rcode.BADCOOKIE, refused.getRcode());
       assertEquals(16, cookieOf(refused).getServerCookie().orElseThrow().length);
     }
   }
 
   @Test
-  void withoutAQuestionThereMustBeACookieThatIsWanted() {
+  void aQueryWithoutAQuestionNeedsACookie() {
     byte[] cookie = withoutQuestion(new CookieOption(CLIENT_COOKIE));
     try (var fixture = fixture(null, null)) {
-      assertEquals(Rcode.FORMERR, fixture.ask(cookie).orElseThrow().getRcode());
+      assertEquals(Rcode.FORMERR, fixture.send(cookie).orElseThrow().getRcode());
     }
     try (var fixture = fixture(CookieSecrets.random(), null)) {
-      assertEquals(Rcode.FORMERR, fixture.ask(new byte[12]).orElseThrow().getRcode());
+      assertEquals(Rcode.FORMERR, fixture.send(new byte[12]).orElseThrow().getRcode());
     }
   }
 
@@ -347,23 +347,23 @@ final class ResponderTest {
       byte[] two = Arrays.copyOf(query, 2 * query.length - 12);
       System.arraycopy(query, 12, two, query.length, query.length - 12);
       two[5] = 2;
-      assertEquals(Rcode.FORMERR, fixture.ask(two).orElseThrow().getRcode());
+      assertEquals(Rcode.FORMERR, fixture.send(two).orElseThrow().getRcode());
     }
   }
 
   /// RFC 1995 §3: an IXFR query has the client's SOA in its authority section.
   @Test
-  void anIncrementalTransferIsRefusedAndNotCalledMalformed() {
+  void anIxfrQueryIsRefusedAndNotMalformed() {
     try (var fixture = fixture(null, null)) {
       var query = ResponderFixture.message("example.test.", Type.IXFR);
       var soa = ResponderFixture.message("example.test.", Type.SOA);
-      var have = fixture.ask(soa.toWire()).orElseThrow().getSection(Section.ANSWER).getFirst();
+      var have = fixture.send(soa.toWire()).orElseThrow().getSection(Section.ANSWER).getFirst();
       query.addRecord(have, Section.AUTHORITY);
       var answer =
-          fixture.ask(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0))).orElseThrow();
+          fixture.send(ResponderFixture.withOpt(query, new OPTRecord(1232, 0, 0))).orElseThrow();
       assertEquals(Rcode.REFUSED, answer.getRcode());
       soa.addRecord(have, Section.AUTHORITY);
-      assertEquals(Rcode.FORMERR, fixture.ask(soa.toWire()).orElseThrow().getRcode());
+      assertEquals(Rcode.FORMERR, fixture.send(soa.toWire()).orElseThrow().getRcode());
     }
   }
 
@@ -373,7 +373,7 @@ final class ResponderTest {
       try (var fixture = fixture(null, null)) {
         byte[] query = ResponderFixture.query("www.example.test.", Type.A);
         query[2] |= (byte) (opcode << 3);
-        var header = fixture.ask(query).orElseThrow().getHeader();
+        var header = fixture.send(query).orElseThrow().getHeader();
         boolean isNews = opcode == Opcode.NOTIFY || opcode == Opcode.UPDATE;
         assertEquals(isNews ? Rcode.SERVFAIL : Rcode.NOTIMP, header.getRcode());
         assertEquals(opcode, header.getOpcode());
@@ -390,7 +390,7 @@ final class ResponderTest {
         try (var fixture = fixture(null, limits(slip, List.of()))) {
           int answered = 0;
           for (int i = 0; i < 5 * RATE; i++) {
-            answered += fixture.ask(query).isPresent() ? 1 : 0;
+            answered += fixture.send(query).isPresent() ? 1 : 0;
           }
           assertEquals(slip == 1 ? 5 * RATE : RATE, answered, 2);
           var event = slip == 1 ? QueryEvent.SLIPPED_RATE_LIMITED : QueryEvent.DROPPED_RATE_LIMITED;
@@ -406,7 +406,7 @@ final class ResponderTest {
       byte[] query = ResponderFixture.query("www.example.test.", Type.A);
       int answered = 0;
       for (int i = 0; i < 5 * RATE; i++) {
-        answered += fixture.ask(query).isPresent() ? 1 : 0;
+        answered += fixture.send(query).isPresent() ? 1 : 0;
       }
       assertEquals(
           answered,

@@ -42,11 +42,11 @@ final class RestrictedZonesTest {
   }
 
   private int rcode(String name) {
-    return fixture.ask(ResponderFixture.query(name, Type.A)).orElseThrow().getRcode();
+    return fixture.send(ResponderFixture.query(name, Type.A)).orElseThrow().getRcode();
   }
 
   @Test
-  void queriesAreRefusedWhereNobodyLooksWhoAsks() {
+  void queriesAreRefusedWithoutAnAclCheck() {
     assertEquals(Rcode.REFUSED, rcode("ns.example.test."));
     assertEquals(Rcode.REFUSED, rcode("a.elsewhere.test."));
     served.restrict(Set.of());
@@ -54,23 +54,23 @@ final class RestrictedZonesTest {
   }
 
   @Test
-  void theyAreLeftToWhoeverLooksWhoAsks() {
+  void queriesAreDeferredToTheAclCheck() {
     for (var name : List.of("ns.example.test.", "a.elsewhere.test.")) {
       var batch = new Batch(Transport.UDP, 1);
       batch.offer(1);
       batch.offerRequests();
-      fixture.ask(batch, List.of(ResponderFixture.query(name, Type.A)));
+      fixture.send(batch, List.of(ResponderFixture.query(name, Type.A)));
       assertEquals(Batch.REQUEST, batch.relayedTo(0), name);
     }
   }
 
   @Test
-  void whoeverIsPermittedGetsTheAnswer() {
+  void aPermittedClientGetsTheAnswer() {
     var batch = new Batch(Transport.UDP, 1);
     batch.permit();
     byte[] answer =
         fixture
-            .ask(batch, List.of(ResponderFixture.query("ns.example.test.", Type.A)))
+            .send(batch, List.of(ResponderFixture.query("ns.example.test.", Type.A)))
             .getFirst()
             .orElseThrow();
     assertEquals(Rcode.NOERROR, answer[3] & 0xf);

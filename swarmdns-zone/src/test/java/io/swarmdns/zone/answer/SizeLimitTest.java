@@ -73,22 +73,22 @@ final class SizeLimitTest {
           "1.".repeat(126) + "t.");
 
   @Test
-  void noAnswerIsLongerThanItsRoomWhateverThat() {
+  void noAnswerExceedsItsSizeLimit() {
     try (var fixture = fixture(65_535)) {
       for (int room = 512; room <= 5_000; room += room < 1_300 ? 1 : 61) {
         for (var transport : Batch.Transport.values()) {
           for (String name : NAMES) {
-            checkRoom(fixture, transport, name, room);
+            checkSizeLimit(fixture, transport, name, room);
           }
         }
       }
     }
   }
 
-  private static void checkRoom(
+  private static void checkSizeLimit(
       ResponderFixture fixture, Batch.Transport transport, String name, int room) {
     List<byte[]> queries = List.of(query(name, Type.TXT, 65_535), query(name, Type.MX, 0));
-    var answers = fixture.ask(transport, queries, room, (byte) 0xff);
+    var answers = fixture.send(transport, queries, room, (byte) 0xff);
     boolean udp = transport == Batch.Transport.UDP;
     int first = answers.get(0).orElseThrow().length;
     int second = answers.get(1).orElseThrow().length;
@@ -102,7 +102,7 @@ final class SizeLimitTest {
       byte[] query = query("version.bind.", Type.TXT, 512);
       query[12 + "version.bind.".length() + 4] = 3; // class CH
       for (var transport : Batch.Transport.values()) {
-        var answer = fixture.ask(transport, List.of(query), 512, (byte) 0).getFirst().orElseThrow();
+        var answer = fixture.send(transport, List.of(query), 512, (byte) 0).getFirst().orElseThrow();
         assertTrue(answer.length <= 512);
         assertEquals(1, ResponderFixture.parse(answer).getSection(Section.ANSWER).size());
       }
@@ -116,7 +116,7 @@ final class SizeLimitTest {
       byte[] query = ResponderFixture.query("many.t.", Type.MX);
       var whole =
           ResponderFixture.parse(
-              fixture.ask(Batch.Transport.TCP, List.of(query)).getFirst().orElseThrow());
+              fixture.send(Batch.Transport.TCP, List.of(query)).getFirst().orElseThrow());
       assertEquals(TEXTS, whole.getSection(Section.ADDITIONAL).size());
       // A record: pointer, type, class, TTL, length, preference, label and pointer.
       int answers = 12 + "many.t.".length() + 1 + 4;
@@ -124,7 +124,7 @@ final class SizeLimitTest {
         answers += 12 + 2 + 1 + ((MXRecord) record).getTarget().getLabelString(0).length() + 2;
       }
       for (int room = answers - 1; room <= answers; room++) {
-        var bytes = fixture.ask(Batch.Transport.TCP, List.of(query), room, (byte) 0).getFirst();
+        var bytes = fixture.send(Batch.Transport.TCP, List.of(query), room, (byte) 0).getFirst();
         var answer = ResponderFixture.parse(bytes.orElseThrow());
         assertEquals(room < answers, answer.getHeader().getFlag(Flags.TC), room + " bytes");
         assertEquals(room < answers ? 0 : TEXTS, answer.getSection(Section.ANSWER).size());
@@ -138,8 +138,8 @@ final class SizeLimitTest {
     try (var fixture = fixture(1_232)) {
       for (String name : NAMES) {
         byte[] query = query(name, Type.TXT, 1_232);
-        int tls = fixture.ask(Batch.Transport.TLS, List.of(query)).getFirst().orElseThrow().length;
-        int tcp = fixture.ask(Batch.Transport.TCP, List.of(query)).getFirst().orElseThrow().length;
+        int tls = fixture.send(Batch.Transport.TLS, List.of(query)).getFirst().orElseThrow().length;
+        int tcp = fixture.send(Batch.Transport.TCP, List.of(query)).getFirst().orElseThrow().length;
         assertEquals(0, tls % 468, name);
         assertTrue(tls >= tcp && tls - tcp < 468 + 4, name);
       }
@@ -158,7 +158,7 @@ final class SizeLimitTest {
     };
     try (var fixture = new ResponderFixture(ResponderSettings.DEFAULT, ".", zone)) {
       for (String[] each : expected) {
-        var answer = fixture.ask(ResponderFixture.query(each[0], Type.value(each[1])));
+        var answer = fixture.send(ResponderFixture.query(each[0], Type.value(each[1])));
         assertEquals(each[2], AnswerFixture.summary(answer.orElseThrow()));
       }
     }

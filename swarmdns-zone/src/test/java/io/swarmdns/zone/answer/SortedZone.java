@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// What a zone holds, as a sorted map and nothing else, with RFC 1034 §4.3.2 written down in the
 /// plainest way: a model for tests.
 final class SortedZone {
-  /// @param outcome the name of a [Lookup.Outcome]
+  /// @param outcome the name of a [ZoneLookup.Outcome]
   /// @param node the name whose node it is about
   /// @param encloserLabels labels of the name that was reached
   record Found(String outcome, DomainName node, int encloserLabels) {}

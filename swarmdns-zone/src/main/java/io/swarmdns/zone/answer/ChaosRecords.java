@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// What the server tells about itself in class CH (RFC 4892 §3.1), as prepared TXT data. Immutable.
-final class ServerFacts {
+final class ChaosRecords {
   private static final int STRING_MAX_BYTES = 255;
 
   private final byte[][] names;
   private final byte[][] texts;
 
-  ServerFacts(ResponderSettings settings) {
+  ChaosRecords(ResponderSettings settings) {
     names =
         new byte[][] {
           DomainName.parse("version.bind").wire(),

@@ -12,15 +12,15 @@ import io.swarmdns.zone.store.ZoneVersion;
 ///
 /// Reusable and allocation-free. A method returns false when its proof does not fit. Where a zone's
 /// chain has a hole the proof is left out: the zone is broken, and validators will say so.
-final class Denial {
+final class DenialWriter {
   /// A negative answer needs three at most; each wildcard on the way there one more.
   private static final int PROOFS_MAX = 4 + ZoneAnswer.CHAIN_MAX;
 
   private final MessageWriter out;
-  private final Nsec3Hash nsec3Hash = new Nsec3Hash();
+  private final Nsec3Hasher nsec3Hash = new Nsec3Hasher();
   private final byte[] key = new byte[SortKey.LENGTH_MAX];
   private final byte[] scratch = new byte[SortKey.LENGTH_MAX];
-  private final byte[] hash = new byte[Nsec3Hash.BYTES];
+  private final byte[] hash = new byte[Nsec3Hasher.BYTES];
   private final long[] written = new long[PROOFS_MAX];
   private int writtenCount;
 
@@ -30,7 +30,7 @@ final class Denial {
   private int apexAt;
 
   @SuppressWarnings("NullAway.Init") // about() sets zone and name
-  Denial(MessageWriter out) {
+  DenialWriter(MessageWriter out) {
     this.out = out;
   }
 
@@ -43,7 +43,7 @@ final class Denial {
   ///
   /// @param subject the name they concern, in the zone whose apex is its label `apex`
   /// @param apexPosition where the message has the zone's name
-  void about(ZoneVersion version, ParsedName subject, int apex, int apexPosition) {
+  void setSubject(ZoneVersion version, ParsedName subject, int apex, int apexPosition) {
     zone = version;
     name = subject;
     apexLabel = apex;
@@ -51,7 +51,7 @@ final class Denial {
   }
 
   /// The name does not exist, and neither does a wildcard at its closest encloser.
-  boolean noSuchName(int encloser) {
+  boolean nxdomain(int encloser) {
     var nsec3 = zone.nsec3Parameters();
     if (nsec3 == null) {
       return nsecFor(0) && nsecForWildcard(encloser);
@@ -61,7 +61,7 @@ final class Denial {
   }
 
   /// The name exists as `node`, perhaps as an empty non-terminal, without the type.
-  boolean noSuchType(long node) {
+  boolean nodata(long node) {
     var nsec3 = zone.nsec3Parameters();
     if (nsec3 != null) {
       return matchOrEncloser(nsec3, 0);
@@ -71,7 +71,7 @@ final class Denial {
   }
 
   /// The delegation `node` at the label has no DS (RFC 4035 §3.1.4.1, RFC 5155 §7.2.7).
-  boolean noDelegationSigner(int cut, long node) {
+  boolean noDs(int cut, long node) {
     var nsec3 = zone.nsec3Parameters();
     if (nsec3 != null) {
       return matchOrEncloser(nsec3, cut);
@@ -82,7 +82,7 @@ final class Denial {
 
   /// The wildcard `source` at the closest encloser matches but lacks the type (RFC 4035 §3.1.3.4,
   /// RFC 5155 §7.2.5).
-  boolean noSuchTypeAtWildcard(int encloser, long source) {
+  boolean wildcardNodata(int encloser, long source) {
     var nsec3 = zone.nsec3Parameters();
     if (nsec3 != null) {
       int provable = provableEncloser(nsec3, encloser);
@@ -94,7 +94,7 @@ final class Denial {
 
   /// The answer was made from a wildcard, so the name itself must not exist (RFC 4035 §3.1.3.3, RFC
   /// 5155 §7.2.6).
-  boolean expanded(int encloser) {
+  boolean wildcardAnswer(int encloser) {
     var nsec3 = zone.nsec3Parameters();
     return nsec3 == null ? nsecFor(0) : nsec3Covering(nsec3, encloser - 1);
   }

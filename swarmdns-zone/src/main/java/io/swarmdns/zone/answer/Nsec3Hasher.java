@@ -10,13 +10,13 @@ import java.security.NoSuchAlgorithmException;
 
 /// Computes the hashes of names for NSEC3 (RFC 5155 §5): SHA-1 over name and salt, repeatedly.
 /// Allocation-free; belongs to one thread.
-final class Nsec3Hash {
+final class Nsec3Hasher {
   static final int BYTES = 20;
 
   private final MessageDigest sha1;
   private final byte[] input = new byte[DomainName.LENGTH_MAX + 2];
 
-  Nsec3Hash() {
+  Nsec3Hasher() {
     try {
       sha1 = MessageDigest.getInstance("SHA-1");
     } catch (NoSuchAlgorithmException e) {

@@ -33,7 +33,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /// Queries that this node cannot answer from its own zones, but others can.
-final class ElsewhereTest {
+final class RemoteZoneTest {
   private static final String ZONE =
       """
       @ SOA ns hostmaster 1 3600 600 3600 300
@@ -78,7 +78,7 @@ final class ElsewhereTest {
   private int relayedTo(String name, int type) {
     var batch = new Batch(Transport.UDP, 1);
     batch.offer(PLENTY);
-    var answer = fixture.ask(batch, List.of(ResponderFixture.query(name, type))).getFirst();
+    var answer = fixture.send(batch, List.of(ResponderFixture.query(name, type))).getFirst();
     assertEquals(batch.relayedTo(0) == Batch.NOT_RELAYED, answer.isPresent());
     return batch.relayedTo(0);
   }
@@ -104,8 +104,8 @@ final class ElsewhereTest {
 
   /// RFC 4035 §3.1.4.1.
   @Test
-  void whatADelegationIsSignedWithIsItsParentsBusinessWhereverThatIs() {
-    var answer = fixture.ask(ResponderFixture.query("below.example.test.", Type.DS)).orElseThrow();
+  void aDsQueryGoesToTheParentZoneWhereverItIsPlaced() {
+    var answer = fixture.send(ResponderFixture.query("below.example.test.", Type.DS)).orElseThrow();
     assertEquals(1, answer.getSection(Section.ANSWER).size());
     assertEquals(1, relayedTo("example.test.", Type.DS));
     assertEquals(1, relayedTo("second.test.", Type.DS));
@@ -113,8 +113,8 @@ final class ElsewhereTest {
   }
 
   @Test
-  void withoutAnOfferAQueryFailsWithTheReason() {
-    var answer = fixture.ask(extended("www.second.test.", Type.A)).orElseThrow();
+  void withoutARelayAQueryFailsWithTheReason() {
+    var answer = fixture.send(extended("www.second.test.", Type.A)).orElseThrow();
     assertEquals(Rcode.SERVFAIL, answer.getRcode());
     assertEquals(22, errorInfo(answer));
     assertFalse(answer.getHeader().getFlag(Flags.AA) || answer.getHeader().getFlag(Flags.TC));
@@ -125,19 +125,19 @@ final class ElsewhereTest {
   @Test
   void transfersAreRefusedAndNotRelayed() {
     assertEquals(Batch.NOT_RELAYED, relayedTo("second.test.", Type.AXFR));
-    var answer = fixture.ask(extended("second.test.", Type.AXFR)).orElseThrow();
+    var answer = fixture.send(extended("second.test.", Type.AXFR)).orElseThrow();
     assertEquals(Rcode.REFUSED, answer.getRcode());
     assertEquals(21, errorInfo(answer));
   }
 
   @Test
-  void anExpiredZoneIsAnsweredForByItsGroupAndTheOthersHere() {
+  void onlyQueriesForAnExpiredZoneAreRelayed() {
     var second = ResponderFixture.store(store.epochs(), "second.test.", ZONE);
     served.add(4, second);
     second.silentFor(3601);
     assertEquals(4, relayedTo("www.second.test.", Type.A));
     assertEquals(Batch.NOT_RELAYED, relayedTo("www.example.test.", Type.A));
-    var answer = fixture.ask(extended("www.second.test.", Type.A)).orElseThrow();
+    var answer = fixture.send(extended("www.second.test.", Type.A)).orElseThrow();
     assertEquals(Rcode.SERVFAIL, answer.getRcode());
     assertEquals(24, errorInfo(answer));
     second.silentFor(3600);
@@ -147,7 +147,7 @@ final class ElsewhereTest {
   }
 
   @Test
-  void whileZonesMayBeUnknownNamesOfNobodysAreGroupZeros() {
+  void unknownNamesGoToTheRootGroupWhileZonesAreUnknown() {
     served.incomplete(true);
     assertEquals(0, relayedTo("example.org.", Type.A));
     assertEquals(Batch.NOT_RELAYED, relayedTo("www.example.test.", Type.A));
@@ -155,11 +155,11 @@ final class ElsewhereTest {
     assertEquals(Batch.NOT_RELAYED, relayedTo("example.org.", Type.A));
     assertEquals(
         Rcode.REFUSED,
-        fixture.ask(ResponderFixture.query("example.org.", Type.A)).orElseThrow().getRcode());
+        fixture.send(ResponderFixture.query("example.org.", Type.A)).orElseThrow().getRcode());
   }
 
   @Test
-  void aNodeThatIsBehindAsksOthersFirstAndAnswersWhatTheyDoNot() {
+  void aLaggingNodeRelaysFirstAndFallsBackToItsCopy() {
     served.freshness(Freshness.BEHIND);
     assertEquals(0, relayedTo("www.example.test.", Type.A));
     assertEquals(0, relayedTo("new.example.org.", Type.A)); // of a zone that it has yet to hear of
@@ -190,7 +190,7 @@ final class ElsewhereTest {
     served.freshness(Freshness.BEHIND);
     var batch = new Batch(Transport.UDP, 2);
     batch.offer(PLENTY);
-    fixture.ask(
+    fixture.send(
         batch,
         List.of(
             ResponderFixture.query("www.example.test.", Type.A),
@@ -207,17 +207,17 @@ final class ElsewhereTest {
     batch.offer(PLENTY);
     batch.preferLocalAnswers();
     var query = ResponderFixture.query("www.example.test.", Type.A);
-    var answer = fixture.ask(batch, List.of(query)).getFirst().orElseThrow();
+    var answer = fixture.send(batch, List.of(query)).getFirst().orElseThrow();
     assertEquals(1, ResponderFixture.parse(answer).getSection(Section.ANSWER).size());
   }
 
   @Test
-  void whatOthersHaveNoRoomForIsAnsweredHere() {
+  void queriesBeyondTheRelayLimitAreAnsweredLocally() {
     served.freshness(Freshness.BEHIND);
     var batch = new Batch(Transport.UDP, 4);
     batch.offer(2);
     var query = ResponderFixture.query("www.example.test.", Type.A);
-    var answers = fixture.ask(batch, Collections.nCopies(4, query));
+    var answers = fixture.send(batch, Collections.nCopies(4, query));
     for (int slot = 0; slot < 4; slot++) {
       assertEquals(slot < 2 ? 0 : Batch.NOT_RELAYED, batch.relayedTo(slot));
       assertEquals(slot < 2, answers.get(slot).isEmpty());
@@ -228,7 +228,7 @@ final class ElsewhereTest {
   }
 
   @Test
-  void aNodeThatStartsSaysNothingOfZonesThatItHasYetToRead() {
+  void aStartingNodeDoesNotAnswerForUnloadedZones() {
     served.freshness(Freshness.STARTING);
     served.remove(0);
     assertEquals(1, relayedTo("www.example.test.", Type.A)); // by the zone above it
@@ -247,18 +247,18 @@ final class ElsewhereTest {
   private int returned(String name) {
     var batch = new Batch(Transport.UDP, 1);
     batch.giveBack();
-    return fixture.ask(batch, List.of(ResponderFixture.query(name, Type.A))).getFirst().stream()
+    return fixture.send(batch, List.of(ResponderFixture.query(name, Type.A))).getFirst().stream()
         .mapToInt(answer -> ResponderFixture.parse(answer).getRcode())
         .findFirst()
         .orElse(-1);
   }
 
   @Test
-  void beyondTheRoomForThemUnprovenClientsAreToldToComeByTcp() {
+  void unverifiedClientsBeyondTheLimitGetTruncatedAnswers() {
     var batch = new Batch(Transport.UDP, 4);
     batch.offer(2);
     var answers =
-        fixture.ask(batch, Collections.nCopies(4, ResponderFixture.query("second.test.", Type.A)));
+        fixture.send(batch, Collections.nCopies(4, ResponderFixture.query("second.test.", Type.A)));
     for (int slot = 0; slot < 4; slot++) {
       assertEquals(slot < 2 ? 4 : Batch.NOT_RELAYED, batch.relayedTo(slot));
       assertEquals(slot < 2, answers.get(slot).isEmpty());
@@ -272,18 +272,18 @@ final class ElsewhereTest {
   }
 
   @Test
-  void clientsWithAGoodCookieAndThoseOfTcpNeedNoRoom() {
+  void tcpClientsAndValidCookiesAreExemptFromTheRelayLimit() {
     var first = withCookie(new CookieOption(new byte[8]));
-    var answer = fixture.ask(first).orElseThrow();
+    var answer = fixture.send(first).orElseThrow();
     var known = (CookieOption) answer.getOPT().getOptions(EDNSOption.Code.COOKIE).getFirst();
     var udp = new Batch(Transport.UDP, 2);
     udp.offer(0);
-    fixture.ask(udp, List.of(first, withCookie(known)));
+    fixture.send(udp, List.of(first, withCookie(known)));
     assertEquals(Batch.NOT_RELAYED, udp.relayedTo(0));
     assertEquals(4, udp.relayedTo(1));
     var tcp = new Batch(Transport.TCP, 1);
     tcp.offer(0);
-    fixture.ask(tcp, List.of(first));
+    fixture.send(tcp, List.of(first));
     assertEquals(4, tcp.relayedTo(0));
   }
 
@@ -301,7 +301,7 @@ final class ElsewhereTest {
         var batch = new Batch(Transport.UDP, 1);
         batch.offer(PLENTY);
         var query = ResponderFixture.query("x" + i + ".second.test.", Type.A);
-        assertTrue(limited.ask(batch, List.of(query)).getFirst().isEmpty());
+        assertTrue(limited.send(batch, List.of(query)).getFirst().isEmpty());
         relayed += batch.relayedTo(0) == 4 ? 1 : 0;
       }
       assertEquals(RATE, relayed, 2);
@@ -310,7 +310,7 @@ final class ElsewhereTest {
       var returned = new Batch(Transport.UDP, 1);
       returned.giveBack();
       var query = ResponderFixture.query("second.test.", Type.A);
-      var answer = limited.ask(returned, List.of(query)).getFirst().orElseThrow();
+      var answer = limited.send(returned, List.of(query)).getFirst().orElseThrow();
       assertEquals(Rcode.SERVFAIL, ResponderFixture.parse(answer).getRcode());
       assertEquals(5 * RATE, limited.counters.queries(Transport.UDP));
     }

@@ -27,7 +27,7 @@ import org.xbill.DNS.Type;
 
 /// Zones of other servers are answered with as they are, and may break every rule that those of
 /// this one keep to: each question has an answer all the same.
-class ForeignZoneTest {
+class UncheckedZoneTest {
   private static final int ZONES = 50;
   private static final int RECORDS = 14;
   private static final ResponderSettings SETTINGS =
@@ -79,11 +79,11 @@ class ForeignZoneTest {
     for (int i = 0; i < ZONES; i++) {
       var zone = zone(1, random);
       try (var engine = new ResponderFixture(SETTINGS, "t.", zone)) {
-        ask(engine, zone);
+        query(engine, zone);
         for (int serial = 2; serial < 5; serial++) {
           var next = zone(serial, random);
           edit(engine.store, next);
-          ask(engine, next);
+          query(engine, next);
         }
       }
     }
@@ -138,20 +138,20 @@ class ForeignZoneTest {
     return zone.toString();
   }
 
-  private static void ask(ResponderFixture engine, String zone) {
+  private static void query(ResponderFixture engine, String zone) {
     for (var name : NAMES) {
-      ask(engine, name.equals("@") ? "t." : name.replace("*", "w") + ".t.", zone);
+      query(engine, name.equals("@") ? "t." : name.replace("*", "w") + ".t.", zone);
     }
   }
 
-  private static void ask(ResponderFixture engine, String name, String zone) {
+  private static void query(ResponderFixture engine, String name, String zone) {
     var queries = new ArrayList<byte[]>();
     for (int type : new int[] {Type.A, Type.CNAME, Type.NS, Type.DS, Type.SOA, Type.ANY}) {
       queries.add(ResponderFixture.query(name, type));
       var signed = ResponderFixture.message(name, type);
       queries.add(ResponderFixture.withOpt(signed, new OPTRecord(1232, 0, 0, ExtendedFlags.DO)));
     }
-    for (var answer : engine.ask(Batch.Transport.UDP, queries)) {
+    for (var answer : engine.send(Batch.Transport.UDP, queries)) {
       assertTrue(answer.isPresent(), () -> name + " in\n" + zone);
       var _ = ResponderFixture.parse(answer.get()); // dnsjava can read it
     }

@@ -13,7 +13,7 @@ import java.lang.foreign.MemorySegment;
 /// 4592 (wildcards), RFC 6672 (DNAME) and RFC 8020 (empty non-terminals).
 ///
 /// Reusable and allocation-free. The result stands in [#node] and [#label] until the next search.
-final class Lookup {
+final class ZoneLookup {
   enum Outcome {
     /// The name exists; `node` is its node, perhaps an empty non-terminal.
     FOUND,
@@ -37,7 +37,7 @@ final class Lookup {
   private long node;
   private int label;
 
-  Lookup(NameHash hasher) {
+  ZoneLookup(NameHash hasher) {
     this.hasher = hasher;
   }
 

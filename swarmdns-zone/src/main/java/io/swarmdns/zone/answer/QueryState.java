@@ -6,8 +6,8 @@ import io.swarmdns.zone.store.ZoneVersion;
 import org.jspecify.annotations.Nullable;
 
 /// A query between the stages of the engine. Used again for every window.
-final class Pending {
-  static final int HERE = -1;
+final class QueryState {
+  static final int LOCAL = -1;
 
   final Query query;
   Verdict verdict = Verdict.DROP;
@@ -15,14 +15,14 @@ final class Pending {
   /// The zone that the answer is taken from; null when it is not here.
   @Nullable ZoneVersion zone;
 
-  /// The placement group whose other nodes can answer; [#HERE] when this one can, or nobody.
-  int elsewhere = HERE;
+  /// The placement group whose other nodes can answer; [#LOCAL] when this one can, or nobody.
+  int relayGroup = LOCAL;
 
   /// The placement group of the closest enclosing zone; 0 when nobody here knows one.
   int group;
 
   /// Whether there is room for relaying it, whoever its client is.
-  boolean hasRoom;
+  boolean mayRelay;
 
   /// Whether the zone is not for everybody, and nobody has looked yet who asks.
   boolean isRestricted;
@@ -31,7 +31,7 @@ final class Pending {
   int apexLabel;
 
   /// Whether the client is known to get what is sent to its address.
-  boolean proven;
+  boolean verified;
 
   /// Bytes of the answer written; 0 when there is none.
   int length;
@@ -43,7 +43,7 @@ final class Pending {
   boolean truncated;
 
   /// What that answer counts as.
-  final RateAccount account = new RateAccount();
+  final RrlAccount account = new RrlAccount();
 
   /// Where that is counted: see [io.swarmdns.zone.limit.RateTable#hash].
   long accountHash;
@@ -51,12 +51,12 @@ final class Pending {
   /// Means nothing; keeps the reading ahead from being optimised away.
   long accountRead;
 
-  Pending(Query query) {
+  QueryState(Query query) {
     this.query = query;
   }
 
   /// Whether rate limits hold for the answer: its client may not be who it says.
   boolean isLimited() {
-    return length > 0 && !proven;
+    return length > 0 && !verified;
   }
 }

@@ -10,14 +10,14 @@ import io.swarmdns.zone.store.ZoneVersion;
 /// (by part of a hash) and decides nothing; a wrong guess costs a little time. Further stages, for
 /// the RRset within the node and for the nodes of its targets, cost more than they gave. Belongs to
 /// one thread.
-final class ReadAhead {
+final class MemoryPrefetcher {
   /// Names looked for, from the deepest that may exist upwards: the answer lies at one of these.
   private static final int LABELS_MAX = 3;
 
   private long read; // keeps the reads from being optimised away
 
   /// Touches what the first `count` queries will need.
-  void touch(Pending[] window, int count) {
+  void touch(QueryState[] window, int count) {
     long seen = 0;
     for (int i = 0; i < count; i++) {
       var zone = window[i].zone;
@@ -34,7 +34,7 @@ final class ReadAhead {
     read ^= seen;
   }
 
-  private static long buckets(ZoneVersion zone, Pending pending) {
+  private static long buckets(ZoneVersion zone, QueryState pending) {
     long seen = 0;
     int end = end(zone, pending);
     for (int label = first(zone, pending); label < end; label++) {
@@ -43,7 +43,7 @@ final class ReadAhead {
     return seen;
   }
 
-  private static long nodes(ZoneVersion zone, Pending pending) {
+  private static long nodes(ZoneVersion zone, QueryState pending) {
     long seen = 0;
     int end = end(zone, pending);
     for (int label = first(zone, pending); label < end; label++) {
@@ -52,11 +52,11 @@ final class ReadAhead {
     return seen;
   }
 
-  private static int first(ZoneVersion zone, Pending pending) {
+  private static int first(ZoneVersion zone, QueryState pending) {
     return Math.max(0, pending.apexLabel - zone.depth());
   }
 
-  private static int end(ZoneVersion zone, Pending pending) {
+  private static int end(ZoneVersion zone, QueryState pending) {
     return Math.min(pending.apexLabel, first(zone, pending) + LABELS_MAX);
   }
 

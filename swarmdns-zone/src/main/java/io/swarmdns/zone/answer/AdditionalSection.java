@@ -13,7 +13,7 @@ import java.lang.foreign.MemorySegment;
 /// Fills the additional section with the addresses of names that an RRset just written mentions.
 ///
 /// Reusable and allocation-free.
-final class Additional {
+final class AdditionalSection {
   /// Nodes remembered so that none is added twice; more than these may be.
   private static final int SEEN_MAX = 32;
 
@@ -23,7 +23,7 @@ final class Additional {
   private final ParsedName name;
   private final MemorySegment nameBytes = Arena.ofAuto().allocate(256 + 2 * 64, 8);
 
-  Additional(NameHash hasher, MessageWriter out) {
+  AdditionalSection(NameHash hasher, MessageWriter out) {
     this.out = out;
     this.name = new ParsedName(hasher);
   }
@@ -59,18 +59,18 @@ final class Additional {
   boolean glue(ZoneVersion zone, long ns, int nsAt, int cutAt, int cutLength, boolean dnssec) {
     int begin = out.position();
     int records = out.recordCount();
-    if (glue(zone, ns, nsAt, cutAt, cutLength, Which.ALL, dnssec)) {
+    if (glue(zone, ns, nsAt, cutAt, cutLength, GlueScope.ALL, dnssec)) {
       return true;
     }
     // Not all of it fits: what is needed first, then as much of the rest as there is room for.
     out.rewind(begin, records);
-    boolean complete = glue(zone, ns, nsAt, cutAt, cutLength, Which.AT_OR_BELOW_CUT, dnssec);
-    glue(zone, ns, nsAt, cutAt, cutLength, Which.ELSEWHERE, dnssec);
+    boolean complete = glue(zone, ns, nsAt, cutAt, cutLength, GlueScope.AT_OR_BELOW_CUT, dnssec);
+    glue(zone, ns, nsAt, cutAt, cutLength, GlueScope.ELSEWHERE, dnssec);
     return complete;
   }
 
   /// Name servers of a referral.
-  private enum Which {
+  private enum GlueScope {
     ALL,
     AT_OR_BELOW_CUT,
     ELSEWHERE
@@ -78,16 +78,16 @@ final class Additional {
 
   /// Adds addresses of some name servers; false when some of them do not fit.
   private boolean glue(
-      ZoneVersion zone, long ns, int nsAt, int cutAt, int cutLength, Which which, boolean dnssec) {
-    if (which != Which.ELSEWHERE) {
+      ZoneVersion zone, long ns, int nsAt, int cutAt, int cutLength, GlueScope which, boolean dnssec) {
+    if (which != GlueScope.ELSEWHERE) {
       seenCount = 0;
     }
     boolean complete = true;
     long target = RRset.targets(ns);
     for (int left = RRset.targetCount(ns); left > 0; left--) {
       int nameAt = nsAt + Memory.getShort(target);
-      if (which == Which.ALL
-          || out.isAtOrBelow(nameAt, cutAt, cutLength) == (which == Which.AT_OR_BELOW_CUT)) {
+      if (which == GlueScope.ALL
+          || out.isAtOrBelow(nameAt, cutAt, cutLength) == (which == GlueScope.AT_OR_BELOW_CUT)) {
         long node = targetNode(zone, Memory.getInt(target + 2), nameAt);
         complete &= node == 0 || addresses(zone, node, nameAt, dnssec);
       }

@@ -6,7 +6,7 @@ import io.swarmdns.zone.limit.RateLimits;
 /// delegation or wildcard, or for random names of one zone: answers to these share an account. So
 /// do all queries for a zone that is elsewhere: nobody here knows what they ask for. Reusable;
 /// belongs to one thread.
-final class RateAccount {
+final class RrlAccount {
   private AnswerKind kind = AnswerKind.ERROR;
   private long nameHash;
 
