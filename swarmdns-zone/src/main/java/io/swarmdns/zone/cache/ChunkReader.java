@@ -53,10 +53,10 @@ final class ChunkReader {
   }
 
   /// Adds the chunks of zone number `zone`, to be put at `address`.
-  void add(int zone, Directory.Entry entry, long address) {
+  void add(int zone, ImageDirectory.Entry entry, long address) {
     for (int i = 0; i < entry.checksums().length; i++) {
       long at = (long) i * ImageFile.CHUNK_BYTES;
-      int length = Directory.chunkLength(entry.length(), i);
+      int length = ImageDirectory.chunkLength(entry.length(), i);
       var span = spanFor(entry.offset() + at, address + at, length);
       int offset = (int) (entry.offset() + at - span.fileOffset);
       span.chunks.add(new Chunk(zone, offset, length, entry.checksums()[i]));

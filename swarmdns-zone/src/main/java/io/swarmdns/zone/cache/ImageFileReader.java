@@ -28,9 +28,9 @@ record ImageFileReader(FileChannel channel) {
 
   static OptionalLong hashSeed(Path file, int expectedLayout) {
     try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      var bytes = ByteBuffer.allocateDirect(Header.BYTES);
+      var bytes = ByteBuffer.allocateDirect(ImageFileHeader.BYTES);
       if (fill(channel, bytes, 0)) {
-        var header = Header.decode(bytes);
+        var header = ImageFileHeader.decode(bytes);
         if (header.problem(bytes, expectedLayout, channel.size()) == null) {
           return OptionalLong.of(header.hashSeed());
         }
@@ -52,11 +52,11 @@ record ImageFileReader(FileChannel channel) {
   }
 
   private Outcome read(int expectedLayout, Executor executor) throws IOException {
-    var headerBytes = ByteBuffer.allocateDirect(Header.BYTES);
+    var headerBytes = ByteBuffer.allocateDirect(ImageFileHeader.BYTES);
     if (!fill(channel, headerBytes, 0)) {
       return new Outcome.Unusable("shorter than a header");
     }
-    var header = Header.decode(headerBytes);
+    var header = ImageFileHeader.decode(headerBytes);
     var problem = header.problem(headerBytes, expectedLayout, channel.size());
     if (problem != null) {
       return new Outcome.Unusable(problem);
@@ -64,10 +64,10 @@ record ImageFileReader(FileChannel channel) {
     var memory = Region.allocate(header.directoryLength());
     try {
       var bytes = Memory.view(memory.address(), memory.length()).asByteBuffer();
-      if (!fill(channel, bytes, header.directoryOffset()) || !Header.isIntact(headerBytes, bytes)) {
+      if (!fill(channel, bytes, header.directoryOffset()) || !ImageFileHeader.isIntact(headerBytes, bytes)) {
         return new Outcome.Unusable("directory damaged");
       }
-      var entries = Directory.decode(bytes, header.zoneCount(), header.directoryOffset());
+      var entries = ImageDirectory.decode(bytes, header.zoneCount(), header.directoryOffset());
       return entries.isEmpty()
           ? new Outcome.Unusable("directory makes no sense")
           : load(header.hashSeed(), entries.get(), executor);
@@ -76,9 +76,9 @@ record ImageFileReader(FileChannel channel) {
     }
   }
 
-  private Outcome load(long hashSeed, List<Directory.Entry> entries, Executor executor) {
+  private Outcome load(long hashSeed, List<ImageDirectory.Entry> entries, Executor executor) {
     var chunks = new ChunkReader(channel, entries.size());
-    List<Place> places = new ArrayList<>(entries.size());
+    List<Location> places = new ArrayList<>(entries.size());
     try {
       allocate(entries, chunks, places);
       chunks.run(executor);
@@ -93,7 +93,7 @@ record ImageFileReader(FileChannel channel) {
   }
 
   private static Outcome loaded(
-      long hashSeed, List<Directory.Entry> entries, List<Place> places, ChunkReader chunks) {
+      long hashSeed, List<ImageDirectory.Entry> entries, List<Location> places, ChunkReader chunks) {
     List<StoredZone> zones = new ArrayList<>(entries.size());
     List<DomainName> damaged = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {
@@ -122,11 +122,11 @@ record ImageFileReader(FileChannel channel) {
   }
 
   /// Where an image goes; comes with a count on the region.
-  private record Place(Region region, long offset) {}
+  private record Location(Region region, long offset) {}
 
   /// Adds the place of every image, and has its chunks read into it.
   private static void allocate(
-      List<Directory.Entry> entries, ChunkReader chunks, List<Place> places) {
+      List<ImageDirectory.Entry> entries, ChunkReader chunks, List<Location> places) {
     for (int first = 0; first < entries.size(); ) {
       int end = endOfShare(entries, first);
       long from = entries.get(first).offset();
@@ -137,7 +137,7 @@ record ImageFileReader(FileChannel channel) {
           long offset = entry.offset() - from;
           chunks.add(i, entry, region.address() + offset);
           region.retain();
-          places.add(new Place(region, offset));
+          places.add(new Location(region, offset));
         }
       } finally {
         region.release();
@@ -147,7 +147,7 @@ record ImageFileReader(FileChannel channel) {
   }
 
   /// The first entry from `first` on that does not fit into one region with it.
-  private static int endOfShare(List<Directory.Entry> entries, int first) {
+  private static int endOfShare(List<ImageDirectory.Entry> entries, int first) {
     long limit = entries.get(first).offset() + SHARED_REGION_BYTES;
     int end = first + 1;
     while (end < entries.size() && entries.get(end).end() <= limit) {

@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
 /// Writes an image file: images as they come, then the directory, and the header last.
 final class ImageFileWriter {
   private final FileChannel channel;
-  private final List<Directory.Entry> entries = new ArrayList<>();
-  private long position = Header.BYTES;
+  private final List<ImageDirectory.Entry> entries = new ArrayList<>();
+  private long position = ImageFileHeader.BYTES;
   private long directoryLength;
 
   private ImageFileWriter(FileChannel channel) {
@@ -61,29 +61,29 @@ final class ImageFileWriter {
     if (identity.length > ImageFile.IDENTITY_BYTES_MAX || entries.size() == ImageFile.ZONES_MAX) {
       throw new IllegalArgumentException("identity or number of zones above the limit");
     }
-    int[] checksums = new int[Directory.chunkCount(item.length())];
+    int[] checksums = new int[ImageDirectory.chunkCount(item.length())];
     for (int chunk = 0; chunk < checksums.length; chunk++) {
       long at = (long) chunk * ImageFile.CHUNK_BYTES;
-      int length = Directory.chunkLength(item.length(), chunk);
+      int length = ImageDirectory.chunkLength(item.length(), chunk);
       var bytes = Memory.view(item.address() + at, length).asByteBuffer();
       checksums[chunk] = checksum(bytes.duplicate());
       put(bytes, position + at);
     }
     var entry =
-        new Directory.Entry(
+        new ImageDirectory.Entry(
             item.origin(), identity, item.serial(), position, item.length(), checksums);
     entries.add(entry);
     position = entry.end();
     directoryLength += entry.encodedLength();
-    if (directoryLength > Directory.BYTES_MAX) {
-      throw new IOException("directory above " + Directory.BYTES_MAX + " bytes");
+    if (directoryLength > ImageDirectory.BYTES_MAX) {
+      throw new IOException("directory above " + ImageDirectory.BYTES_MAX + " bytes");
     }
   }
 
   private void finish(long hashSeed, int layoutVersion) throws IOException {
-    var directory = Directory.encode(entries);
+    var directory = ImageDirectory.encode(entries);
     var header =
-        new Header(layoutVersion, hashSeed, entries.size(), position, directory.remaining());
+        new ImageFileHeader(layoutVersion, hashSeed, entries.size(), position, directory.remaining());
     put(header.encode(directory), 0);
     put(directory, position);
   }

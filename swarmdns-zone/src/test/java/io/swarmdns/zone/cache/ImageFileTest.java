@@ -55,7 +55,7 @@ class ImageFileTest {
   }
 
   @AfterEach
-  void everythingIsGivenBack() {
+  void assertNoLeak() {
     regions.forEach(Region::release);
     assertEquals(bytesBefore, Region.bytesInUse());
   }
@@ -176,7 +176,7 @@ class ImageFileTest {
   }
 
   @Test
-  void aDirectoryThatLiesIsRefusedThoughItsChecksumIsRight() throws IOException {
+  void anInvalidDirectoryWithAValidChecksumIsRefused() throws IOException {
     long seed = System.nanoTime();
     var mutations = new Random(seed);
     add("a.example.", 100);
@@ -200,7 +200,7 @@ class ImageFileTest {
   }
 
   @Test
-  void aReaderThatCannotBeStartedLosesNoMemory() throws IOException {
+  void aReaderThatCannotBeStartedLeaksNoMemory() throws IOException {
     add("large.example.", 33 * MIB);
     write();
     assertThrows(

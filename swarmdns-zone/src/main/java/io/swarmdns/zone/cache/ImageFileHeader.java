@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param zoneCount entries in the directory
 /// @param directoryOffset where it begins: behind the last image
 /// @param directoryLength its bytes; it ends the file
-record Header(
+record ImageFileHeader(
     int layoutVersion, long hashSeed, int zoneCount, long directoryOffset, long directoryLength) {
   static final int BYTES = 64;
 
@@ -34,8 +34,8 @@ record Header(
   }
 
   /// The fields, whatever they are; [#problem] judges them.
-  static Header decode(ByteBuffer bytes) {
-    return new Header(
+  static ImageFileHeader decode(ByteBuffer bytes) {
+    return new ImageFileHeader(
         bytes.getInt(12),
         bytes.getLong(24),
         bytes.getInt(20),
@@ -60,7 +60,7 @@ record Header(
       return "written on a machine of another byte order";
     }
     if (directoryLength < 0
-        || directoryLength > Directory.BYTES_MAX
+        || directoryLength > ImageDirectory.BYTES_MAX
         || directoryOffset != fileLength - directoryLength
         || directoryOffset < BYTES) {
       return "cut short, or header damaged";

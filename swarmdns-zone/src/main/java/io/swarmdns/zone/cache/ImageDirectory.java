@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The directory of an image file: what lies where, with the checksums of its chunks.
-final class Directory {
+final class ImageDirectory {
   /// Longest directory: about a hundred bytes for each of [ImageFile#ZONES_MAX] zones.
   static final int BYTES_MAX = 1 << 30;
 
@@ -28,7 +28,7 @@ final class Directory {
     }
   }
 
-  private Directory() {}
+  private ImageDirectory() {}
 
   static long aligned(long offset) {
     return (offset + ImageFile.ALIGNMENT_BYTES - 1) & -ImageFile.ALIGNMENT_BYTES;
@@ -67,7 +67,7 @@ final class Directory {
       return Optional.empty();
     }
     var entries = new ArrayList<Entry>();
-    long offset = Header.BYTES;
+    long offset = ImageFileHeader.BYTES;
     try {
       for (int i = 0; i < count; i++) {
         var entry = decodeEntry(bytes, offset, imagesEnd);
