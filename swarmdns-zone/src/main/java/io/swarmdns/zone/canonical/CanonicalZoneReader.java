@@ -153,8 +153,8 @@ public final class CanonicalZoneReader {
   /// Reads a record and returns the length of its data.
   private int record(int ownerLength, int type, int ttlSeconds, boolean first) throws IOException {
     int length = source.unsignedShort();
-    data = roomy(data, length);
-    folded = roomy(folded, length);
+    data = withCapacity(data, length);
+    folded = withCapacity(folded, length);
     source.bytes(data, length);
     if (!RecordTable.form(type).fits(data, length)) {
       throw bad("data of another form than type " + type + " has");
@@ -174,7 +174,7 @@ public final class CanonicalZoneReader {
     return length;
   }
 
-  private static byte[] roomy(byte[] array, int bytes) {
+  private static byte[] withCapacity(byte[] array, int bytes) {
     return bytes <= array.length ? array : new byte[Math.max(bytes, 2 * array.length)];
   }
 

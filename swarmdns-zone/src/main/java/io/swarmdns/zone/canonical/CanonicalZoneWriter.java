@@ -69,7 +69,7 @@ public final class CanonicalZoneWriter {
     if (!version.notes().isEmpty()) {
       write(version.notes());
     }
-    room(1 + StreamLayout.TRAILER_BYTES);
+    ensureCapacity(1 + StreamLayout.TRAILER_BYTES);
     buffer.put((byte) StreamLayout.END);
     buffer.putLong(records);
     buffer.put(known.bytes());
@@ -81,7 +81,7 @@ public final class CanonicalZoneWriter {
   }
 
   private void write(NodeRRsets rrsets, int rrset, UpdatedRRsets updated) throws IOException {
-    room(1 + rrsets.ownerLength() + StreamLayout.RRSET_BYTES);
+    ensureCapacity(1 + rrsets.ownerLength() + StreamLayout.RRSET_BYTES);
     buffer.put((byte) rrsets.ownerLength());
     buffer.put(rrsets.owner(), 0, rrsets.ownerLength());
     buffer.putShort((short) rrsets.type(rrset));
@@ -94,31 +94,31 @@ public final class CanonicalZoneWriter {
     buffer.putInt(count);
     for (int i = 0; i < count; i++) {
       int length = rrsets.length(rrset, i);
-      room(2 + length);
+      ensureCapacity(2 + length);
       buffer.putShort((short) length);
       buffer.put(rrsets.written(), rrsets.at(rrset, i), length);
     }
   }
 
   private void write(ZoneNotes notes) throws IOException {
-    room(1);
+    ensureCapacity(1);
     buffer.put((byte) StreamLayout.END);
     for (var name : notes.byOwner().entrySet()) {
       byte[] owner = name.getKey().wire();
       for (var note : name.getValue().entrySet()) {
         var data = note.getValue();
-        room(1 + owner.length + 3 * Integer.BYTES);
+        ensureCapacity(1 + owner.length + 3 * Integer.BYTES);
         buffer.put((byte) owner.length).put(owner);
         buffer.putInt(note.getKey()).putInt(data.ttlSeconds()).putInt(data.records().size());
         for (byte[] record : data.records()) {
-          room(2 + record.length);
+          ensureCapacity(2 + record.length);
           buffer.putShort((short) record.length).put(record);
         }
       }
     }
   }
 
-  private void room(int needed) throws IOException {
+  private void ensureCapacity(int needed) throws IOException {
     if (needed > buffer.remaining()) {
       flush();
     }

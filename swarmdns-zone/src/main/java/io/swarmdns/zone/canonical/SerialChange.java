@@ -19,9 +19,9 @@ public final class SerialChange {
   public static final int TRAILER_BYTES = StreamLayout.TRAILER_BYTES;
 
   /// What a signature's end is, as seconds, that is due to be made anew.
-  private static final int LONG_OVER = 1;
+  private static final int EXPIRED_SECONDS = 1;
 
-  private static final int END_AT = 8;
+  private static final int EXPIRATION_AT = 8;
 
   private final List<RRsetChange> changes = new ArrayList<>();
   private final List<Integer> soaSignaturesAt;
@@ -43,17 +43,17 @@ public final class SerialChange {
         .filter(_ -> apex.signed())
         .ifPresent(signatures ->
             changes.add(
-                new RRsetChange(apex.origin(), RrType.RRSIG, signatures, ended(signatures))));
+                new RRsetChange(apex.origin(), RrType.RRSIG, signatures, expired(signatures))));
     soaEnd = apex.soaEnd();
     after = new VersionStamp(serial, DigestSum.after(before.digest(), changes));
   }
 
-  private static RRsetData ended(RRsetData signatures) {
+  private static RRsetData expired(RRsetData signatures) {
     var records = new ArrayList<byte[]>();
     for (byte[] signature : signatures.records()) {
       byte[] data = signature.clone();
       if (RRsetData.covered(data) == RrType.SOA) {
-        ByteBuffer.wrap(data).putInt(END_AT, LONG_OVER);
+        ByteBuffer.wrap(data).putInt(EXPIRATION_AT, EXPIRED_SECONDS);
       }
       records.add(data);
     }
@@ -73,7 +73,7 @@ public final class SerialChange {
   /// Changes the beginning of the stream, as far as [StreamedApex] was read from it.
   public void begin(byte[] beginning) {
     Soa.putSerial(beginning, soaEnd, serial);
-    soaSignaturesAt.forEach(at -> ByteBuffer.wrap(beginning).putInt(at + END_AT, LONG_OVER));
+    soaSignaturesAt.forEach(at -> ByteBuffer.wrap(beginning).putInt(at + EXPIRATION_AT, EXPIRED_SECONDS));
   }
 
   /// Takes note of a piece, as it is now.

@@ -10,7 +10,7 @@ import java.util.BitSet;
 /// Whether the RRsets of a stream come in the one order that they may have, with owners that are
 /// names of the zone. Each step answers with what is wrong, empty when nothing is.
 final class StreamOrder {
-  private static final String FINE = "";
+  private static final String NO_ERROR = "";
 
   private final byte[] origin;
   private final byte[] lastOwner = new byte[DomainName.LENGTH_MAX];
@@ -51,7 +51,7 @@ final class StreamOrder {
     if (type == RrType.RRSIG) {
       signatureTtlSeconds = ttlSeconds;
     }
-    return FINE;
+    return NO_ERROR;
   }
 
   private String enter(byte[] owner, int length) {
@@ -63,7 +63,7 @@ final class StreamOrder {
       return error;
     }
     long prefix = SortKey.prefix(owner, 0, length - origin.length);
-    if (lastLength > 0 && !isBehindLast(owner, length, prefix)) {
+    if (lastLength > 0 && !isAfterLast(owner, length, prefix)) {
       return "owners out of order";
     }
     lastPrefix = prefix;
@@ -73,11 +73,11 @@ final class StreamOrder {
     typeCount = 0;
     covered.clear();
     signatureTtlSeconds = 0;
-    return FINE;
+    return NO_ERROR;
   }
 
   /// Most names differ from the one before in the first bytes of their keys already.
-  private boolean isBehindLast(byte[] owner, int length, long prefix) {
+  private boolean isAfterLast(byte[] owner, int length, long prefix) {
     return prefix == lastPrefix
         ? Arrays.compareUnsigned(key(lastOwner, lastLength), key(owner, length)) < 0
         : Long.compareUnsigned(lastPrefix, prefix) < 0;
@@ -117,10 +117,10 @@ final class StreamOrder {
   /// otherwise there were two streams for the same content.
   String end() {
     if (signatureTtlSeconds == 0) {
-      return FINE;
+      return NO_ERROR;
     }
     types.clear(RrType.RRSIG); // signatures cover none of their kind
     covered.andNot(types);
-    return covered.isEmpty() ? "signatures with a TTL of their own" : FINE;
+    return covered.isEmpty() ? "signatures with a TTL of their own" : NO_ERROR;
   }
 }

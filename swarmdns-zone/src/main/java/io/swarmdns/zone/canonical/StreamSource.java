@@ -34,11 +34,11 @@ final class StreamSource {
   }
 
   /// Sees to it that so many bytes can be taken.
-  private void need(int length) throws IOException {
+  private void require(int length) throws IOException {
     if (end - fields.position() >= length) {
       return;
     }
-    sumUp();
+    updateChecksum();
     int from = fields.position();
     byte[] old = bytes;
     if (length > bytes.length) {
@@ -69,40 +69,40 @@ final class StreamSource {
     return read;
   }
 
-  private void sumUp() {
+  private void updateChecksum() {
     checksum.update(bytes, summed, fields.position() - summed);
     summed = fields.position();
   }
 
   /// The CRC-32C of all bytes handed out so far.
   int checksum() {
-    sumUp();
+    updateChecksum();
     return (int) checksum.getValue();
   }
 
   int unsignedByte() throws IOException {
-    need(1);
+    require(1);
     return fields.get() & 0xff;
   }
 
   int unsignedShort() throws IOException {
-    need(2);
+    require(2);
     return fields.getShort() & 0xffff;
   }
 
   int number() throws IOException {
-    need(4);
+    require(4);
     return fields.getInt();
   }
 
   long longNumber() throws IOException {
-    need(8);
+    require(8);
     return fields.getLong();
   }
 
   /// Copies bytes to the beginning of the array.
   void bytes(byte[] to, int length) throws IOException {
-    need(length);
+    require(length);
     fields.get(to, 0, length);
   }
 

@@ -18,15 +18,15 @@ import java.util.function.Predicate;
 public final class ZoneDiff {
   private final ZoneVersion before;
   private final Predicate<RRsetChange> visitor;
-  private final NodeRRsets old;
-  private final NodeRRsets young;
+  private final NodeRRsets oldSide;
+  private final NodeRRsets newSide;
   private boolean wanted = true;
 
   private ZoneDiff(ZoneVersion before, Predicate<RRsetChange> visitor) {
     this.before = before;
     this.visitor = visitor;
-    old = new NodeRRsets(before.origin());
-    young = new NodeRRsets(before.origin());
+    oldSide = new NodeRRsets(before.origin());
+    newSide = new NodeRRsets(before.origin());
   }
 
   /// The changes that make `after` of `before`, in canonical order; empty when there are more than
@@ -106,22 +106,22 @@ public final class ZoneDiff {
 
   /// Compares the RRsets of a name; 0 for a node that is not there.
   private void compare(long from, long to) {
-    int oldCount = count(old, from);
-    int youngCount = count(young, to);
+    int oldCount = count(oldSide, from);
+    int youngCount = count(newSide, to);
     int i = 0;
     int j = 0;
     while (wanted && (i < oldCount || j < youngCount)) {
       int order =
-          i == oldCount ? 1 : j == youngCount ? -1 : Integer.compare(old.type(i), young.type(j));
-      if (order != 0 || !old.isSame(i, young, j)) {
+          i == oldCount ? 1 : j == youngCount ? -1 : Integer.compare(oldSide.type(i), newSide.type(j));
+      if (order != 0 || !oldSide.isSame(i, newSide, j)) {
         var owner = NodeNames.absolute(from == 0 ? to : from, before.origin());
         wanted =
             visitor.test(
                 new RRsetChange(
                     owner,
-                    order <= 0 ? old.type(i) : young.type(j),
-                    order <= 0 ? old.data(i) : null,
-                    order >= 0 ? young.data(j) : null));
+                    order <= 0 ? oldSide.type(i) : newSide.type(j),
+                    order <= 0 ? oldSide.data(i) : null,
+                    order >= 0 ? newSide.data(j) : null));
       }
       i += order <= 0 ? 1 : 0;
       j += order >= 0 ? 1 : 0;

@@ -92,7 +92,7 @@ class SerialChangeTest {
   }
 
   @Test
-  void moreBytesAreAskedForUntilTheApexIsThere() throws IOException {
+  void moreBytesAreRequestedUntilTheApexIsComplete() throws IOException {
     withZone(
         7,
         true,

@@ -40,7 +40,7 @@ class ZoneStreamTest {
   private final NameHash hasher = new NameHash(3);
 
   @AfterEach
-  void everythingIsGivenBack() {
+  void assertNoLeak() {
     assertEquals(bytesBefore, Region.bytesInUse());
   }
 
@@ -101,7 +101,7 @@ class ZoneStreamTest {
   }
 
   @Test
-  void notesFollowTheRRsetsAndNoDamageToThemPasses() throws IOException {
+  void notesFollowTheRRsetsAndDamageIsDetected() throws IOException {
     var zone = zone(items());
     var off = new RRsetData(9, List.of(new byte[] {10, 0, 0, 3}));
     var notes = ZoneNotes.NONE.with(ORIGIN, NoteKind.DISABLED.on(RrType.A), off);
@@ -127,7 +127,7 @@ class ZoneStreamTest {
 
   /// docs/formats/zone-stream.md has this example.
   @Test
-  void theBytesAreThoseOfTheDescription() {
+  void theBytesMatchTheDocumentedExample() {
     String soa =
         "03"
             + "016500"
@@ -163,7 +163,7 @@ class ZoneStreamTest {
   }
 
   @Test
-  void aZoneComesThroughWithItsDigest() throws IOException {
+  void aZoneRoundTripsWithItsDigest() throws IOException {
     byte[] bytes = stream();
     var there = read(bytes);
     var here = zone(items());
@@ -234,7 +234,7 @@ class ZoneStreamTest {
   /// A peer that lies knows how to compute a checksum.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void whateverComesIsReadOrRefused(long seed) {
+  void arbitraryInputIsReadOrRefused(long seed) {
     var random = new Random(seed);
     byte[] bytes = stream();
     int taken = 0;
@@ -261,7 +261,7 @@ class ZoneStreamTest {
   }
 
   @Test
-  void lengthsThatLieTakeNoMemory() {
+  void falseLengthsAllocateNoMemory() {
     // Four billion records are said to come, and an RRset larger than any message.
     String many = HEADER + "03" + "016500" + "0010" + "0000012c" + "7fffffff";
     var bytes = new ByteArrayOutputStream();
@@ -294,7 +294,7 @@ class ZoneStreamTest {
     "RRset of 0 records, 535741524d5a4f4e0001030165000301650000010000003c00000000",
     "data of another form, 535741524d5a4f4e0001030165000301650000010000003c0000000100050a00000100"
   })
-  void theMessageSaysWhatIsWrong(String message, String hex) {
+  void theErrorMessageNamesTheDefect(String message, String hex) {
     byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
     var e = assertThrows(BadZoneStream.class, () -> read(bytes));
     assertTrue(e.toString().contains(message), e.toString());
@@ -313,7 +313,7 @@ class ZoneStreamTest {
         + "001500010d010000003c00000000000000000000016500"
         + "00"
   })
-  void onlyOneOrderIsTaken(String message, String hex) {
+  void onlyCanonicalOrderIsAccepted(String message, String hex) {
     String rest = "00".repeat(44);
     byte[] bytes = HexFormat.of().parseHex(HEADER + hex + rest);
     var e = assertThrows(BadZoneStream.class, () -> read(bytes));

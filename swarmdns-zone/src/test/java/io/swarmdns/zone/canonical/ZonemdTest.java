@@ -98,14 +98,14 @@ class ZonemdTest {
   }
 
   @Test
-  void theExamplesAreRight() {
+  void theRfcExamplesVerify() {
     assertEquals("", problem(SIMPLE));
     assertEquals("", problem(COMPLEX));
     assertEquals("", problem(SEVERAL));
   }
 
   @Test
-  void bothAlgorithmsCount() {
+  void bothAlgorithmsAreVerified() {
     var other = SEVERAL.replace("62e6cf51", "72e6cf51");
     assertEquals("", problem(other), "the second is right");
     var wrong = "its content is not what its ZONEMD record says";
@@ -117,7 +117,7 @@ class ZonemdTest {
   }
 
   @Test
-  void whatIsNoUseIsSaid() {
+  void unusableZonemdRecordsAreReported() {
     assertEquals("it has no ZONEMD record", problem(APEX + ADDRESSES));
     assertEquals(
         "its ZONEMD record is for serial 2018031900, not for this",
@@ -132,7 +132,7 @@ class ZonemdTest {
 
   /// Names come, go and change, the first and the last among them.
   @Test
-  void changesThatAreYetToBeMadeCount() {
+  void pendingChangesAreIncludedInTheDigest() {
     var random = new Random(5);
     for (int round = 0; round < 50; round++) {
       var before = zone(APEX + ADDRESSES + random(random));
