@@ -61,13 +61,13 @@ final class CheckedNode {
 
   /// What is done with each RRset of the node.
   interface RRsetCheck {
-    void look(int type, long rrset);
+    void check(int type, long rrset);
   }
 
   void forEachRRset(RRsetCheck check) {
     long rrset = OwnerNode.firstRRset(node);
     for (int left = OwnerNode.rrsetCount(node); left > 0; left--) {
-      check.look(RRset.type(rrset), rrset);
+      check.check(RRset.type(rrset), rrset);
       rrset += RRset.size(rrset);
     }
   }

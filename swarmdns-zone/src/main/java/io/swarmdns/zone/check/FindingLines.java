@@ -18,17 +18,17 @@ import java.util.Map;
 final class FindingLines implements RecordSink {
   private record Key(DomainName owner, int type) {}
 
-  private static final class Place {
+  private static final class Location {
     private final Finding finding;
     private int records;
     private String file = "";
     private int line;
 
-    Place(Finding finding) {
+    Location(Finding finding) {
       this.finding = finding;
     }
 
-    void see(String inFile, int atLine, ByteBuffer rdata) {
+    void observe(String inFile, int atLine, ByteBuffer rdata) {
       var data = finding.data();
       boolean isMeant = (data == null || data.equals(rdata)) && ++records == finding.record();
       if (isMeant || line == 0) {
@@ -38,13 +38,13 @@ final class FindingLines implements RecordSink {
     }
   }
 
-  private final List<Place> places;
-  private final Map<Key, List<Place>> wanted = new HashMap<>();
+  private final List<Location> places;
+  private final Map<Key, List<Location>> wanted = new HashMap<>();
   private final BitSet types = new BitSet();
   private String file = "";
 
   FindingLines(List<Finding> findings) {
-    places = findings.stream().map(Place::new).toList();
+    places = findings.stream().map(Location::new).toList();
     for (var place : places) {
       var key = new Key(place.finding.owner(), place.finding.type());
       wanted.computeIfAbsent(key, _ -> new ArrayList<>()).add(place);
@@ -72,7 +72,7 @@ final class FindingLines implements RecordSink {
     }
     var key = new Key(DomainName.ofWire(owner, 0, ownerLength), type);
     for (var place : wanted.getOrDefault(key, List.of())) {
-      place.see(file, line, ByteBuffer.wrap(rdata, rdataOffset, rdataLength));
+      place.observe(file, line, ByteBuffer.wrap(rdata, rdataOffset, rdataLength));
     }
   }
 

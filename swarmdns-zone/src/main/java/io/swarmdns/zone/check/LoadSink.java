@@ -52,7 +52,7 @@ final class LoadSink implements RecordSink {
       int line) {
     boolean isNewOwner = !sameOwner(name, nameLength);
     if (nameLength >= oddLengthMin && isNewOwner && missingDots.isIn(name, 0, nameLength)) {
-      warnOfDot(missingDots.meant(name, 0), line);
+      warnOfDot(missingDots.intendedName(name, 0), line);
       if (rrType == RrType.SOA) {
         // No zone has a SOA there: as some providers export it.
         record(apex, apex.length, rrType, ttl, rdata, rdataOffset, rdataLength, line);
@@ -80,7 +80,7 @@ final class LoadSink implements RecordSink {
   private void checkNames(int rrType, byte[] rdata, int from, int end, int line) {
     int odd = missingDots.in(RecordTable.form(rrType), rdata, from, end);
     if (odd >= 0) {
-      warnOfDot(missingDots.meant(rdata, odd), line);
+      warnOfDot(missingDots.intendedName(rdata, odd), line);
     }
   }
 

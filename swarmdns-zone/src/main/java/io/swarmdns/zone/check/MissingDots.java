@@ -11,23 +11,23 @@ final class MissingDots {
   private final byte[] zone;
 
   /// Of one label a name may well end twice: `com.com.` is there.
-  private final boolean isTold;
+  private final boolean isCheckable;
 
   MissingDots(DomainName origin) {
     byte[] wire = origin.wire();
     zone = Arrays.copyOf(wire, wire.length - 1);
-    isTold = zone.length > 0 && zone.length > 1 + zone[0];
+    isCheckable = zone.length > 0 && zone.length > 1 + zone[0];
   }
 
   /// Bytes of the shortest name that ends so.
   int lengthMin() {
-    return isTold ? 2 * zone.length + 1 : Integer.MAX_VALUE;
+    return isCheckable ? 2 * zone.length + 1 : Integer.MAX_VALUE;
   }
 
   /// Whether a name in wire format ends so.
   boolean isIn(byte[] name, int from, int end) {
     int first = end - 1 - 2 * zone.length;
-    return isTold && first >= from && isZone(name, first) && isZone(name, first + zone.length);
+    return isCheckable && first >= from && isZone(name, first) && isZone(name, first + zone.length);
   }
 
   /// From the back: nearly every name differs in the first byte that is looked at.
@@ -43,7 +43,7 @@ final class MissingDots {
 
   /// Where the first such name in a record's data begins; -1 for none.
   int in(RdataForm form, byte[] rdata, int from, int end) {
-    if (!isTold || form.names() == 0) {
+    if (!isCheckable || form.names() == 0) {
       return -1;
     }
     if (form.endsInName() && !isIn(rdata, from, end)) {
@@ -61,7 +61,7 @@ final class MissingDots {
   }
 
   /// The name without what was added to it.
-  DomainName meant(byte[] name, int from) {
+  DomainName intendedName(byte[] name, int from) {
     int end = DomainName.end(name, from, name.length);
     byte[] wire = Arrays.copyOfRange(name, from, end - zone.length);
     wire[wire.length - 1] = 0;

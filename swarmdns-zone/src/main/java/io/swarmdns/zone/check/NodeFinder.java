@@ -16,7 +16,7 @@ final class NodeFinder {
   }
 
   /// Takes up a name in wire format; false when it does not lie in the zone.
-  boolean take(byte[] wire) {
+  boolean setName(byte[] wire) {
     if (!name.set(wire, wire.length)) {
       throw new IllegalArgumentException("not a name in wire format");
     }

@@ -15,10 +15,10 @@ final class SignatureChecks {
   private static final int INCEPTION_AT = EXPIRATION_AT + 4;
 
   private final int nowSeconds;
-  private final Tally expired = new Tally();
-  private final Tally early = new Tally();
-  private final Tally unsigned = new Tally();
-  private final Tally orphaned = new Tally();
+  private final FindingTally expired = new FindingTally();
+  private final FindingTally early = new FindingTally();
+  private final FindingTally unsigned = new FindingTally();
+  private final FindingTally orphaned = new FindingTally();
 
   SignatureChecks(Instant now) {
     nowSeconds = (int) now.getEpochSecond();
@@ -33,14 +33,14 @@ final class SignatureChecks {
         orphaned.add(node.owner(), type);
       } else if (RRset.signatureCount(rrset) > 0) {
         dates(node, type, rrset);
-      } else if (isDue(node, type)) {
+      } else if (needsSignature(node, type)) {
         unsigned.add(node.owner(), type);
       }
     });
   }
 
   /// Whether an RRset of a signed zone is to have a signature (RFC 4035 §2.2).
-  static boolean isDue(CheckedNode node, int type) {
+  static boolean needsSignature(CheckedNode node, int type) {
     return type != RrType.RRSIG
         && !OwnerNode.isOccluded(node.address())
         && (!node.has(OwnerNode.CUT) || type == RrType.DS || type == RrType.NSEC);

@@ -41,7 +41,7 @@ public final class SignedEdits {
           after.origin()
               + ": the zone is signed, and the edit brings no signatures: resolvers that check them"
               + " would refuse the whole zone ("
-              + wayOut(after.origin())
+              + advice(after.origin())
               + ")");
     }
     var old = apex(before);
@@ -49,7 +49,7 @@ public final class SignedEdits {
     var soa = new RRsetChange(after.origin(), RrType.SOA, old.soa(), young.soa());
     var signatures =
         new RRsetChange(after.origin(), RrType.RRSIG, old.signatures(), young.signatures());
-    return isSignedAnew(soa, signatures)
+    return isResigned(soa, signatures)
         ? Optional.empty()
         : Optional.of(
             after.origin()
@@ -57,7 +57,7 @@ public final class SignedEdits {
                 + " would refuse the zone (sign the text again after the last change)");
   }
 
-  private static String wayOut(DomainName origin) {
+  private static String advice(DomainName origin) {
     return "edit and sign its text instead: swarmctl zone export "
         + origin
         + " --file FILE; then change FILE, raise the serial in it, and sign it with your keys; then"
@@ -85,20 +85,20 @@ public final class SignedEdits {
       while (to < edited.size() && edited.get(to).owner().equals(owner)) {
         to++;
       }
-      look(owner, edited.subList(from, to), errors);
+      checkName(owner, edited.subList(from, to), errors);
     }
     return errors;
   }
 
-  private void look(DomainName owner, List<RRsetChange> changes, List<String> errors) {
-    long at = names.take(owner.wire()) ? names.find(0) : 0;
+  private void checkName(DomainName owner, List<RRsetChange> changes, List<String> errors) {
+    long at = names.setName(owner.wire()) ? names.find(0) : 0;
     if (at == 0) {
       return; // it is gone, or has nothing but NSEC3
     }
     node.at(at);
     node.forEachRRset((type, rrset) -> {
-      if (SignatureChecks.isDue(node, type)
-          && (RRset.signatureCount(rrset) == 0 || !isSignedAnew(type, changes))) {
+      if (SignatureChecks.needsSignature(node, type)
+          && (RRset.signatureCount(rrset) == 0 || !isResigned(type, changes))) {
         errors.add(
             owner
                 + " "
@@ -109,10 +109,10 @@ public final class SignedEdits {
     });
   }
 
-  private static boolean isSignedAnew(int type, List<RRsetChange> ofName) {
+  private static boolean isResigned(int type, List<RRsetChange> ofName) {
     var signatures = ofType(RrType.RRSIG, ofName);
     var change = ofType(type, ofName);
-    return change == null || isSignedAnew(change, signatures);
+    return change == null || isResigned(change, signatures);
   }
 
   private static @Nullable RRsetChange ofType(int type, List<RRsetChange> ofName) {
@@ -122,7 +122,7 @@ public final class SignedEdits {
   /// Whether one of its signatures was not there before, if its records were not.
   ///
   /// @param signatures what became of all at the name; null: they stayed
-  private static boolean isSignedAnew(RRsetChange change, @Nullable RRsetChange signatures) {
+  private static boolean isResigned(RRsetChange change, @Nullable RRsetChange signatures) {
     if (hasSameRecords(change)) {
       return true;
     }

@@ -63,7 +63,7 @@ final class TargetChecks {
       // listed.
       return;
     }
-    switch (lookup.look(target)) {
+    switch (lookup.lookup(target)) {
       case ELSEWHERE, ADDRESS, GLUE -> {}
       case ALIAS ->
           warn(

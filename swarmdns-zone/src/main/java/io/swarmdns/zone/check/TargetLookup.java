@@ -34,8 +34,8 @@ final class TargetLookup {
   }
 
   /// What the name, in wire format, is here: from the apex down, as an answer would be looked up.
-  Target look(byte[] target) {
-    if (!names.take(target)) {
+  Target lookup(byte[] target) {
+    if (!names.setName(target)) {
       return Target.ELSEWHERE;
     }
     long node = names.find(names.depth());
@@ -53,7 +53,7 @@ final class TargetLookup {
         return exact != 0 && hasAddress(exact) ? Target.GLUE : Target.NO_GLUE;
       }
     }
-    return what(node);
+    return classify(node);
   }
 
   /// RFC 4592 §3.3.1: what the wildcard below the closest encloser says.
@@ -68,11 +68,11 @@ final class TargetLookup {
     source[0] = 1;
     source[1] = '*';
     System.arraycopy(target, from, source, 2, target.length - from);
-    long node = names.take(source) ? names.find(0) : 0; // done with the target
-    return node == 0 ? Target.NO_ADDRESS : what(node);
+    long node = names.setName(source) ? names.find(0) : 0; // done with the target
+    return node == 0 ? Target.NO_ADDRESS : classify(node);
   }
 
-  private static Target what(long node) {
+  private static Target classify(long node) {
     if (OwnerNode.has(node, OwnerNode.CNAME)) {
       return Target.ALIAS;
     }

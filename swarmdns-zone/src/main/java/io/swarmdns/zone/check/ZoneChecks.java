@@ -30,7 +30,7 @@ public record ZoneChecks(NameHash hasher) implements ZoneValidator {
     var node = new CheckedNode(version.origin());
     var targets = new TargetChecks(version, name, findings);
     var signatures = new SignatureChecks(now);
-    var chain = new ChainChecks(version);
+    var chain = new NsecChainChecks(version);
     boolean hasNsec3 = false;
     ApexChecks.errors(node.at(version.apex()), findings);
     var nodes = version.nodes();
@@ -74,7 +74,7 @@ public record ZoneChecks(NameHash hasher) implements ZoneValidator {
     ApexChecks.errors(node.at(version.apex()), findings);
     var names = new NodeFinder(version, new ParsedName(hasher));
     for (var name : edited) {
-      long at = names.take(name.wire()) ? names.find(0) : 0;
+      long at = names.setName(name.wire()) ? names.find(0) : 0;
       if (at != 0) {
         NodeChecks.errors(node.at(at), findings);
       }
@@ -89,7 +89,7 @@ public record ZoneChecks(NameHash hasher) implements ZoneValidator {
     var names = new NodeFinder(version, new ParsedName(hasher));
     var targets = new TargetChecks(version, new ParsedName(hasher), findings);
     for (var name : edited) {
-      if (!names.take(name.wire())) {
+      if (!names.setName(name.wire())) {
         continue;
       }
       long at = 0;

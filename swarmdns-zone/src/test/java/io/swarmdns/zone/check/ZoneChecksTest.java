@@ -60,7 +60,7 @@ class ZoneChecksTest {
   }
 
   @Test
-  void aZoneWhoseProofsWouldKeepTheServerBusyIsRefused() throws IOException {
+  void aZoneWithTooManyNsec3IterationsIsRefused() throws IOException {
     assertEquals(
         List.of(
             "zone:5: error: example.: NSEC3 with 501 iterations, more than 500 (use 0 (RFC 9276"
@@ -97,7 +97,7 @@ class ZoneChecksTest {
   }
 
   @Test
-  void proofsBesideADnameAtTheApexAreToStay() throws IOException {
+  void nsec3RecordsBelowAnApexDnameAreAllowed() throws IOException {
     var owner = "b4um86eghhds6nea196smvmlo4ors995";
     var problems =
         problems(
@@ -149,7 +149,7 @@ class ZoneChecksTest {
 
   @ParameterizedTest
   @MethodSource("errors")
-  void whatCannotBeServedIsRefusedWithItsLine(String text, String problem) throws IOException {
+  void errorsAreReportedWithTheirLines(String text, String problem) throws IOException {
     assertEquals(List.of(problem), problems(APEX + text));
   }
 
@@ -217,7 +217,7 @@ class ZoneChecksTest {
 
   @ParameterizedTest
   @MethodSource("warnings")
-  void whatIsDoubtfulIsServedWithAWarning(String text, String problem) throws IOException {
+  void aQuestionableZoneIsServedWithAWarning(String text, String problem) throws IOException {
     assertEquals(List.of(problem), problems(APEX + text));
   }
 
@@ -286,7 +286,7 @@ class ZoneChecksTest {
   }
 
   @Test
-  void aClosedNsecChainOverAllNamesIsNoMatterForWarnings() throws IOException {
+  void aCompleteNsecChainCausesNoWarning() throws IOException {
     assertEquals(
         List.of(),
         problems(
@@ -322,7 +322,7 @@ class ZoneChecksTest {
   }
 
   @Test
-  void aGapInTheNsec3ChainIsWarnedOfAndAnotherChainIsNoMatter() throws IOException {
+  void aGapInTheNsec3ChainWarnsButASecondChainDoesNot() throws IOException {
     var first = "0p9mhaveqvm6t7vbl5lop2u3t2rp3tom";
     var second = "2t7b4g4vsa5smi47k61mv5bv1a22bojr";
     var chain =
@@ -382,7 +382,7 @@ class ZoneChecksTest {
   }
 
   @Test
-  void anEditIsRefusedForWhatItDoesToItsName() throws IOException {
+  void anEditThatMakesItsNameInvalidIsRefused() throws IOException {
     var hasher = new NameHash(1);
     var store = new ZoneStore(hasher, new ZoneChecks(hasher));
     var zone = load(APEX + "a CNAME ns\n").version().orElseThrow();

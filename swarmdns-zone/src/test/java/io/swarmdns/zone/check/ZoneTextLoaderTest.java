@@ -60,7 +60,7 @@ class ZoneTextLoaderTest {
 
   /// The second reading serves the lines alone: without it the findings are still there.
   @Test
-  void aTextThatCannotBeReadAgainIsJudgedAllTheSame() {
+  void aTextThatCannotBeRereadIsStillChecked() {
     byte[] bytes = (APEX + "a CNAME b\na A 192.0.2.1\n").getBytes(StandardCharsets.UTF_8);
     var opened = new AtomicInteger();
     var once =

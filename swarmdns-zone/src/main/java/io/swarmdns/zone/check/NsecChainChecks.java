@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// broken validators take what exists for absent, or refuse the proof that something is absent.
 ///
 /// Names are not hashed: whether each of them has its NSEC3 record is not looked at.
-final class ChainChecks {
+final class NsecChainChecks {
   private static final int RECORD_HEADER_BYTES = 12;
   private static final int HASH_BYTES = 20;
   private static final int HASH_CHARACTERS = 32;
@@ -26,8 +26,8 @@ final class ChainChecks {
   private final byte[] originWire;
   private final @Nullable Nsec3Parameters nsec3;
   private final boolean nsec;
-  private final Tally broken = new Tally();
-  private final Tally leftOut = new Tally();
+  private final FindingTally broken = new FindingTally();
+  private final FindingTally leftOut = new FindingTally();
 
   /// What the last link says comes next, lower-case, in wire format.
   private final byte[] next = new byte[1 + HASH_CHARACTERS + DomainName.LENGTH_MAX];
@@ -36,7 +36,7 @@ final class ChainChecks {
   private long firstLink;
   private long lastLink;
 
-  ChainChecks(ZoneVersion version) {
+  NsecChainChecks(ZoneVersion version) {
     origin = version.origin();
     originWire = origin.wire();
     nsec3 = version.nsec3Parameters();

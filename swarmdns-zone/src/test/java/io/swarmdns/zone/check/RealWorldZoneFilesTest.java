@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Zone files as people write, save and export them: what is meant is served, or what stands in the
 /// way is named with its line.
-class UsersFilesTest {
+class RealWorldZoneFilesTest {
   private static Path directory() throws URISyntaxException {
     return Path.of(
-            Objects.requireNonNull(UsersFilesTest.class.getResource("/inputs/cr.zone")).toURI())
+            Objects.requireNonNull(RealWorldZoneFilesTest.class.getResource("/inputs/cr.zone")).toURI())
         .resolveSibling("");
   }
 
@@ -65,7 +65,7 @@ class UsersFilesTest {
         "wrong-line.zone, `:8: warning: example.org.: MX target mail.example.org. has no address`",
         "cloudflare.txt, `:2: warning: example.org. is taken below the zone's own name`",
       })
-  void whatIsOddIsNamedWithItsLine(String file, String expected) throws URISyntaxException {
+  void problemsAreReportedWithTheirLines(String file, String expected) throws URISyntaxException {
     var origin = file.endsWith(".example.zone") ? file.replace(".zone", ".") : "example.org.";
     var found = problems(file, origin);
     assertTrue(found.stream().anyMatch(each -> each.startsWith(file + expected)), found.toString());
@@ -79,7 +79,7 @@ class UsersFilesTest {
     "uri256.example.zone, uri256.example.",
     "include-blank/blank.example.zone, blank.example."
   })
-  void whatIsRightIsTaken(String file, String origin) throws URISyntaxException {
+  void validFilesAreAccepted(String file, String origin) throws URISyntaxException {
     assertEquals(List.of(), problems(file, origin));
   }
 

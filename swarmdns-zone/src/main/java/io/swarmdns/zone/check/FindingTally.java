@@ -5,7 +5,7 @@ import io.swarmdns.zone.text.RecordTypes;
 import org.jspecify.annotations.Nullable;
 
 /// One kind of defect that many names may have: how often, and where first. Said once for the zone.
-final class Tally {
+final class FindingTally {
   private int count;
   private @Nullable DomainName firstOwner;
   private int firstType;
