@@ -39,20 +39,20 @@ final class ServerCookiesTest {
   }
 
   @Test
-  void aClientsPartAloneGetsACookie() {
+  void aClientCookieAloneGetsAServerCookie() {
     assertEquals(Verdict.CLIENT_ONLY, check(SECRET, CLIENT, V4_HIGH, V4_LOW, FIRST_MADE));
     assertEquals(FIRST, answer(SECRET, V4_HIGH, V4_LOW, FIRST_MADE));
   }
 
   @Test
-  void aCookieOfHalfAnHourIsMadeAnew() {
+  void aCookieIsRenewedAfterHalfAnHour() {
     int now = 1559734385;
     assertEquals(Verdict.VALID, check(SECRET, FIRST, V4_HIGH, V4_LOW, now));
     assertEquals(CLIENT + "010000005cf7a871d4a564a1442aca77", answer(SECRET, V4_HIGH, V4_LOW, now));
   }
 
   @Test
-  void aYoungCookieIsGivenBack() {
+  void aRecentCookieIsEchoed() {
     assertEquals(Verdict.VALID, check(SECRET, FIRST, V4_HIGH, V4_LOW, FIRST_MADE + 60));
     assertEquals(FIRST, answer(SECRET, V4_HIGH, V4_LOW, FIRST_MADE + 60));
   }
