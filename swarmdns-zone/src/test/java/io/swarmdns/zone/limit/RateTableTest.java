@@ -36,7 +36,7 @@ final class RateTableTest {
   }
 
   @Test
-  void aSteadyFloodGetsTheRateAndNotNothing() {
+  void aSteadyFloodIsAnsweredAtTheRate() {
     granted(RATE, 1_000_000);
     int granted = 0;
     for (int millis = 1; millis <= 10_000; millis++) {
@@ -62,7 +62,7 @@ final class RateTableTest {
   }
 
   @Test
-  void theClocksWrapMeansNothing() {
+  void clockWraparoundHasNoEffect() {
     long wrap = 1L << 24;
     assertEquals(RATE, granted(2 * RATE, wrap - 1));
     assertEquals(RATE / 10, granted(RATE, wrap + 99));
