@@ -16,13 +16,13 @@ class EpochsTest {
   private final AtomicBoolean freed = new AtomicBoolean();
 
   @Test
-  void withoutReadersWhatIsRetiredIsFreedAtOnce() {
+  void withoutReadersRetiredMemoryIsFreedAtOnce() {
     epochs.retire(() -> freed.set(true));
     assertTrue(freed.get());
   }
 
   @Test
-  void aReaderInsideHoldsFreeingUpUntilItLeaves() {
+  void anActiveReaderDelaysFreeingUntilItLeaves() {
     try (var reader = epochs.register()) {
       reader.enter();
       epochs.retire(() -> freed.set(true));
@@ -35,7 +35,7 @@ class EpochsTest {
   }
 
   @Test
-  void anIdleReaderHoldsNothingUp() {
+  void anIdleReaderDoesNotDelayFreeing() {
     try (var reader = epochs.register()) {
       reader.enter();
       reader.exit();
@@ -59,7 +59,7 @@ class EpochsTest {
   }
 
   @Test
-  void whatIsRetiredIsFreedInOrder() {
+  void retiredMemoryIsFreedInOrder() {
     List<Integer> order = new ArrayList<>();
     try (var reader = epochs.register()) {
       reader.enter();
@@ -87,7 +87,7 @@ class EpochsTest {
   }
 
   @Test
-  void thereIsNoLeaseOnNothing() {
+  void anAbsentObjectCannotBeLeased() {
     assertTrue(epochs.<Region>lease(() -> null).isEmpty());
   }
 

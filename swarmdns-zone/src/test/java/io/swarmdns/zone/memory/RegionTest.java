@@ -82,7 +82,7 @@ class RegionTest {
   }
 
   @Test
-  void memoryLivesUntilTheLastCountIsGivenBack() {
+  void memoryIsFreedWithTheLastReference() {
     long before = Region.bytesInUse();
     var region = Region.allocate(100);
     region.retain();
@@ -100,14 +100,14 @@ class RegionTest {
   }
 
   @Test
-  void retainingWhatIsFreeIsAnError() {
+  void retainingAFreedRegionIsAnError() {
     var region = Region.allocate(100);
     region.release();
     assertThrows(AssertionError.class, region::retain);
   }
 
   @Test
-  void resizingWhatIsSharedIsAnError() {
+  void resizingASharedRegionIsAnError() {
     var region = Region.allocate(100);
     region.retain();
     assertThrows(AssertionError.class, () -> region.resize(50));
@@ -122,7 +122,7 @@ class RegionTest {
   }
 
   @Test
-  void moreThanThereIsIsAnOutOfMemoryErrorAndLeavesTheRegionAlone() {
+  void aFailedResizeThrowsAndLeavesTheRegionIntact() {
     var region = Region.allocate(LARGE);
     Memory.putLong(region.address(), 42);
     long before = Region.bytesInUse();
